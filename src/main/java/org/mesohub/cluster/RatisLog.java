@@ -65,6 +65,10 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
 
   private final Leadership leadership;
   private final CompletableFuture<Void> leaderKnown = new CompletableFuture<>();
+
+  /** Entries are applied, and may fail, before there is a server to close. */
+  private final CompletableFuture<Void> constructed = new CompletableFuture<>();
+
   private final AtomicBoolean closing = new AtomicBoolean();
   private final ClientId clientId = ClientId.randomId();
   private final AtomicLong callIds = new AtomicLong();
@@ -124,6 +128,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       leadership.close();
       throw e;
     }
+    constructed.complete(null);
   }
 
   private RaftServer start(boolean joins) throws IOException {
@@ -331,12 +336,16 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   @Override
   public void close() throws IOException {
     closing.set(true);
-    IOUtils.cleanup(LOG, reads, succession);
     commits.close();
-    server.close();
+    stopRatis();
     leadership.close();
     awaitClosed();
     folder.close();
+  }
+
+  /** One at a time: Ratis lets a second caller go on before the first has closed anything. */
+  private synchronized void stopRatis() {
+    IOUtils.cleanup(LOG, reads, succession, server);
   }
 
   /** A group that is closing itself after a failure is not waited for by the server. */
@@ -380,7 +389,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       if (health.fail(stop)) {
         LOG.error("the log stops: {}", stop.why(), cause);
         // A node that cannot write would go on to vote, and could be elected.
-        CompletableFuture.runAsync(() -> IOUtils.cleanup(LOG, reads, succession, server));
+        constructed.thenRunAsync(RatisLog.this::stopRatis);
       }
     }
 

@@ -87,6 +87,9 @@ final class StateMachineAdapter extends BaseStateMachine {
   private long snapshotFailedNanos;
   private boolean snapshotFailed;
 
+  /** Whether an entry was applied in part only: the state is neither changed nor saved then. */
+  private volatile boolean broken;
+
   /** Call id of the last request that this node put into its log as leader. */
   private volatile long appendedCallId = -1;
 
@@ -163,6 +166,9 @@ final class StateMachineAdapter extends BaseStateMachine {
 
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+    if (broken) { // nobody waits for an answer, and Ratis would log each failure
+      return CompletableFuture.completedFuture(Message.EMPTY);
+    }
     LogEntryProto entry = transaction.getLogEntry();
     try {
       ByteString data = entry.getStateMachineLogEntry().getLogData();
@@ -173,14 +179,29 @@ final class StateMachineAdapter extends BaseStateMachine {
           Message.valueOf(UnsafeByteOperations.unsafeWrap(answers.encode())));
     } catch (OutOfMemoryError e) { // nothing is wrong with the entry
       String what = "no memory was left to apply log entry %d".formatted(entry.getIndex());
-      events.failed(new LogStop(LogStop.Kind.SHUT_DOWN, what), e);
-      throw e;
+      return breakOff(new LogStop(LogStop.Kind.SHUT_DOWN, what), e);
     } catch (RuntimeException | Error e) {
       String what =
           "log entry %d cannot be applied (%s); start a program that can"
               .formatted(entry.getIndex(), e.getMessage());
-      events.failed(new LogStop(LogStop.Kind.OTHER, what), e);
-      throw e; // makes Ratis stop the group before the next entry
+      return breakOff(new LogStop(LogStop.Kind.OTHER, what), e);
+    }
+  }
+
+  /**
+   * Does not throw: in Ratis 3.3 a thread that applies entries, and catches something while the
+   * group is being closed, spins for ever, and the folder stays locked.
+   */
+  private CompletableFuture<Message> breakOff(LogStop stop, Throwable cause) {
+    broken = true;
+    events.failed(stop, cause);
+    return CompletableFuture.failedFuture(cause);
+  }
+
+  @Override
+  public void notifyTermIndexUpdated(long term, long index) {
+    if (!broken) {
+      super.notifyTermIndexUpdated(term, index);
     }
   }
 
@@ -209,7 +230,8 @@ final class StateMachineAdapter extends BaseStateMachine {
   @Override
   public long takeSnapshot() {
     snapshotAsked = false;
-    if (snapshotFailed && System.nanoTime() - snapshotFailedNanos < SNAPSHOT_RETRY_NANOS) {
+    if (broken
+        || (snapshotFailed && System.nanoTime() - snapshotFailedNanos < SNAPSHOT_RETRY_NANOS)) {
       return RaftLog.INVALID_LOG_INDEX;
     }
     TermIndex last = getLastAppliedTermIndex();
@@ -250,7 +272,9 @@ final class StateMachineAdapter extends BaseStateMachine {
 
   @Override
   public void notifyLeaderReady() {
-    events.leaderReady();
+    if (!broken) {
+      events.leaderReady();
+    }
   }
 
   @Override

@@ -40,9 +40,6 @@ class LedgerMachine implements LogStateMachine {
 
   @Override
   public synchronized byte[] apply(long index, long timeMicros, byte[] entry) {
-    if (applyFails) {
-      throw new OutOfMemoryError("as if");
-    }
     String text = new String(entry, StandardCharsets.UTF_8);
     Line last = lines.isEmpty() ? new Line(0, Long.MIN_VALUE, "") : lines.get(lines.size() - 1);
     if (index != last.index + 1 || timeMicros < last.timeMicros) {
@@ -57,6 +54,9 @@ class LedgerMachine implements LogStateMachine {
       stall();
     }
     lines.add(new Line(index, timeMicros, text.length() > KEPT_CHARS ? "long" : text));
+    if (applyFails) { // with the state half changed
+      throw new OutOfMemoryError("as if");
+    }
     replayed++;
     return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
   }

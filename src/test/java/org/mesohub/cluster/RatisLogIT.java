@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
@@ -381,6 +382,41 @@ class RatisLogIT {
       assertThat(node.submit("next")).isEqualTo(31);
       assertThat(node.log().stopped()).isNotDone();
     }
+  }
+
+  @Test
+  void anEntryThatFailsWhileTheLogClosesLeavesNoLockAndNoSnapshotOfHalfOfIt() throws Exception {
+    RaftConfig config =
+        config().withSnapshots(new RaftConfig.Snapshots(1_000, Long.MAX_VALUE, true));
+    try (RaftFixture node = RaftFixture.start(config)) {
+      node.submit("before");
+      node.machine.applyFails = true;
+      Future<byte[]> failing = node.send(LedgerMachine.STALL);
+      node.machine.stalled.await();
+      Thread closing = new Thread(() -> closeQuietly(node.log()));
+      closing.setDaemon(true);
+      closing.start();
+      assertReason(failing, Reason.INDETERMINATE);
+      for (int looks = 0; !ratisWaitsForItsLastEntry(); looks++) {
+        assertThat(looks).as("looks at a log that closes").isLessThan(6_000);
+        Thread.sleep(10);
+      }
+      node.machine.release.countDown();
+      closing.join(TimeUnit.MINUTES.toMillis(1));
+      assertThat(closing.isAlive()).as("still closing").isFalse();
+    }
+    var again = new LedgerMachine();
+    again.release.countDown();
+    try (RatisLog log = RatisLog.open(config, false, again, () -> 0)) {
+      log.leaderKnown().get(1, TimeUnit.MINUTES);
+      assertThat(again.entries()).containsExactly("before", LedgerMachine.STALL);
+    }
+  }
+
+  private static boolean ratisWaitsForItsLastEntry() {
+    return Thread.getAllStackTraces().values().stream()
+        .flatMap(Arrays::stream)
+        .anyMatch(frame -> frame.getMethodName().equals("stopAndJoin"));
   }
 
   /** A log that has failed may take longer to close than its verticle waits for it. */
