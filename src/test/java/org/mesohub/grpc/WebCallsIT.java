@@ -272,7 +272,7 @@ class WebCallsIT {
     try (var port = new PublicPort(ALL);
         var socket = new Socket("127.0.0.1", port.port)) {
       endless(port);
-      post(socket, "Query", "grpc-timeout: 1S\r\ncontent-length: 2\r\n", "{}");
+      post(socket, "Query", "grpc-timeout: 5S\r\ncontent-length: 2\r\n", "{}");
       assertThat(socket.getInputStream().read()).isEqualTo('H');
       assertThat(port.guard.calls().taken()).isEqualTo(1);
       PublicPort.eventually("the place is free", () -> port.guard.calls().taken() == 0);

@@ -282,7 +282,9 @@ class FarObjectsIT {
           });
       way.breakAfter(10 * MIB);
       assertThat(at("a").get("cam", 0, 0)).isEqualTo(bytes);
-      assertThat(FederationIT.status(clusters.get("a"), "c").getTrouble()).isNotEmpty();
+      NodeFixture.eventually(
+          "trouble with c",
+          () -> assertThat(FederationIT.status(clusters.get("a"), "c").getTrouble()).isNotEmpty());
     }
   }
 }

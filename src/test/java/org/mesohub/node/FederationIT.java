@@ -231,7 +231,9 @@ class FederationIT {
     start(false, Duration.ofSeconds(30), "a b", "b a");
     put(at("a"), "11", "s1", 0, "1.0");
     put(at("b"), "12", "s2", 0, "2.0");
-    awaitCurrent(at("a"), "b");
+    awaitRows(at("a"), query(Scope.SCOPE_AUTO), List.of("11/s1 0: 1.0", "12/s2 0: 2.0"));
+    // A digest of before the put may still count, and the first list of stations is kept.
+    eventually("a knows", () -> assertThat(status(at("a"), "b").getNetworks()).isEqualTo(1));
     assertThat(get(at("a"), "/v2/stations/metadata?network=12")).contains("\"s2\"");
     assertThat(get(at("a"), "/erddap/tabledap/network_12.csv?station,air_temperature"))
         .contains("s2,");
@@ -451,6 +453,8 @@ class FederationIT {
         at("b"), query(Scope.SCOPE_AUTO), List.of("11/s1 0: 1.0", "12/s1 0: 2.0", "14/s1 0: 4.0"));
     awaitRows(at("c"), query(Scope.SCOPE_AUTO), List.of("14/s1 0: 4.0"));
     assertThat(rows(at("a"), query(Scope.SCOPE_AUTO))).hasSize(4);
+    awaitCurrent(at("b"), "a");
+    awaitCurrent(at("c"), "a");
     // Nor is it told that there are some.
     assertThat(status(at("b"), "a").getNetworks()).isEqualTo(3);
     assertThat(status(at("c"), "a").getNetworks()).isEqualTo(1);
