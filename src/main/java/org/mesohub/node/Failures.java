@@ -1,6 +1,7 @@
 package org.mesohub.node;
 
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.cluster.LogException;
@@ -45,6 +46,12 @@ final class Failures {
     }
     if (failure instanceof CorruptChunkException) {
       return new ApiException(Reason.CORRUPT, message, failure);
+    }
+    if (failure instanceof RejectedExecutionException) { // its workers have ended amid the call
+      return new ApiException(
+          Reason.INDETERMINATE,
+          "the node is shutting down; repeat the call at another one, a put with the same token",
+          failure);
     }
     return new ApiException(Reason.INTERNAL, message, failure);
   }
