@@ -35,7 +35,7 @@ public record LogStop(Kind kind, String why) {
    * other languages than English {@link #ofFullDisk} tells the first.
    */
   private static final List<String> PASSING =
-      List.of(NO_ROOM, "Disk quota exceeded", "Read-only file system");
+      List.of(NO_ROOM, "Disk quota exceeded", "File too large", "Read-only file system");
 
   /** What a failure of the disk means; one to sync is somebody's to look at. */
   public static LogStop of(String why, @Nullable Throwable cause) {

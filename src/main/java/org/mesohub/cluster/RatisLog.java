@@ -8,23 +8,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +42,6 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private static final Duration CLOSE_POLL = Duration.ofMillis(10);
 
   private final RaftConfig config;
-  private final LongSupplier clockMicros;
   private final LogHealth health = new LogHealth();
   private final StateMachineAdapter adapter;
   private final RaftFolder folder;
@@ -70,8 +62,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final CompletableFuture<Void> constructed = new CompletableFuture<>();
 
   private final AtomicBoolean closing = new AtomicBoolean();
-  private final ClientId clientId = ClientId.randomId();
-  private final AtomicLong callIds = new AtomicLong();
+  private final RatisProposer proposer;
   private final RaftGroupId groupId;
   private final RaftPeerId self;
 
@@ -100,7 +91,6 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       RaftFolder folder)
       throws IOException {
     this.config = config;
-    this.clockMicros = clockMicros;
     this.folder = folder;
     this.self = RaftPeerId.valueOf(config.nodeId());
     this.groupId = RaftGroupId.valueOf(config.groupId());
@@ -116,6 +106,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     try {
       this.server = start(joins);
       this.division = server.getDivision(groupId);
+      this.proposer = new RatisProposer(server, groupId, adapter, clockMicros, this::notLeader);
       this.admin = new RaftAdmin(server, division);
       RaftConfig.Peers peers = config.rpc().peers();
       this.reads =
@@ -209,44 +200,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   private CompletableFuture<List<byte[]>> propose(List<byte[]> entries) {
-    long callId = callIds.incrementAndGet();
-    BatchFrame frame = new BatchFrame(clockMicros.getAsLong(), entries);
-    RaftClientRequest request =
-        RaftClientRequest.newBuilder()
-            .setClientId(clientId)
-            .setServerId(self)
-            .setGroupId(groupId)
-            .setCallId(callId)
-            .setRepliedCallIds(List.of(callId - 1)) // Ratis forgets that answer at once
-            .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(frame.encode())))
-            .setType(RaftClientRequest.writeRequestType())
-            .build();
-    CompletableFuture<RaftClientReply> reply;
-    try {
-      reply = server.submitClientRequestAsync(request);
-    } catch (IOException | RuntimeException e) {
-      reply = CompletableFuture.failedFuture(e);
-    }
-    return reply.handle((r, failure) -> answers(callId, r, failure));
-  }
-
-  private List<byte[]> answers(
-      long callId, @Nullable RaftClientReply reply, @Nullable Throwable failure) {
-    if (reply != null && reply.isSuccess()) {
-      return AnswerFrame.decode(reply.getMessage().getContent().asReadOnlyByteBuffer()).answers();
-    }
-    Throwable cause = reply == null ? failure : reply.getException();
-    if (cause instanceof CompletionException && cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    if (adapter.appended(callId)) {
-      throw new LogException(
-          Reason.INDETERMINATE,
-          "the log lost its leader; the entry may be applied, now or later: ask for its effect"
-              + " before repeating it",
-          cause);
-    }
-    throw notLeader(cause);
+    return proposer.propose(entries);
   }
 
   private LogException notLeader(@Nullable Throwable cause) {
@@ -289,7 +243,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   }
 
   /** Takes no more entries, and no part in the others' log; says why. */
-  void fail(String why) {
+  public void fail(String why) {
     new StateMachineEvents().failed(LogStop.of(why, null), null);
   }
 

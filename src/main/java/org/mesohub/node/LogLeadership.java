@@ -134,6 +134,9 @@ final class LogLeadership implements Leadership, StaleBound, AutoCloseable {
     if (isSelf()) {
       return true;
     }
+    if (log.stopped().isDone()) {
+      return false; // its last entry may be applied in part
+    }
     noteAge();
     OptionalLong nanos = age.nanos(System.nanoTime());
     return nanos.isPresent() && nanos.getAsLong() + UNCERTAINTY.toNanos() <= bound.toNanos();

@@ -185,6 +185,7 @@ public final class Node {
   }
 
   private Future<?> startService() {
+    started(store).takeAlong(started(raft).log());
     CatalogueLog catalogue = catalogue();
     MongoVerticle database = started(store).mongo();
     ChunkStore own = surroundings.chunks().apply(database.chunks());
@@ -306,9 +307,9 @@ public final class Node {
         .compose(ready -> ports.open(local, among, others, part));
   }
 
-  /** Completes when its log or its store has stopped for as long as this node runs. */
+  /** Completes when its log or its store has stopped; with the store's reason if both have. */
   CompletableFuture<LogStop> stopped() {
-    return started(raft).log().stopped().applyToEither(started(store).stopped(), stop -> stop);
+    return started(store).stopped().applyToEither(started(raft).log().stopped(), stop -> stop);
   }
 
   /** The public port; 0 before it is open. */

@@ -2,11 +2,14 @@ package org.mesohub.node;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cluster.LogStop;
+import org.mesohub.cluster.RatisLog;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.store.DatabaseSpace;
 import org.mesohub.store.EmbeddedMongo;
@@ -74,22 +77,49 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
     return engine == null ? OptionalInt.empty() : OptionalInt.of(engine.port());
   }
 
-  /**
-   * Completes when the embedded engine has closed itself, as it does when a write fails. What it
-   * has acknowledged is on the disk, and chunks are checked whenever they are read: so opening it
-   * anew helps, whatever the reason.
-   */
+  /** Completes when the embedded engine has closed itself, as it does when a write fails. */
   CompletableFuture<LogStop> stopped() {
     return engine == null
         ? new CompletableFuture<>()
         : engine.failure().thenApply(NodeStore::stopped);
   }
 
-  private static LogStop stopped(Throwable failure) {
-    LogStop stop = LogStop.of("the embedded store has closed itself after " + failure, failure);
-    return stop.kind() == LogStop.Kind.OTHER
-        ? new LogStop(LogStop.Kind.SHUT_DOWN, stop.why())
-        : stop;
+  /** Stops the log when the store stays closed: a node without one must neither lead nor vote. */
+  void takeAlong(RatisLog log) {
+    stopped()
+        .thenAcceptAsync(
+            stop -> {
+              if (stop.kind() == LogStop.Kind.OTHER) {
+                log.fail(stop.why());
+              }
+            });
+  }
+
+  /**
+   * Opening it anew helps, for what it has acknowledged is on the disk; unless that has failed. The
+   * system may still have in memory what the disk did not take, and shows it as if it were there:
+   * what is written next would build on it, and be lost with it when the machine is restarted.
+   */
+  static LogStop stopped(Throwable failure) {
+    String what = "the embedded store has closed itself after " + failure;
+    LogStop stop = LogStop.of(what, failure);
+    if (stop.kind() != LogStop.Kind.OTHER) {
+      return stop;
+    }
+    return hasDiskFailed(failure)
+        ? new LogStop(
+            LogStop.Kind.OTHER,
+            what + ": check its disk, and restart the machine before the node is started again")
+        : new LogStop(LogStop.Kind.SHUT_DOWN, what);
+  }
+
+  private static boolean hasDiskFailed(Throwable failure) {
+    for (Throwable t = failure; t != null; t = t.getCause()) {
+      if (t instanceof IOException && !(t instanceof ClosedChannelException)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Closes the embedded engine; its verticle ends with Vert.x. */

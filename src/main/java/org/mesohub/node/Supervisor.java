@@ -106,11 +106,19 @@ public final class Supervisor {
         .stopped()
         .thenAccept(
             stop -> {
-              if (stop.kind() != LogStop.Kind.OTHER) {
+              if (mayStartAnew(stop)) {
                 // No daemon: between two nodes it is all that keeps the process.
                 new Thread(() -> startAnew(running, stop), "mesohub-supervisor").start();
               }
             });
+  }
+
+  private static boolean mayStartAnew(LogStop stop) {
+    if (stop.kind() == LogStop.Kind.OTHER) {
+      LOG.error("the node does not start anew by itself: {}", stop.why());
+      return false;
+    }
+    return true;
   }
 
   private void startAnew(Node stopped, LogStop stop) {
@@ -122,7 +130,8 @@ public final class Supervisor {
     } else {
       pause(PAUSE_MS);
     }
-    if (isClosed()) {
+    // The disk may have failed under the store since the log stopped.
+    if (isClosed() || !mayStartAnew(stopped.stopped().getNow(stop))) {
       return;
     }
     LOG.warn("the node starts anew, as it had stopped: {}", stop.why());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.cluster.LogFault;
+import org.mesohub.cluster.RatisLog;
 import org.mesohub.cluster.ReplicatedLog;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
@@ -59,7 +59,7 @@ class StoppedLogIT {
 
     // The worst of the three: those that are left must agree on another one first.
     NodeFixture stopped = nodes.get(members.stream().map(Member::id).toList().indexOf(leader));
-    LogFault.stop(logs.get(leader));
+    ((RatisLog) logs.get(leader)).fail("the disk of this test is broken");
 
     assertThat(eventually("a read", () -> stopped.rows(QueryRequest.getDefaultInstance())))
         .hasSize(1);
