@@ -61,8 +61,12 @@ final class Compaction {
     return bytes;
   }
 
-  /** Compacts some days; false when another commit replaced the same runs first. */
-  boolean compact(CompactionPlan.Task task) {
+  /**
+   * Compacts some days; false when another commit replaced the same runs first.
+   *
+   * @param between done after each batch of rows; may compact other runs
+   */
+  boolean compact(CompactionPlan.Task task, Runnable between) {
     Pins.Pinned pinned = pins.pin(catalogue::state);
     var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);
     boolean settled = true;
@@ -74,7 +78,7 @@ final class Compaction {
           return false;
         }
       }
-      Set<Day> emptied = rewrite(state, task.inputs(), upload);
+      Set<Day> emptied = rewrite(state, task.inputs(), upload, between);
       Entry.Builder entry = RunReplacement.entry(state, task, upload.finish(0), emptied);
       Applied applied = catalogue.propose(entry);
       if (applied.hasConflict()) {
@@ -104,7 +108,10 @@ final class Compaction {
 
   /** Gives the days of which nothing is left. */
   private Set<Day> rewrite(
-      CatalogueState state, SortedMap<Day, List<RunRef>> inputs, RunUpload upload) {
+      CatalogueState state,
+      SortedMap<Day, List<RunRef>> inputs,
+      RunUpload upload,
+      Runnable between) {
     Set<Day> emptied = new HashSet<>(inputs.keySet());
     // All days at once: small puts to many days share a chunk.
     try (VersionCursor versions = engine.keptVersions(state, inputs)) {
@@ -113,6 +120,7 @@ final class Compaction {
         upload.add(batch);
         removeDays(emptied, batch.rows().timeMicros(), batch.rows().rows());
         rests.after(System.nanoTime() - start);
+        between.run();
         start = System.nanoTime();
       }
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
@@ -80,9 +81,45 @@ final class CompactionPlan {
   /** The same for a run however small. */
   private static final int RUN_BYTES = 16 << 10;
 
+  /** Rows of a day that a minor compaction rewrites, at most. */
+  private static final int MINOR_ROWS_MAX = 2 * ChunkLimits.ROWS_MAX;
+
   private CompactionPlan() {}
 
   static List<Task> plan(CatalogueState state, Needs needs, RunRows rowsOf) {
+    return tasks(state, needs, rowsOf, (day, entry) -> stretch(day, entry, needs, rowsOf));
+  }
+
+  /**
+   * Short tasks of runs that came after a commit: no task planned at that commit has one of them.
+   */
+  static List<Task> minor(CatalogueState state, long after, Needs needs, RunRows rowsOf) {
+    return tasks(
+        state,
+        needs,
+        rowsOf,
+        (day, entry) -> {
+          List<RunRef> runs = newest(day, entry.runs(), after, rowsOf);
+          return outgrown(day, runs, runs.size(), needs, rowsOf);
+        });
+  }
+
+  private static List<RunRef> newest(Day day, List<RunRef> runs, long after, RunRows rowsOf) {
+    int from = runs.size();
+    for (long rows = 0; from > 0 && runs.get(from - 1).commit() > after; from--) {
+      rows += rowsOf.of(runs.get(from - 1), day);
+      if (rows > MINOR_ROWS_MAX) {
+        break;
+      }
+    }
+    return runs.subList(from, runs.size());
+  }
+
+  private static List<Task> tasks(
+      CatalogueState state,
+      Needs needs,
+      RunRows rowsOf,
+      BiFunction<Day, DayEntry, List<RunRef>> chosen) {
     List<Task> tasks = new ArrayList<>();
     var inputs = new TreeMap<Day, List<RunRef>>();
     long rows = 0;
@@ -91,7 +128,7 @@ final class CompactionPlan {
     long runsMax = Math.min(RUNS_MAX, needs.heapBytesMax / RUN_BYTES);
     for (Map.Entry<Day, DayEntry> e : state.days().entrySet()) {
       List<Stretch> stretches =
-          cut(e.getKey(), stretch(e.getKey(), e.getValue(), needs, rowsOf), needs, rowsOf);
+          cut(e.getKey(), chosen.apply(e.getKey(), e.getValue()), needs, rowsOf);
       for (Stretch day : stretches) {
         boolean fits = rows + day.rows <= ChunkLimits.ROWS_MAX && runs + day.runs.size() <= runsMax;
         if (!inputs.isEmpty() && !(fits && stretches.size() == 1)) {
@@ -138,6 +175,16 @@ final class CompactionPlan {
         || runs.get(runs.size() - 1).commitTimeMicros() <= needs.settledMicros) {
       return runs;
     }
+    return outgrown(day, runs, inline, needs, rowsOf);
+  }
+
+  /**
+   * Runs from the oldest on that is small beside those after it.
+   *
+   * @param inline position from which all are rewritten anyway
+   */
+  private static List<RunRef> outgrown(
+      Day day, List<RunRef> runs, int inline, Needs needs, RunRows rowsOf) {
     int from = inline;
     long newer = 0;
     for (int i = runs.size() - 1; i >= 0; i--) {

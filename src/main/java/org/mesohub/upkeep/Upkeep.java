@@ -37,38 +37,8 @@ import org.slf4j.LoggerFactory;
 public final class Upkeep implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Upkeep.class);
 
-  /**
-   * References from which a day is compacted while commits go on: late, because compaction takes a
-   * core from them, but before a reader has to merge in two steps.
-   */
-  private static final int RUNS_BUSY_MAX = 48;
-
-  /** The same in a small heap, where as many open chunks leave no room. */
-  private static final int RUNS_BUSY_MIN = 8;
-
-  /** Share of the heap for runs that are read at once. */
-  private static final int HEAP_SHARE = 4;
-
-  /** Heap that a run takes while it is read, with a chunk of 65,536 rows. */
-  private static final long RUN_HEAP_BYTES = 3 << 20;
-
   /** Rounds of compaction on demand: each joins what the one before has made of dozens of runs. */
   private static final int ROUNDS_MAX = 8;
-
-  /** References from which a day is compacted when nothing has been committed for a while. */
-  private static final int RUNS_IDLE = 2;
-
-  /**
-   * Rows of a day that an idle node rewrites whole after every few puts: some seconds' work, and as
-   * many rows as a day of the networks of a continent has.
-   */
-  private static final long WHOLE_ROWS_MAX = 4_000_000;
-
-  /** A larger day is rewritten whole when nothing was committed to it for this long. */
-  private static final long SETTLED_MICROS = TimeUnit.HOURS.toMicros(1);
-
-  /** Inline bytes in the catalogue from which they are moved to the store while commits go on. */
-  private static final long INLINE_BYTES_BUSY = 4 << 20;
 
   private static final long STORE_TIMEOUT_MS = 300_000;
 
@@ -89,8 +59,7 @@ public final class Upkeep implements AutoCloseable {
   private final ChunkStore store;
   private final Compaction compaction;
   private final Collection collection;
-  private final long heapBytes;
-  private final int runsBusy;
+  private final CompactionPolicy policy;
   private final HistoryKeeper history;
   private final OldDays oldDays;
   private final Settings settings;
@@ -151,9 +120,7 @@ public final class Upkeep implements AutoCloseable {
       Settings settings,
       BooleanSupplier objects,
       LongSupplier clockMicros) {
-    this.heapBytes = heapBytesMax / HEAP_SHARE;
-    this.runsBusy =
-        (int) Math.max(RUNS_BUSY_MIN, Math.min(RUNS_BUSY_MAX, this.heapBytes / RUN_HEAP_BYTES));
+    this.policy = new CompactionPolicy(heapBytesMax);
     this.catalogue = catalogue;
     this.chunks = chunks;
     this.store = store;
@@ -223,8 +190,8 @@ public final class Upkeep implements AutoCloseable {
     boolean isCut = true;
     for (int round = 0; round < ROUNDS_MAX && isCut; round++) {
       CatalogueState state = catalogue.state();
-      List<CompactionPlan.Task> tasks = plan(state, Needs.all(state.floor(), heapBytes));
-      int compacted = compact(tasks);
+      List<CompactionPlan.Task> tasks = plan(state, policy.onDemand(state));
+      int compacted = compact(tasks, minorAfter(state));
       days = round == 0 ? compacted : days;
       // What was put meanwhile is no reason to write everything once more.
       isCut = CompactionPlan.isCut(state, tasks);
@@ -317,36 +284,24 @@ public final class Upkeep implements AutoCloseable {
 
   /** Compacts the days in need, fewer while commits go on; gives how many. */
   private int compactDue(CatalogueState state, boolean idle, long quietNanos) {
-    boolean flush = idle || state.inline().bytes() >= INLINE_BYTES_BUSY;
-    long trimBelow = idle ? state.floor() : history.overdue(state);
-    int compacted =
-        compact(
-            plan(
-                state,
-                idle
-                    ? new Needs(
-                        RUNS_IDLE,
-                        true,
-                        trimBelow,
-                        WHOLE_ROWS_MAX,
-                        settled(state, quietNanos),
-                        heapBytes)
-                    : new Needs(runsBusy, flush, trimBelow, 0, Long.MIN_VALUE, heapBytes)));
+    Needs needs =
+        idle ? policy.idle(state, quietNanos) : policy.busy(state, history.overdue(state));
+    int compacted = compact(plan(state, needs), minorAfter(state));
     history.dropTombstones();
     return compacted;
-  }
-
-  /** Commits before this leave their days settled, by the time that the leader stamps. */
-  private static long settled(CatalogueState state, long quietNanos) {
-    return state.timeMicros() + quietNanos / 1_000 - SETTLED_MICROS;
   }
 
   private List<CompactionPlan.Task> plan(CatalogueState state, Needs needs) {
     return damaged.spare(CompactionPlan.plan(state, needs, new RunSizes(chunks, state.inline())));
   }
 
+  private MinorCompaction minorAfter(CatalogueState planned) {
+    return new MinorCompaction(
+        catalogue::state, chunks, compaction, policy.minor(), planned.commit());
+  }
+
   /** Does some tasks; gives how many days were compacted. */
-  private int compact(List<CompactionPlan.Task> tasks) {
+  private int compact(List<CompactionPlan.Task> tasks, MinorCompaction minor) {
     int days = 0;
     for (CompactionPlan.Task task : tasks) {
       if (Thread.currentThread().isInterrupted()) {
@@ -356,7 +311,7 @@ public final class Upkeep implements AutoCloseable {
         attempt(() -> collected(collection.resume())); // puts of the same wait until they are gone
       }
       try {
-        if (compaction.compact(task)) {
+        if (compaction.compact(task, () -> attempt(minor::runIfDue))) {
           days += task.inputs().size();
           counters.compacted().add(task.inputs().size());
           if (compaction.bytes() - bytesCollected >= FULL_BYTES_MAX && cluster.isFull()) {
@@ -369,7 +324,7 @@ public final class Upkeep implements AutoCloseable {
           throw e;
         }
         if (Compaction.isDamage(e) && task.inputs().size() > 1) {
-          days += compact(task.halves()); // it holds up its own day alone
+          days += compact(task.halves(), minor); // it holds up its own day alone
           continue;
         }
         if (Compaction.isDamage(e)) {

@@ -152,6 +152,28 @@ class CompactionPlanTest {
         .containsExactly(List.copyOf(runs().subList(0, 5)), List.copyOf(runs().subList(5, 10)));
   }
 
+  @Test
+  void aMinorTaskLeavesOutWhatWasPlannedBeforeAndWhatIsLarge() {
+    commitOf(1);
+    long planned = state.commit();
+    for (int i = 0; i < 5; i++) {
+      commitOf(1);
+    }
+    assertThat(minor(planned)).containsExactly(List.copyOf(runs().subList(1, 6)));
+
+    commitOf(1_000_000);
+    for (int i = 0; i < 5; i++) {
+      commitOf(1);
+    }
+    assertThat(minor(planned)).containsExactly(List.copyOf(runs().subList(7, 12)));
+  }
+
+  private List<List<RunRef>> minor(long after) {
+    return CompactionPlan.minor(state, after, large(3), (run, day) -> rows.get(run)).stream()
+        .map(task -> task.inputs().get(new Day(1)))
+        .toList();
+  }
+
   private static CompactionPlan.Needs large(int runsMin) {
     return new CompactionPlan.Needs(runsMin, true, 0, 0, Long.MIN_VALUE, Long.MAX_VALUE);
   }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
@@ -88,6 +89,36 @@ class UpkeepTest {
 
       assertThat(runs(world, day)).hasSize(1);
       assertThat(rested).hasPositiveValue();
+    }
+  }
+
+  @Test
+  void corrections_that_come_amid_a_compaction_are_joined_amid_it_and_still_win() throws Exception {
+    int puts = 100;
+    var world = new IngestWorld();
+    var first = new AtomicBoolean(true);
+    var rests =
+        new Rests(
+            () -> first.getAndSet(false),
+            millis -> {
+              for (int value = 1; value <= puts; value++) {
+                world.commitElsewhere(new Row("A", 0, value), new Row("B", value, value));
+              }
+            });
+    try (world;
+        var upkeep = upkeep(world, () -> false, rests)) {
+      world.put(new Row("A", 0, -1));
+      world.put(new Row("A", 1, -1));
+      Day day = world.catalogue.state().days().firstKey();
+
+      upkeep.look();
+
+      assertThat(runs(world, day)).as("the old rows, and the new ones").hasSize(2);
+      var expected = new ArrayList<>(List.of(new Row("A", 0, puts), new Row("A", 1, -1)));
+      for (int value = 1; value <= puts; value++) {
+        expected.add(new Row("B", value, value));
+      }
+      assertThat(world.put(expected.toArray(Row[]::new)).unchanged()).isEqualTo(expected.size());
     }
   }
 

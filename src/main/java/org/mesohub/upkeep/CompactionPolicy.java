@@ -1,0 +1,76 @@
+package org.mesohub.upkeep;
+
+import java.util.concurrent.TimeUnit;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.upkeep.CompactionPlan.Needs;
+
+/** How much compaction is worth it, by the heap of a node and by what else it has to do. */
+final class CompactionPolicy {
+  /**
+   * References from which a day is compacted while commits go on: late, because compaction takes a
+   * core from them, but before a reader has to merge in two steps.
+   */
+  private static final int RUNS_BUSY_MAX = 48;
+
+  /** The same in a small heap, where as many open chunks leave no room. */
+  private static final int RUNS_BUSY_MIN = 8;
+
+  /** Share of the heap for runs that are read at once. */
+  private static final int HEAP_SHARE = 4;
+
+  /** Heap that a run takes while it is read, with a chunk of 65,536 rows. */
+  private static final long RUN_HEAP_BYTES = 3 << 20;
+
+  /** References from which a day is compacted when nothing has been committed for a while. */
+  private static final int RUNS_IDLE = 2;
+
+  /**
+   * Rows of a day that an idle node rewrites whole after every few puts: some seconds' work, and as
+   * many rows as a day of the networks of a continent has.
+   */
+  private static final long WHOLE_ROWS_MAX = 4_000_000;
+
+  /** A larger day is rewritten whole when nothing was committed to it for this long. */
+  private static final long SETTLED_MICROS = TimeUnit.HOURS.toMicros(1);
+
+  /** Inline bytes in the catalogue from which they are moved to the store while commits go on. */
+  private static final long INLINE_BYTES_BUSY = 4 << 20;
+
+  /** Share of the heap for runs that a minor compaction takes on top of it. */
+  private static final int MINOR_SHARE = 4;
+
+  private final long heapBytes;
+  private final int runsBusy;
+
+  /**
+   * @param heapBytesMax heap of the node
+   */
+  CompactionPolicy(long heapBytesMax) {
+    this.heapBytes = heapBytesMax / HEAP_SHARE;
+    this.runsBusy =
+        (int) Math.max(RUNS_BUSY_MIN, Math.min(RUNS_BUSY_MAX, heapBytes / RUN_HEAP_BYTES));
+  }
+
+  /** When somebody has asked for it. */
+  Needs onDemand(CatalogueState state) {
+    return Needs.all(state.floor(), heapBytes);
+  }
+
+  /** When nothing has been committed for so long. */
+  Needs idle(CatalogueState state, long quietNanos) {
+    // By the time that the leader stamps.
+    long settledMicros = state.timeMicros() + quietNanos / 1_000 - SETTLED_MICROS;
+    return new Needs(RUNS_IDLE, true, state.floor(), WHOLE_ROWS_MAX, settledMicros, heapBytes);
+  }
+
+  /** While commits go on; values superseded by {@code trimBelow} are overdue. */
+  Needs busy(CatalogueState state, long trimBelow) {
+    boolean flush = state.inline().bytes() >= INLINE_BYTES_BUSY;
+    return new Needs(runsBusy, flush, trimBelow, 0, Long.MIN_VALUE, heapBytes);
+  }
+
+  /** Amid another compaction. */
+  Needs minor() {
+    return new Needs(runsBusy, false, 0, 0, Long.MIN_VALUE, heapBytes / MINOR_SHARE);
+  }
+}
