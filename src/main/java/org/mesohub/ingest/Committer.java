@@ -106,6 +106,11 @@ public final class Committer implements AutoCloseable {
     return done;
   }
 
+  /** Whether a put needs no draft, as it gets the answer that its token had before. */
+  boolean isAnswered(PutInfo info) {
+    return commit.isAnswered(info);
+  }
+
   /** Runs something between two commits, on the committer's thread; it may block. */
   public <T> CompletableFuture<T> exclusively(Callable<T> work) {
     var done = new CompletableFuture<T>();

@@ -69,6 +69,11 @@ final class DayTally {
     }
   }
 
+  /** Ascending. */
+  List<Day> days() {
+    return days.keySet().stream().map(Day::new).toList();
+  }
+
   /** Number of days. */
   int size() {
     return days.size();

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +15,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.proto.internal.v1.DayDelta;
+import org.mesohub.query.FoundRows;
 import org.mesohub.query.KeyFilter;
 import org.mesohub.query.KnownKeys;
 import org.mesohub.query.PutKeys;
@@ -29,15 +29,12 @@ import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionDiff;
 import org.mesohub.store.ChunkStore;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes drafts: compares sorted rows with the store and writes what changes. Blocks; for worker
  * threads.
  */
 final class Drafter {
-  private static final Logger LOG = LoggerFactory.getLogger(Drafter.class);
 
   /** Keys of stored rows that are known without a look at the store. */
   private static final long KNOWN_KEYS_MAX = 1 << 23;
@@ -63,7 +60,7 @@ final class Drafter {
   /** Of the days that small puts go to; for the committer's thread. */
   private final KnownKeys known;
 
-  private final AtomicBoolean learning = new AtomicBoolean();
+  private final Learner learner = new Learner(this::learn, System::nanoTime);
 
   /**
    * @param encoders threads that encode beside the one that drafts
@@ -91,28 +88,18 @@ final class Drafter {
             engine,
             Math.min(KNOWN_KEYS_MAX, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_KNOWN_KEY),
             LEARNED_ROWS_MAX,
-            this::learn);
-  }
-
-  /** Learns a large day beside the committer's thread, one at a time. */
-  private void learn(Day day) {
-    if (learning.compareAndSet(false, true)) {
-      encoders.execute(
-          () -> {
-            try (Pins.Pinned pinned = pins.pin(catalogue)) {
-              known.learn(pinned.state(), day);
-            } catch (RuntimeException e) {
-              LOG.warn("the keys of {} could not be read; small puts to it take longer", day, e);
-            } finally {
-              learning.set(false);
-            }
-          });
-    }
+            learner::want);
   }
 
   /** Whether a large day is being learned. */
   boolean isLearning() {
-    return learning.get();
+    return learner.isBusy();
+  }
+
+  private void learn(Day day) {
+    try (Pins.Pinned pinned = pins.pin(catalogue)) {
+      known.learn(pinned.state(), day);
+    }
   }
 
   /**
@@ -129,6 +116,9 @@ final class Drafter {
   Draft draft(CatalogueState basis, PutRows rows, Origin origin, boolean dryRun) {
     if (rows instanceof PutRows.Stamped stamped) {
       return new Run(basis, 1, dryRun).draftStamped(stamped.batch());
+    }
+    if (rows instanceof PutRows.Sorted sorted) {
+      return new Run(basis, 1, dryRun).draftSorted(sorted.batch(), sorted.found());
     }
     try (VersionCursor windows = rows.windows(origin)) {
       return new Run(basis, 1, dryRun).draft(windows);
@@ -253,6 +243,21 @@ final class Drafter {
       }
     }
 
+    Draft draftSorted(VersionBatch incoming, FoundRows found) {
+      try {
+        keys.add(incoming.rows());
+        days.incoming(incoming.rows());
+        if (mayHaveDeleted(found.commit(), basis, days.days())) {
+          found.forget();
+        }
+        take(incoming.rows(), found.diff(engine, basis, incoming), new int[incoming.rows().rows()]);
+        return finish();
+      } catch (RuntimeException | Error e) {
+        giveUp();
+        throw e;
+      }
+    }
+
     Draft draftSmall(VersionBatch only, int[] putOf) {
       try {
         ObservationBatch changed = window(only, known.maybeStored(basis, only.rows()), putOf);
@@ -313,6 +318,12 @@ final class Drafter {
                 parts,
                 keys -> engine.stored(basis, new KeyFilter(keys), columns));
       }
+      return take(rows, diff, putOf);
+    }
+
+    /** Counts the outcome of a comparison and writes what changes; gives that, null for nothing. */
+    private @Nullable ObservationBatch take(
+        ObservationBatch rows, PutDiff.Result diff, int[] putOf) {
       long[] future = new long[tallies.length];
       for (int row = 0; row < rows.rows(); row++) {
         if (rows.timeMicros()[row] > nowMicros) {

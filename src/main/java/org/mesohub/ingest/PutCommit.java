@@ -285,6 +285,11 @@ final class PutCommit {
             instanceof TokenWindow.Verdict.Replay;
   }
 
+  /** The same by the state of now; for any thread. */
+  boolean isAnswered(PutInfo info) {
+    return isAnswered(catalogue.state(), info);
+  }
+
   private static ChunkId content(PutInfo info) {
     return Objects.requireNonNull(info.content(), "a put with a token has its bytes hashed");
   }

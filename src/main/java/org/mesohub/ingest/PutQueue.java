@@ -1,12 +1,15 @@
 package org.mesohub.ingest;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.retrieval.IdleThreads;
 
@@ -30,6 +33,9 @@ final class PutQueue implements AutoCloseable {
   private final int waitingMax;
   private final AtomicInteger waiting = new AtomicInteger();
 
+  /** By token the put that came last of those that are not answered yet. */
+  private final Map<PutOptions.Token, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+
   /** For puts on disk, which may take minutes and hold up no others. */
   private final Executor longDrafts;
 
@@ -51,7 +57,7 @@ final class PutQueue implements AutoCloseable {
 
   /** Commits a put; the future completes when it is visible, or has failed. Closes the rows. */
   CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows) {
-    if (PutCommit.isSmall(info, rows)) {
+    if (PutCommit.isSmall(info, rows) || committer.isAnswered(info)) {
       return committer.put(info, rows, null);
     }
     if (waiting.incrementAndGet() > waitingMax) {
@@ -60,13 +66,39 @@ final class PutQueue implements AutoCloseable {
       return CompletableFuture.failedFuture(Committer.tooMany());
     }
     var done = new CompletableFuture<PutOutcome>();
-    draft(info, rows, 0, done);
+    inTurn(info, rows, done);
     return done.whenComplete((outcome, failure) -> waiting.decrementAndGet());
   }
 
   /** Number of puts that are drafted or wait for it or for their commit after it. */
   int waiting() {
     return waiting.get();
+  }
+
+  /**
+   * Drafts a put once those with its token are over. Clients repeat what takes long: if each try
+   * was drafted, it would take longer with each.
+   */
+  private void inTurn(PutInfo info, PutRows rows, CompletableFuture<PutOutcome> done) {
+    PutOptions.Token token = info.options().token();
+    CompletableFuture<?> before = null;
+    if (token != null) {
+      before = underWay.put(token, done);
+      done.whenComplete((outcome, failure) -> underWay.remove(token, done));
+    }
+    if (before == null) {
+      draft(info, rows, 0, done);
+      return;
+    }
+    // On another thread: thousands that are turned away one by the other would fill a stack.
+    before.whenCompleteAsync(
+        (outcome, failure) -> {
+          if (committer.isAnswered(info)) {
+            commit(info, rows, null, 0, done);
+          } else {
+            draft(info, rows, 0, done);
+          }
+        });
   }
 
   private void draft(PutInfo info, PutRows rows, int drafted, CompletableFuture<PutOutcome> done) {
@@ -89,6 +121,15 @@ final class PutQueue implements AutoCloseable {
       done.completeExceptionally(e);
       return;
     }
+    commit(info, rows, draft, drafted, done);
+  }
+
+  private void commit(
+      PutInfo info,
+      PutRows rows,
+      @Nullable Draft draft,
+      int drafted,
+      CompletableFuture<PutOutcome> done) {
     CompletableFuture<PutOutcome> committed = committer.put(info, rows.lend(), draft);
     committed.whenComplete(
         (outcome, failure) -> {

@@ -8,6 +8,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.FoundRows;
 import org.mesohub.segment.Merge;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
@@ -51,8 +52,16 @@ sealed interface PutRows extends AutoCloseable {
     public void close() {}
   }
 
-  /** Rows sorted in memory. */
-  record Sorted(VersionBatch batch) implements PutRows {
+  /**
+   * Rows sorted in memory.
+   *
+   * @param found what their last draft found in the store
+   */
+  record Sorted(VersionBatch batch, FoundRows found) implements PutRows {
+    Sorted(VersionBatch batch) {
+      this(batch, new FoundRows());
+    }
+
     @Override
     public long rows() {
       return batch.rows().rows();

@@ -146,7 +146,7 @@ public final class KnownKeys {
    */
   public void learn(CatalogueState at, Day day) {
     var ofDay = new OfDay(0);
-    if (read(at, day, ofDay, keysMax) >= 0) {
+    if (read(at, day, ofDay, dayKeysMax()) >= 0) {
       ofDay.version = at.dayVersion(day);
       learned.set(new Learned(day.epochDay(), ofDay));
     }
@@ -182,7 +182,7 @@ public final class KnownKeys {
   private boolean catchUp(CatalogueState basis, Day day, OfDay known) {
     DayEntry entry = basis.days().get(day);
     if (known.version == 0 && entry != null && entry.rows() > mayLearn) {
-      if (entry.rows() <= keysMax) {
+      if (entry.rows() <= dayKeysMax()) {
         largeDays.accept(day);
       }
       return false;
@@ -204,6 +204,11 @@ public final class KnownKeys {
           return --left[0] >= 0;
         });
     return left[0];
+  }
+
+  /** Room comes in powers of two: a day of more keys would be let go of as soon as it is known. */
+  private long dayKeysMax() {
+    return Long.highestOneBit(keysMax);
   }
 
   private void forget(Day day) {

@@ -113,6 +113,24 @@ class KnownKeysTest {
     }
   }
 
+  @Test
+  void a_day_is_learned_once_or_not_at_all_whatever_its_size() throws Exception {
+    int keysMax = 100;
+    try (var world = new IngestWorld()) {
+      for (int rows = 1; rows <= keysMax + 1; rows++) {
+        put(world, new Row("A", rows, 1));
+        var wanted = new ArrayList<Day>();
+        var known = new KnownKeys(world.engine, keysMax, 0, wanted::add);
+        for (int put = 0; put < 4; put++) {
+          int before = wanted.size();
+          known.maybeStored(world.state(), sorted(new Row("Z", 0, 1)));
+          wanted.stream().skip(before).forEach(day -> known.learn(world.state(), day));
+        }
+        assertThat(wanted).as("%d rows", rows).hasSize(rows <= 64 ? 1 : 0);
+      }
+    }
+  }
+
   private static void put(IngestWorld world, Row... rows) throws Exception {
     world
         .committer

@@ -17,19 +17,25 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Entries;
 import org.mesohub.catalog.RunBodies;
 import org.mesohub.catalog.RunRef;
+import org.mesohub.catalog.Tombstones;
 import org.mesohub.ingest.IngestWorld.Row;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.proto.internal.v1.DayDelta;
+import org.mesohub.proto.internal.v1.DeleteRows;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.RaiseFloor;
 import org.mesohub.query.Answer;
@@ -39,6 +45,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
+import org.mesohub.segment.Tombstone;
 
 /** Puts that are compared beside the committing thread count as if each had been alone. */
 class PutQueueTest {
@@ -131,6 +138,104 @@ class PutQueueTest {
           Entry.newBuilder().setRaiseFloor(RaiseFloor.newBuilder().setCommit(newest)));
       assertThat(world.state().floor()).isEqualTo(newest);
       assertThat(world.drafter.rebased(draft, world.state(), Long.MAX_VALUE)).isNull();
+    }
+  }
+
+  @Test
+  void a_put_that_is_repeated_while_it_waits_is_drafted_again_only_if_that_failed()
+      throws Exception {
+    var go = new CountDownLatch(1);
+    var drafted = new AtomicInteger();
+    PutInfo info = IngestWorld.info(new PutOptions.Token("client", 1), "s", "?");
+    try (var world = new IngestWorld();
+        var puts =
+            new PutQueue(
+                world.committer,
+                (same, rows) -> {
+                  held(go);
+                  return drafted.incrementAndGet() == 1 ? failed() : draft(world, rows);
+                },
+                Runnable::run,
+                PUTS)) {
+      var tries =
+          IntStream.range(0, 5).mapToObj(i -> puts.put(info, sorted(new Row("A", 0, 1)))).toList();
+      go.countDown();
+
+      assertThat(tries.get(0)).failsWithin(60, TimeUnit.SECONDS);
+      for (var later : tries.subList(1, tries.size())) {
+        assertThat(later.get(60, TimeUnit.SECONDS).stored()).isOne();
+      }
+      assertThat(puts.put(info, sorted(new Row("A", 0, 1))).get(60, TimeUnit.SECONDS).stored())
+          .isOne();
+      assertThat(drafted).hasValue(2);
+    }
+  }
+
+  @Test
+  void a_put_that_is_drafted_again_gets_what_a_first_draft_would() {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      var random = new Random(seed);
+      Row[] rows =
+          IntStream.range(0, 8)
+              .boxed()
+              .flatMap(i -> Stream.of(rows(random, random.nextInt(3))))
+              .toArray(Row[]::new);
+      PutRows again = sorted(rows);
+      try (var world = new IngestWorld()) {
+        for (int round = 0; round < PUTS; round++) {
+          for (int others = random.nextInt(3); others > 0; others--) {
+            commit(world, rows(random, random.nextInt(3)));
+          }
+          assertThat(draft(world, again))
+              .as("seed %d, round %d", seed, round)
+              .usingRecursiveComparison()
+              .comparingOnlyFields("body", "tallies")
+              .isEqualTo(draft(world, sorted(rows)));
+        }
+      }
+    }
+  }
+
+  @Test
+  void a_put_that_is_drafted_again_reads_no_chunk_for_keys_that_nobody_has_touched() {
+    try (var world = new IngestWorld()) {
+      var random = new Random(7);
+      Row[] many =
+          IntStream.range(0, 30_000)
+              .mapToObj(i -> new Row("S" + i % 100, i / 100, random.nextInt()))
+              .toArray(Row[]::new);
+      commit(world, many);
+      PutRows put = sorted(many[0], many[29_999], new Row("S0", 1_440, 1));
+      draft(world, put);
+      commit(world, new Row("S0", 1_440, 2));
+      assertThat(world.stored).isNotEmpty();
+      world.stored.clear();
+
+      assertThat(draft(world, put).tallies()).containsExactly(new PutTally(0, 2, 1, 2));
+    }
+  }
+
+  @Test
+  void a_put_that_is_drafted_again_stores_what_was_deleted_meanwhile() {
+    try (var world = new IngestWorld()) {
+      commit(world, new Row("A", 0, 1));
+      PutRows put = sorted(new Row("A", 0, 1));
+      assertThat(draft(world, put).tallies().get(0).unchanged()).isOne();
+      Day day = Day.of(IngestWorld.NOON);
+      var deletion =
+          DeleteRows.newBuilder()
+              .setTombstone(Tombstones.toProto(new Tombstone(0, day.range(), Set.of(), List.of())))
+              .addDays(
+                  DayDelta.newBuilder()
+                      .setEpochDay(day.epochDay())
+                      .setBasis(world.state().dayVersion(day))
+                      .setRows(-1)
+                      .setChanged(true))
+              .setDeleted(1);
+      assertThat(world.catalogue.propose(Entry.newBuilder().setDeleteRows(deletion)).hasDone())
+          .isTrue();
+
+      assertThat(draft(world, put).tallies().get(0).stored()).isOne();
     }
   }
 

@@ -1,0 +1,64 @@
+package org.mesohub.ingest;
+
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.mesohub.observation.Day;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the keys of large days, one day at a time, on a thread that no put waits for. It works a
+ * tenth of the time at most: days that do not fit beside each other are wanted again and again.
+ * Thread-safe.
+ */
+final class Learner {
+  private static final Logger LOG = LoggerFactory.getLogger(Learner.class);
+
+  /** How much longer than the work before it a rest is. */
+  private static final int REST_TIMES = 9;
+
+  private final Consumer<Day> learning;
+  private final LongSupplier nanoTime;
+  private boolean busy;
+  private long restedNanos;
+
+  /**
+   * @param learning reads a day; blocks
+   */
+  Learner(Consumer<Day> learning, LongSupplier nanoTime) {
+    this.learning = learning;
+    this.nanoTime = nanoTime;
+    this.restedNanos = nanoTime.getAsLong();
+  }
+
+  /** Begins with a day, unless it works or rests: the next put to that day wants it again. */
+  synchronized void want(Day day) {
+    if (!busy && nanoTime.getAsLong() - restedNanos >= 0) {
+      var thread = new Thread(() -> learn(day), "mesohub-learn");
+      thread.setDaemon(true);
+      thread.start();
+      busy = true;
+    }
+  }
+
+  synchronized boolean isBusy() {
+    return busy;
+  }
+
+  private void learn(Day day) {
+    long begin = nanoTime.getAsLong();
+    try {
+      learning.accept(day);
+    } catch (RuntimeException e) {
+      LOG.warn("the keys of {} could not be read; small puts to it take longer", day, e);
+    } finally {
+      rest(begin);
+    }
+  }
+
+  private synchronized void rest(long beginNanos) {
+    long now = nanoTime.getAsLong();
+    restedNanos = now + REST_TIMES * (now - beginNanos);
+    busy = false;
+  }
+}

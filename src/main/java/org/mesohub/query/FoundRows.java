@@ -1,0 +1,170 @@
+package org.mesohub.query;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.segment.Batches;
+import org.mesohub.segment.FoldedBatch;
+import org.mesohub.segment.FoldedCursor;
+import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.RowKey;
+import org.mesohub.segment.VersionBatch;
+
+/**
+ * The stored rows that one put was compared with. When others have committed some of its keys
+ * meanwhile, it is compared again with these and with what came since, not with its whole days: in
+ * that time others would come between once more. For one thread at a time.
+ */
+public final class FoundRows {
+  /** Rows of a put for which anything is kept, and rows that are kept for it. */
+  private static final int ROWS_MAX = 1 << 16;
+
+  /** Exactly what was stored of the put's keys at {@link #commit}, each once; null: not known. */
+  private @Nullable List<FoldedBatch> known;
+
+  private long commit;
+
+  /** Of the state that was compared with last. */
+  public long commit() {
+    return commit;
+  }
+
+  /** Has the next comparison read everything: necessary when rows may have been deleted. */
+  public void forget() {
+    known = null;
+  }
+
+  /**
+   * Compares the put with a pinned state. Blocks.
+   *
+   * @param at no older than that of the call before
+   * @param incoming sorted rows, the same in each call
+   */
+  public PutDiff.Result diff(QueryEngine engine, CatalogueState at, VersionBatch incoming) {
+    List<FoldedBatch> before = known;
+    forget();
+    var comparison = new Comparing(engine, at, incoming.rows());
+    int[] putOf = new int[incoming.rows().rows()];
+    try (FoldedCursor parts =
+        before == null ? comparison.all() : comparison.since(commit, before)) {
+      PutDiff.Result result = PutDiff.diff(incoming, putOf, 1, parts, comparison::merged);
+      known = comparison.kept;
+      commit = at.commit();
+      return result;
+    }
+  }
+
+  /** Reads for one comparison, and keeps what it gives. */
+  private static final class Comparing {
+    private final QueryEngine engine;
+    private final CatalogueState at;
+    private final ObservationBatch put;
+    private final List<Column> columns;
+
+    /** Null once it is too much. */
+    private @Nullable List<FoldedBatch> kept;
+
+    private long keptRows;
+
+    Comparing(QueryEngine engine, CatalogueState at, ObservationBatch put) {
+      this.engine = engine;
+      this.at = at;
+      this.put = put;
+      this.columns = put.columns().stream().map(ColumnVector::column).toList();
+      this.kept = put.rows() <= ROWS_MAX ? new ArrayList<>() : null;
+    }
+
+    FoldedCursor all() {
+      return keeping(List.of(), engine.storedParts(at, new KeyFilter(put), columns));
+    }
+
+    /** What was found at a commit, but anew for the keys that may have been stored after it. */
+    FoldedCursor since(long commit, List<FoldedBatch> before) {
+      Set<RowKey> untouched = keys(put);
+      List<Day> days = untouched.stream().map(key -> Day.of(key.timeMicros())).distinct().toList();
+      for (Day day : days) {
+        engine.forEachKey(
+            at,
+            day,
+            commit,
+            (station, time) -> {
+              untouched.remove(new RowKey(station, time));
+              return true;
+            });
+      }
+      ObservationBatch touched = those(put, row -> !untouched.contains(key(put, row)));
+      return keeping(
+          without(before, touched), engine.storedParts(at, new KeyFilter(touched), columns));
+    }
+
+    /** Whole rows of some keys, which take the place of their parts. */
+    FoldedCursor merged(ObservationBatch keys) {
+      if (kept != null) {
+        kept = without(kept, keys);
+        keptRows = kept.stream().mapToLong(batch -> batch.rows().rows()).sum();
+      }
+      return keeping(List.of(), engine.stored(at, new KeyFilter(keys), columns));
+    }
+
+    private FoldedCursor keeping(List<FoldedBatch> first, FoldedCursor then) {
+      Iterator<FoldedBatch> left = first.iterator();
+      return new FoldedCursor() {
+        @Override
+        public @Nullable FoldedBatch next() {
+          FoldedBatch batch = left.hasNext() ? left.next() : then.next();
+          if (batch != null && kept != null) {
+            kept.add(batch);
+            keptRows += batch.rows().rows();
+            kept = keptRows <= ROWS_MAX ? kept : null;
+          }
+          return batch;
+        }
+
+        @Override
+        public void close() {
+          then.close();
+        }
+      };
+    }
+  }
+
+  /** Flags are left out: no comparison looks at them. */
+  private static List<FoldedBatch> without(List<FoldedBatch> batches, ObservationBatch keys) {
+    Set<RowKey> gone = keys(keys);
+    var left = new ArrayList<FoldedBatch>();
+    for (FoldedBatch batch : batches) {
+      ObservationBatch rows = those(batch.rows(), row -> !gone.contains(key(batch.rows(), row)));
+      if (rows.rows() > 0) {
+        left.add(new FoldedBatch(rows, null));
+      }
+    }
+    return left;
+  }
+
+  private static ObservationBatch those(ObservationBatch rows, IntPredicate wanted) {
+    int[] picks = IntStream.range(0, rows.rows()).filter(wanted).toArray();
+    return picks.length == rows.rows() ? rows : Batches.gather(rows, picks, picks.length);
+  }
+
+  private static Set<RowKey> keys(ObservationBatch rows) {
+    var keys = new HashSet<RowKey>();
+    for (int row = 0; row < rows.rows(); row++) {
+      keys.add(key(rows, row));
+    }
+    return keys;
+  }
+
+  private static RowKey key(ObservationBatch rows, int row) {
+    return new RowKey(rows.stationAt(row), rows.timeMicros()[row]);
+  }
+}
