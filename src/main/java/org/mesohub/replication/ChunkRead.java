@@ -83,7 +83,7 @@ final class ChunkRead {
                 (found.future().isComplete()
                         ? Future.<byte[]>failedFuture("no longer wanted")
                         : Lane.attempt(() -> lane.replica().get(id, healing))
-                            .compose(this::verified))
+                            .compose(bytes -> verified(bytes, lane)))
                     .onComplete(
                         done -> {
                           vertx.cancelTimer(timer);
@@ -120,7 +120,10 @@ final class ChunkRead {
     }
   }
 
-  private Future<byte[]> verified(byte[] bytes) {
+  private Future<byte[]> verified(byte[] bytes, Lane from) {
+    if (from.replica() instanceof LocalChunks) { // its store has hashed these very bytes
+      return Future.succeededFuture(bytes);
+    }
     Future<Boolean> same =
         bytes.length <= VERIFY_INLINE_BYTES_MAX
             ? Future.succeededFuture(ChunkId.of(bytes).equals(id))
