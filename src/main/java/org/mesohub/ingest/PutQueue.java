@@ -22,6 +22,9 @@ final class PutQueue implements AutoCloseable {
   /** Times a put is drafted here; after that the committer does it, and nothing comes between. */
   private static final int DRAFTS_MAX = 3;
 
+  /** The same where another draft reads little, and costs less than holding up all other puts. */
+  private static final int CHEAP_DRAFTS_MAX = 10;
+
   private final Committer committer;
   private final BiFunction<PutInfo, PutRows, @Nullable Draft> drafter;
 
@@ -105,9 +108,10 @@ final class PutQueue implements AutoCloseable {
     try {
       (rows instanceof PutRows.Spilled ? longDrafts : drafts)
           .execute(() -> draftNow(info, rows, drafted, done));
-    } catch (RejectedExecutionException e) {
+    } catch (Throwable e) { // puts with the same token wait for this one
       rows.close();
-      done.completeExceptionally(Committer.shuttingDown());
+      done.completeExceptionally(
+          e instanceof RejectedExecutionException ? Committer.shuttingDown() : e);
     }
   }
 
@@ -115,13 +119,19 @@ final class PutQueue implements AutoCloseable {
       PutInfo info, PutRows rows, int drafted, CompletableFuture<PutOutcome> done) {
     Draft draft;
     try {
-      draft = drafted == DRAFTS_MAX ? null : drafter.apply(info, rows);
+      draft = drafted >= draftsMax(rows) ? null : drafter.apply(info, rows);
     } catch (Throwable e) { // whoever waits must hear of it, whatever it is
       rows.close();
       done.completeExceptionally(e);
       return;
     }
     commit(info, rows, draft, drafted, done);
+  }
+
+  private static int draftsMax(PutRows rows) {
+    return rows instanceof PutRows.Sorted sorted && sorted.found().isKnown()
+        ? CHEAP_DRAFTS_MAX
+        : DRAFTS_MAX;
   }
 
   private void commit(

@@ -39,6 +39,11 @@ public final class FoundRows {
     return commit;
   }
 
+  /** Whether the next comparison reads only what has come since. */
+  public boolean isKnown() {
+    return known != null;
+  }
+
   /** Has the next comparison read everything: necessary when rows may have been deleted. */
   public void forget() {
     known = null;

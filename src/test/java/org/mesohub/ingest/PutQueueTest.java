@@ -240,6 +240,28 @@ class PutQueueTest {
   }
 
   @Test
+  void a_put_that_is_always_overtaken_holds_up_the_others_only_after_ten_drafts() throws Exception {
+    var drafted = new AtomicInteger();
+    try (var world = new IngestWorld();
+        var puts =
+            new PutQueue(
+                world.committer,
+                (info, rows) -> {
+                  Draft draft = draft(world, rows);
+                  commit(world, new Row("A", 0, drafted.incrementAndGet()));
+                  return draft;
+                },
+                Runnable::run,
+                1)) {
+      var put = puts.put(IngestWorld.info(null, "s", "?"), sorted(new Row("A", 0, 1)));
+
+      assertThat(put.get(60, TimeUnit.SECONDS).corrected()).isOne();
+      assertThat(drafted).hasValue(10);
+      assertThat(shown(world)).isEqualTo(Map.of("A@0", 1));
+    }
+  }
+
+  @Test
   void no_more_puts_wait_than_may() throws Exception {
     var go = new CountDownLatch(1);
     try (var world = new IngestWorld();
