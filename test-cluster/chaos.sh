@@ -5,7 +5,9 @@
 # follower-alone leader-in-minority bridge flapping cut-80s slow-link disk-full no-room disk-read-only fsync-fails chunk-bit-flipped
 # log-bit-flipped folder-lost rolling-restart leader-ends-gently; none: just load.
 # --pause: mean milliseconds between two operations of a client (20). --big: one put in so many has 20,000 rows (100; 0: none).
+# --times random: those rows are of random minutes of one day, which is read whole for each such put (forward: each 5 min after the last).
 # --terms any: with no faults of its own, the leader may change all the same: somebody else breaks things (same).
+# MESOHUB_TEST_JVM: options of the nodes. Without it, on fewer than 4 cores, they run with -XX:TieredStopAtLevel=1.
 # MESOHUB_CHAOS_HEAP: memory of clients and checker (1g), for long runs of many clients.
 # Without a cluster it makes one of three nodes: as root with namespaces and small disks, and removes it when all was good.
 set -euo pipefail
@@ -16,16 +18,22 @@ words=()
 while [ $# -gt 0 ]; do
   case "$1" in
     --seed) seed=${2:?--seed wants a number} ;;
-    --minutes | --scenario | --writers | --readers | --pause | --big | --terms) words+=("${1#--}=${2:?$1 wants a value}") ;;
+    --minutes | --scenario | --writers | --readers | --pause | --big | --times | --terms) words+=("${1#--}=${2:?$1 wants a value}") ;;
     *) fail "'$1': see the head of this script" ;;
   esac
   shift 2
 done
+tool_tier=4
+if [ -z "${MESOHUB_TEST_JVM:-}" ] && [ "$(getconf _NPROCESSORS_ONLN)" -lt 4 ]; then
+  echo "fewer than 4 cores: clients, and nodes that start from now on, run without the JVM's second compiler; see README.md"
+  export MESOHUB_TEST_JVM="${jvm[*]} -XX:TieredStopAtLevel=1"
+  tool_tier=1
+fi
 made=0
 if [ ! -f "$run/cluster.env" ]; then
   made=1
   if [ "$(id -u)" -eq 0 ] && (need_tools) 2>/dev/null; then
-    "$here/up.sh" 3 --netns --disk 512m --archive
+    "$here/up.sh" 3 --netns --disk 1g --archive
   else
     "$here/up.sh" 3 --archive
   fi
@@ -41,7 +49,7 @@ for program in perl python3; do
 done
 # Runs where clients are; its child scripts find the namespaces from there too.
 code=0
-tool_tier=4 tool_heap=${MESOHUB_CHAOS_HEAP:-1g} java_tool org.mesohub.chaos.Chaos run="$run" scripts="$here" seed="$seed" netns="$netns" disk="$disk" programs="${programs[*]}" "${words[@]}" || code=$?
+tool_heap=${MESOHUB_CHAOS_HEAP:-1g} java_tool org.mesohub.chaos.Chaos run="$run" scripts="$here" seed="$seed" netns="$netns" disk="$disk" programs="${programs[*]}" "${words[@]}" || code=$?
 if [ "$made" = 1 ] && [ "$code" = 0 ]; then
   "$here/down.sh" --delete
 fi

@@ -74,8 +74,10 @@ case "$1" in
   flip-chunks)
     need_down
     # A chunk is a document {_id: its hash, b: its bytes, ...} in BSON.
-    perl -0777 -pi -e '$n = s/(_id\0A\0{3}[0-9a-f]{64}\0\x05b\0.{5})(.)/$1 . ($2 ^ "\1")/gse; warn "one bit of each of $n chunks\n"' \
-      "$data/mongo/store.mv" ;;
+    # In place: the disk may have no room for a copy.
+    perl -0777 -e 'open F, "+<:raw", $ARGV[0] or die "$ARGV[0]: $!\n"; $_ = <F>;
+      while (/_id\0A\0{3}[0-9a-f]{64}\0\x05b\0.{5}(.)/gs) { sysseek F, $-[1], 0 and syswrite F, $1 ^ "\1" or die "$!\n"; $n++ }
+      warn "one bit of each of ", $n + 0, " chunks\n"' "$data/mongo/store.mv" ;;
   scrub) mesohub scrub --now --this ;;
   compact) mesohub compact ;;
   flip-log) need_down; flip -name 'log_*' ;;

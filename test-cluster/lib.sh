@@ -93,7 +93,9 @@ inside() { if [ "${netns:-0}" = 1 ]; then ip netns exec mh-hub "$@"; else "$@"; 
 # Compiles the tools beside the tests when they are older than their sources, then runs one.
 java_tool() {
   build_tools
-  inside java -XX:TieredStopAtLevel=${tool_tier:-1} -Xmx${tool_heap:-256m} -XX:+UseSerialGC -cp "$run/classes:$run/mesohub.jar" "$@"
+  local options=("-XX:TieredStopAtLevel=${tool_tier:-1}" -XX:+UseSerialGC "-Xmx${tool_heap:-256m}")
+  [ ! -f "$run/mesohub.jsa" ] || options+=(-Xshare:auto -XX:SharedArchiveFile="$run/mesohub.jsa")
+  inside java "${options[@]}" -cp "$run/mesohub.jar:$run/classes" "$@"
 }
 
 build_tools() {

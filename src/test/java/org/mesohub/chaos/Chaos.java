@@ -91,7 +91,8 @@ final class Chaos {
         Integer.parseInt(option("writers", "4")),
         Integer.parseInt(option("readers", "4")),
         Integer.parseInt(option("pause", "20")),
-        Integer.parseInt(option("big", "100")));
+        Integer.parseInt(option("big", "100")),
+        option("times", "forward").equals("random"));
   }
 
   private void faults(int count, Watch watch, Load load, HistoryFile history) {

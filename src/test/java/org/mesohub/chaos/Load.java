@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import org.mesohub.cli.NodeConnection;
@@ -28,6 +29,11 @@ final class Load {
   private static final int FINAL_READ_KEYS = 48;
   private static final int RECENT = 32;
 
+  /** From one big put to the next, as a mesonet reports; and what a backfill spreads over. */
+  private static final int FEED_MINUTES = 5;
+
+  private static final int BACKFILL_MINUTES = 600;
+
   /** How long one put is tried before it counts as indeterminate. */
   private static final long PUT_PATIENCE_NANOS = 60_000_000_000L;
 
@@ -42,8 +48,10 @@ final class Load {
    *
    * @param pauseMillis of each client between two operations
    * @param bigOneIn one put in so many is big; 0: none
+   * @param backfill whether big puts go to random minutes of one day, and not forward in time
    */
-  record Plan(long seed, int writers, int readers, int pauseMillis, int bigOneIn) {
+  record Plan(
+      long seed, int writers, int readers, int pauseMillis, int bigOneIn, boolean backfill) {
     Plan {
       if (writers > WRITERS_MAX) {
         throw new IllegalArgumentException("at most " + WRITERS_MAX + " writers");
@@ -70,6 +78,7 @@ final class Load {
   private final List<Thread> threads = new ArrayList<>();
   private final AtomicLongArray recent = new AtomicLongArray(RECENT);
   private final LongAdder acknowledged = new LongAdder();
+  private final AtomicInteger feedMinute = new AtomicInteger();
   private volatile boolean stopping;
 
   Load(Plan plan, List<NodeConnection> nodes, HistoryFile history) {
@@ -151,9 +160,15 @@ final class Load {
     for (long sequence = 1; !stopping; sequence++) {
       long value = sequence * WRITERS_MAX + writer + 1;
       List<String> keys = keys(random, 1 + random.nextInt(KEYS_PER_PUT_MAX));
-      boolean big = plan.bigOneIn > 0 && random.nextInt(plan.bigOneIn) == 0;
+      boolean big = isBig(writer, random);
       List<PutRequest> messages =
-          rows.put(client, sequence, keys, value, big ? new Random(value) : null);
+          rows.put(
+              client,
+              sequence,
+              keys,
+              value,
+              big ? new Random(value) : null,
+              big ? minute(random) : 0);
       String token = client + "/" + sequence;
       boolean done = put("w" + writer, token, value, keys, messages, random);
       if (done) {
@@ -165,6 +180,18 @@ final class Load {
       keys.forEach(key -> recent.set(random.nextInt(RECENT), Integer.parseInt(key.substring(1))));
       pause(plan.pauseMillis / 2 + random.nextInt(plan.pauseMillis + 1));
     }
+  }
+
+  /**
+   * Every second writer makes the big puts of two. Were all of them busy with one, nobody would ask
+   * for an acknowledgement, and that would count as a pause of the cluster.
+   */
+  private boolean isBig(int writer, Random random) {
+    return plan.bigOneIn > 0 && writer % 2 == 0 && random.nextInt(plan.bigOneIn) < 2;
+  }
+
+  private int minute(Random random) {
+    return plan.backfill ? random.nextInt(BACKFILL_MINUTES) : feedMinute.addAndGet(FEED_MINUTES);
   }
 
   private boolean put(

@@ -21,7 +21,7 @@ import org.mesohub.cli.NodeConnection;
 /** The load and the checker of {@code test-cluster} with one real node that is killed amid puts. */
 @Tag("long")
 class LoadIT {
-  private static final Load.Plan PLAN = new Load.Plan(1, 3, 3, 10, 10);
+  private static final Load.Plan PLAN = new Load.Plan(1, 3, 3, 10, 10, true);
   private static final int PUTS = 20;
 
   /** Machines that test are busy. */

@@ -42,8 +42,15 @@ record Rows(String network) {
    * The messages of a put.
    *
    * @param filler not null: adds rows that nobody reads, many and random
+   * @param fillerMinute their time, after that of the first key
    */
-  List<PutRequest> put(String client, long sequence, List<String> keys, long value, Random filler) {
+  List<PutRequest> put(
+      String client,
+      long sequence,
+      List<String> keys,
+      long value,
+      Random filler,
+      int fillerMinute) {
     var header =
         PutHeader.newBuilder()
             .setSource("chaos")
@@ -57,7 +64,7 @@ record Rows(String network) {
       cells.forEach(column -> column.addUnscaled(value));
     }
     if (filler != null) {
-      long minute = START_US + filler.nextInt(600) * 60_000_000L;
+      long minute = START_US + fillerMinute * 60_000_000L;
       for (int i = 0; i < FILLER_ROWS; i++) {
         before = row(batch, FILLER, "F" + i, minute, before);
         cells.forEach(column -> column.addUnscaled(filler.nextInt(VALUES_BELOW)));

@@ -241,8 +241,11 @@ enum Scenario {
       // What was left of a put that failed may be there alone, and nobody could give it back.
       scripts.run("disk.sh", "compact", victim);
       strike("kill.sh", victim);
-      told.add("node " + victim + ": " + scripts.run("disk.sh", "flip-chunks", victim));
-      scripts.run("up.sh");
+      try {
+        told.add("node " + victim + ": " + scripts.run("disk.sh", "flip-chunks", victim));
+      } finally {
+        scripts.run("up.sh"); // else the next faults would meet a cluster of two
+      }
       long back = System.nanoTime();
       told.add(scripts.run("disk.sh", "scrub", victim));
       long millis = (System.nanoTime() - back) / 1_000_000;
