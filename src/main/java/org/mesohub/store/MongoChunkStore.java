@@ -150,7 +150,7 @@ final class MongoChunkStore implements ChunkStore {
             part ->
                 database
                     .present(COLLECTION, part)
-                    .onSuccess(hits -> hits.forEach(hex -> found.add(ChunkId.ofHex(hex))))
+                    .map(hits -> found.addAll(hits.stream().map(ChunkId::ofHex).toList()))
                     .mapEmpty())
         .map(found);
   }
