@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,9 @@ class HouseRulesTest {
   private static final Path MAIN = Path.of("src/main/java");
   private static final int LINES_MAX = 400;
   private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
+  private static final Pattern LISTENER = Pattern.compile("\\.onSuccess\\(");
+  private static final Pattern STEP =
+      Pattern.compile("\\s*\\.(map|mapEmpty|compose|transform|recover|otherwise|andThen)\\(");
 
   @Test
   void filesAreSmall() throws IOException {
@@ -56,6 +60,34 @@ class HouseRulesTest {
   @Test
   void nothingIsLeftUnfinished() throws IOException {
     assertThat(linesWith(UNFINISHED)).isEmpty();
+  }
+
+  /**
+   * A listener that is added to a future just when it completes may run before one that was added
+   * earlier: see "Futures" in docs/HACKING.md.
+   */
+  @Test
+  void noStepOfAFutureFollowsAMereListener() throws IOException {
+    List<String> wrong = new ArrayList<>();
+    for (Path file : sources()) {
+      String text = Files.readString(file);
+      Matcher listener = LISTENER.matcher(text);
+      while (listener.find()) {
+        if (STEP.matcher(text).region(closed(text, listener.end()), text.length()).lookingAt()) {
+          wrong.add(file + ":" + text.substring(0, listener.end()).lines().count());
+        }
+      }
+    }
+    assertThat(wrong).as("onSuccess where map is wanted").isEmpty();
+  }
+
+  /** Position after the parenthesis that closes the one before a position. */
+  private static int closed(String text, int from) {
+    int at = from;
+    for (int open = 1; open > 0; at++) {
+      open += text.charAt(at) == '(' ? 1 : text.charAt(at) == ')' ? -1 : 0;
+    }
+    return at;
   }
 
   private static List<String> linesWith(Pattern pattern) throws IOException {

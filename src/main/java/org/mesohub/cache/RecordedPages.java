@@ -53,13 +53,14 @@ final class RecordedPages implements Pages {
   public Future<@Nullable Page> next() {
     return pages
         .next()
-        .onSuccess(
+        .map(
             page -> {
               if (recording && page == null) {
                 finish();
               } else if (recording && page != null) {
                 add(page);
               }
+              return page;
             })
         .onFailure(failure -> drop());
   }

@@ -147,13 +147,14 @@ final class FederatedAnswer implements AnswerStream {
     for (int source : merge.wants()) {
       Future<@Nullable AnswerBatch> next = source(source).next();
       coming.add(
-          next.onSuccess(
+          next.map(
               batch -> {
                 if (batch == null) {
                   merge.end(source);
                 } else {
                   merge.give(source, batch);
                 }
+                return batch;
               }));
     }
     return coming.isEmpty() ? Future.succeededFuture() : Future.join(coming).mapEmpty();

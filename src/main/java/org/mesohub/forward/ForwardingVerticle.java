@@ -177,7 +177,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   private Future<?> meet(PeerLinks all, List<Peer> others) {
     return all.become(others)
-        .onSuccess(
+        .map(
             met -> {
               var lists = new PeerLists(vertx, settings.cluster(), all.clients());
               lister.set(
@@ -195,6 +195,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
               forwarder.set(
                   new Forwarder(
                       vertx, settings, workers, notes, copies, all.books(), all.clients()));
+              return met;
             });
   }
 

@@ -157,7 +157,11 @@ final class LatestSearch {
         .compose(
             answer ->
                 drain(answer, batch -> found(batch, answer.header().columns()))
-                    .onSuccess(read -> sources.include(answer.sources())))
+                    .map(
+                        read -> {
+                          sources.include(answer.sources());
+                          return read;
+                        }))
         .compose(read -> back(start));
   }
 

@@ -101,11 +101,12 @@ final class PeerAsk implements RowSource {
     book.waits();
     return first(ways)
         .recover(e -> mayRepeat(ways, e) ? repeat(ways) : Future.failedFuture(e))
-        .onSuccess(
+        .map(
             header -> {
               begun = true;
               columns = rows == null ? List.of() : rows.columns();
               book.answered();
+              return header;
             })
         .recover(
             e -> {

@@ -99,16 +99,27 @@ final class PeerLinks {
       Way known = gone.get(peer.cluster());
       if (known != null && known.book().peer().equals(peer)) {
         gone.remove(peer.cluster());
-        met = met.onSuccess(before -> next.put(peer.cluster(), known));
+        met =
+            met.map(
+                before -> {
+                  next.put(peer.cluster(), known);
+                  return before;
+                });
       } else {
         if (known != null) {
           known.leave().run(); // its name is taken by the new one
         }
-        met = met.compose(before -> meet(peer)).onSuccess(way -> next.put(peer.cluster(), way));
+        met =
+            met.compose(before -> meet(peer))
+                .map(
+                    way -> {
+                      next.put(peer.cluster(), way);
+                      return way;
+                    });
       }
     }
     return met.onFailure(e -> next.values().forEach(this::discard))
-        .onSuccess(
+        .map(
             all -> {
               ways = next;
               books = next.values().stream().map(Way::book).toList();
@@ -116,6 +127,7 @@ final class PeerLinks {
               next.forEach((cluster, way) -> called.put(cluster, way.client()));
               clients = Map.copyOf(called);
               gone.values().forEach(this::retire);
+              return all;
             });
   }
 

@@ -71,11 +71,12 @@ final class PeerLists {
             call.ask(client, method, message, waiting.millisUntilDeadline()),
             "its answer has not come")
         .map(read)
-        .onSuccess(
+        .map(
             list -> {
               book.answered();
               book.breaker().succeeded();
               book.ended(list.items().size(), true);
+              return list;
             })
         .recover(
             e -> {

@@ -121,10 +121,11 @@ final class PeerRows implements AskedRows, AnswerCall.Listener {
     }
     return opened
         .ask(query, patience.millisUntilDeadline(), this)
-        .onSuccess(
+        .map(
             answers -> {
               begun = true;
               more();
+              return answers;
             });
   }
 

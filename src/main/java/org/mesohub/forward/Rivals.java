@@ -54,7 +54,14 @@ final class Rivals {
     var begun = new ArrayList<Future<?>>();
     asked.forEach(ask -> begun.add(ask.begin()));
     if (own != null) {
-      begun.add(local.query(own).onSuccess(answer -> add(answer, cluster)));
+      begun.add(
+          local
+              .query(own)
+              .map(
+                  answer -> {
+                    add(answer, cluster);
+                    return answer;
+                  }));
     }
     return begun.isEmpty()
         ? Future.succeededFuture(this)

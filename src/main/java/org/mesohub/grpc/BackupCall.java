@@ -87,7 +87,13 @@ final class BackupCall {
       throw invalid("begin: a second one came; one begins the stream");
     }
     begun = true;
-    return node.backups().copy().onSuccess(this::opened).mapEmpty();
+    return node.backups()
+        .copy()
+        .map(
+            made -> {
+              opened(made);
+              return null;
+            });
   }
 
   private void opened(Backups.Copy opened) {

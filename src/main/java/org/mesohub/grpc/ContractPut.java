@@ -70,10 +70,11 @@ final class ContractPut {
     uuid = first.getMetaData().getUuid();
     return node.objects()
         .put(ContractObject.wanted(first, call.caller()))
-        .onSuccess(
+        .map(
             begun -> {
               object = begun;
               call.cleanup(begun::close);
+              return begun;
             });
   }
 

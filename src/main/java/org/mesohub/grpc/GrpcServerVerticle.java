@@ -152,10 +152,11 @@ public final class GrpcServerVerticle extends VerticleBase {
         .connectionHandler(guard.connections()::opened)
         .requestHandler(request -> handle(request, grpc, web))
         .listen(options.port() == 0 ? ANY_PORT : options.port(), options.host())
-        .onSuccess(
+        .map(
             open -> {
               server = open;
               LOG.debug("listening host={} port={}", options.host(), open.actualPort());
+              return open;
             });
   }
 

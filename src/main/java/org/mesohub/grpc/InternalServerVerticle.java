@@ -104,10 +104,11 @@ public final class InternalServerVerticle extends VerticleBase {
         .connectionHandler(guard.connections()::opened)
         .requestHandler(request -> handle(request, grpc))
         .listen(options.port(), options.host())
-        .onSuccess(
+        .map(
             open -> {
               server = open;
               LOG.debug("internal port host={} port={}", options.host(), open.actualPort());
+              return open;
             });
   }
 

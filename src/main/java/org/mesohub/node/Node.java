@@ -131,14 +131,14 @@ public final class Node {
   }
 
   private Future<?> startStore() {
-    return NodeStore.start(vertx, config).onSuccess(opened -> store = opened);
+    return NodeStore.start(vertx, config).map(opened -> store = opened);
   }
 
   private Future<?> startBus() {
     return membership == null
         ? Future.succeededFuture()
         : ClusterBus.start(identity.clusterId(), membership, config.cluster().tls())
-            .onSuccess(opened -> bus = opened);
+            .map(opened -> bus = opened);
   }
 
   private Future<?> startLog() {

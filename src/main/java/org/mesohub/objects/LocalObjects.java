@@ -116,7 +116,11 @@ public final class LocalObjects implements ObjectApi {
               return parts
                   .vertx()
                   .executeBlocking(() -> open(wanted, name), false)
-                  .onSuccess(upload -> uploads.opened(name, upload))
+                  .map(
+                      upload -> {
+                        uploads.opened(name, upload);
+                        return upload;
+                      })
                   .onFailure(failure -> uploads.leave(name));
             });
   }

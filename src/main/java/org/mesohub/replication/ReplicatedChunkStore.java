@@ -270,13 +270,13 @@ public final class ReplicatedChunkStore implements ChunkStore {
                         part ->
                             lane.replica()
                                 .present(part)
-                                .onSuccess(
+                                .map(
                                     here -> {
                                       synchronized (counts) {
                                         here.forEach(id -> counts.merge(id, 1, Integer::sum));
                                       }
-                                    })
-                                .mapEmpty()))
+                                      return null;
+                                    })))
             .map(
                 answered ->
                     counts.entrySet().stream()
@@ -311,13 +311,13 @@ public final class ReplicatedChunkStore implements ChunkStore {
                 lane ->
                     lane.replica()
                         .list(after, limit)
-                        .onSuccess(
+                        .map(
                             ids -> {
                               synchronized (union) {
                                 union.addAll(ids);
                               }
-                            })
-                        .mapEmpty())
+                              return null;
+                            }))
             .compose(
                 failures -> {
                   StoreException own = failures.get(lanes.members().selfId());
@@ -351,13 +351,14 @@ public final class ReplicatedChunkStore implements ChunkStore {
             .map(
                 lane ->
                     Lane.attempt(() -> question.apply(lane))
-                        .onFailure(
+                        .otherwise(
                             cause -> {
                               counters.failed(lane.id());
                               failures.put(lane.id(), Failures.of(cause));
+                              return null;
                             }))
             .toList();
-    return Future.join(answers).transform(ended -> Future.succeededFuture(failures));
+    return Future.all(answers).map(failures);
   }
 
   private static <T> Future<Void> oneByOne(List<T> parts, Function<T, Future<Void>> step) {

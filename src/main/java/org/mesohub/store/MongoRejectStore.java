@@ -104,8 +104,11 @@ final class MongoRejectStore implements RejectStore {
       List<String> part = ids.subList(from, Math.min(from + BATCH_MAX, ids.size()));
       done =
           done.compose(ended -> database.find(COLLECTION, part))
-              .onSuccess(found -> found.forEach(document -> rows.add(rejected(document))))
-              .mapEmpty();
+              .map(
+                  found -> {
+                    found.forEach(document -> rows.add(rejected(document)));
+                    return null;
+                  });
     }
     return done.map(
         ended ->
