@@ -119,7 +119,11 @@ final class ClusterSide implements AutoCloseable {
     this.repair =
         new Repair(store, new Repair.Settings(config.deadAfter(), REPAIR_BYTES_PER_SECOND));
     this.rounds = new RepairRounds(repair, membership, log, stats, store.counters());
-    this.surplus = new Surplus(store, local, catalogue::linearizable);
+    this.surplus =
+        new Surplus(
+            store,
+            local,
+            () -> leadership.isSelf() ? catalogue.linearizable() : leadership.caughtUp());
     this.nodes = new NodePeers(vertx, membership, config.tls(), ClusterInfo.ANSWER_MS);
     this.keeper =
         new MemberKeeper(

@@ -1,6 +1,7 @@
 package org.mesohub.node;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -9,6 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.mesohub.cluster.LeaderChange;
 import org.mesohub.cluster.Progress;
@@ -34,6 +36,11 @@ final class LogLeadership implements Leadership, StaleBound, AutoCloseable {
 
   /** Pause between two looks at how far the leader is, milliseconds. */
   private static final long AGE_MS = 500;
+
+  /** Longest wait for having caught up, and the pause between two looks at it, milliseconds. */
+  private static final long CATCH_UP_MS = 4_500;
+
+  private static final long LOOK_MS = 100;
 
   /**
    * A leader that took office.
@@ -131,15 +138,37 @@ final class LogLeadership implements Leadership, StaleBound, AutoCloseable {
 
   @Override
   public boolean within(Duration bound) {
-    if (isSelf()) {
-      return true;
-    }
+    return isSelf() || follows(bound);
+  }
+
+  /** Whether this node, which does not lead, has applied all that was committed so long ago. */
+  private boolean follows(Duration bound) {
     if (log.stopped().isDone()) {
       return false; // its last entry may be applied in part
     }
     noteAge();
     OptionalLong nanos = age.nanos(System.nanoTime());
     return nanos.isPresent() && nanos.getAsLong() + UNCERTAINTY.toNanos() <= bound.toNanos();
+  }
+
+  /**
+   * Completes when this node, which does not lead, has applied all that was committed before the
+   * call; that takes about three seconds, and it fails when it takes longer.
+   */
+  Future<Void> caughtUp() {
+    long called = System.nanoTime();
+    Promise<Void> done = Promise.promise();
+    long looking =
+        vertx.setPeriodic(
+            LOOK_MS,
+            id -> {
+              if (follows(Duration.ofNanos(System.nanoTime() - called))) {
+                done.tryComplete();
+              }
+            });
+    return done.future()
+        .timeout(CATCH_UP_MS, TimeUnit.MILLISECONDS)
+        .onComplete(ended -> vertx.cancelTimer(looking));
   }
 
   @Override

@@ -28,6 +28,10 @@ import org.slf4j.LoggerFactory;
  * that began last was told of as many copies as are wanted, and nobody who told it so has removed
  * his.
  *
+ * <p>Nor is one removed that is needed because others leave: after it tells nobody any more, this
+ * node finds out who the members are now. Of whoever is to leave later, repair looks for copies
+ * only then, and does not count this one.
+ *
  * <p>Whether a member is full does not count here: what belongs to it would go back and forth.
  */
 public final class Surplus {
@@ -43,7 +47,8 @@ public final class Surplus {
   private final LongAdder removed = new LongAdder();
 
   /**
-   * @param upToDate completes when this node knows who the members are now
+   * @param upToDate completes when this node knows who the members were when it was called, or are
+   *     since
    */
   public Surplus(ReplicatedChunkStore store, LocalChunks local, Supplier<Future<?>> upToDate) {
     this.store = store;
@@ -74,15 +79,12 @@ public final class Surplus {
   }
 
   private void remove(List<ChunkId> page) {
-    Map<ChunkId, List<Member>> elsewhere = elsewhere(page);
+    Set<ChunkId> elsewhere = elsewhere(page).keySet();
     if (elsewhere.isEmpty()) {
       return;
     }
     try {
-      Waiting.await(upToDate.get(), timeoutMs());
-      Map<ChunkId, List<Member>> now = elsewhere(elsewhere.keySet());
-      removed.add(
-          Waiting.await(local.release(now.keySet(), ids -> kept(ids, now)), 2 * timeoutMs()));
+      removed.add(Waiting.await(local.release(elsewhere, this::kept), 2 * timeoutMs()));
     } catch (StoreException e) {
       if (Thread.currentThread().isInterrupted()) {
         throw e;
@@ -108,6 +110,16 @@ public final class Surplus {
     return elsewhere;
   }
 
+  /** The ids that belong elsewhere by the latest that is agreed on, and are there. */
+  private Future<Set<ChunkId>> kept(Set<ChunkId> ids) {
+    return Lane.attempt(() -> upToDate.get().<Void>mapEmpty())
+        .compose(
+            known -> {
+              Map<ChunkId, List<Member>> now = elsewhere(ids);
+              return kept(now.keySet(), now);
+            });
+  }
+
   /** The ids that each of their members has; one that does not answer has nothing. */
   private Future<Set<ChunkId>> kept(Set<ChunkId> ids, Map<ChunkId, List<Member>> holders) {
     Map<String, Set<ChunkId>> wanted = new HashMap<>();
@@ -117,15 +129,15 @@ public final class Surplus {
       }
     }
     Map<String, Set<ChunkId>> present = new ConcurrentHashMap<>();
-    List<Future<Set<ChunkId>>> answers =
+    List<Future<?>> answers =
         store.replicas().stream()
             .filter(replica -> wanted.containsKey(replica.member().id()))
-            .map(
+            .<Future<?>>map(
                 replica -> {
                   String id = replica.member().id();
                   Set<ChunkId> asked = wanted.getOrDefault(id, Set.of());
                   return Lane.attempt(() -> replica.present(asked))
-                      .onSuccess(has -> present.put(id, has));
+                      .map(has -> present.put(id, has));
                 })
             .toList();
     return Future.join(answers)

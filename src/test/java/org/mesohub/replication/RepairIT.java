@@ -23,6 +23,7 @@ import org.mesohub.placement.Placement;
 import org.mesohub.placement.Roster;
 import org.mesohub.replication.ChunkCluster.Node;
 import org.mesohub.replication.Repair.Progress;
+import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
 
 /** What background work brings back. */
@@ -206,6 +207,38 @@ class RepairIT {
         assertThat(node.has(blob.id())).isEqualTo(belongsTo(node, blob));
       }
       assertThat(node.isWhole(onlyHere)).isTrue();
+    }
+  }
+
+  @Test
+  void aNodeCountsOnNobodyWhoLeavesWhileItRemovesCopies() throws Exception {
+    try (var cluster = new ChunkCluster(4, folder, TWO_COPIES)) {
+      Node node = cluster.nodes.get(0);
+      List<Blob> blobs = blobs(1, 60, 3_000);
+      for (Node each : cluster.nodes) {
+        await(each.database.put(blobs));
+      }
+      List<ChunkId> before = ids(blobs.stream().filter(blob -> !belongsTo(node, blob)).toList());
+      var roster = Roster.first(node.membership.now().all()).leaving("n4");
+      new Surplus(
+              node.store,
+              node.local,
+              () -> {
+                // Repair, which the leaving one waits for, must not count what is going to go.
+                Future<Set<ChunkId>> told = node.local.present(before);
+                node.membership.agreed(roster);
+                return told.map(
+                    present -> {
+                      assertThat(present).isEmpty();
+                      return present;
+                    });
+              })
+          .remove();
+
+      for (Blob blob : blobs) {
+        assertThat(node.has(blob.id())).isEqualTo(belongsTo(node, blob));
+      }
+      assertThat(blobs).anyMatch(blob -> before.contains(blob.id()) && belongsTo(node, blob));
     }
   }
 
