@@ -248,6 +248,7 @@ final class Ports {
                 .map(GrpcServerVerticle::deploymentID)
                 .filter(Objects::nonNull)
                 .distinct() // the instances share one deployment
+                .filter(vertx.deploymentIDs()::contains) // not one that failed to open the port
                 .map(vertx::undeploy)
                 .toList())
         .onComplete(closed -> results.close());

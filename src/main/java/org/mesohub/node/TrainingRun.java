@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
@@ -24,6 +25,12 @@ public final class TrainingRun {
   private static final int NODES = 3;
   private static final int PORTS = 4;
   private static final long PATIENCE_MS = 120_000;
+
+  /** Ports below those that systems give to connections. */
+  private static final int PORT_FIRST = 20_000;
+
+  private static final int PORT_END = 30_000;
+  private static final int PORT_TRIES = 1_000;
 
   private TrainingRun() {}
 
@@ -56,9 +63,13 @@ public final class TrainingRun {
       Blocking.await(Rehearsal.perform(client, port, "second"), PATIENCE_MS, "more rows");
       ChangeOfLeaders.play(vertx, stage);
     } finally {
+      // Where one has failed to start, another one may wait for it for ever.
       Blocking.await(
           Future.join(
-              nodes.stream().map(node -> node.compose(Node::close).otherwiseEmpty()).toList()),
+              nodes.stream()
+                  .filter(Future::succeeded)
+                  .map(node -> node.result().close().otherwiseEmpty())
+                  .toList()),
           PATIENCE_MS,
           "the end of the others");
     }
@@ -96,18 +107,28 @@ public final class TrainingRun {
     return members;
   }
 
-  /** Held all at once, so that none is given twice. */
+  /** Not left to the system: it would give these to the connections that the nodes open, too. */
   private static List<Integer> freePorts() throws IOException {
-    List<ServerSocket> held = new ArrayList<>();
-    try {
-      for (int i = 0; i < NODES * PORTS; i++) {
-        held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-      }
-      return held.stream().map(ServerSocket::getLocalPort).toList();
-    } finally {
-      for (ServerSocket socket : held) {
-        socket.close();
-      }
+    List<Integer> ports =
+        ThreadLocalRandom.current()
+            .ints(PORT_TRIES, PORT_FIRST, PORT_END)
+            .distinct()
+            .filter(TrainingRun::isFree)
+            .limit(NODES * PORTS)
+            .boxed()
+            .toList();
+    if (ports.size() < NODES * PORTS) {
+      throw new IOException(
+          "too few ports of loopback from %d to %d are free".formatted(PORT_FIRST, PORT_END));
+    }
+    return ports;
+  }
+
+  private static boolean isFree(int port) {
+    try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    } catch (IOException taken) {
+      return false;
     }
   }
 }
