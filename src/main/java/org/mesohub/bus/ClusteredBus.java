@@ -153,6 +153,7 @@ public final class ClusteredBus {
         peer ->
             options
                 .setSsl(true)
+                .setSslEngineOptions(PeerTls.engine())
                 .setClientAuth(ClientAuth.REQUIRED)
                 .setKeyCertOptions(peer.identity())
                 .setTrustOptions(peer.trust()));

@@ -1,5 +1,6 @@
 package org.mesohub.replication;
 
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -212,6 +213,7 @@ public final class Repair {
       }
     }
     batches.forEach(this::send);
+    batches.forEach(this::settle);
     progress = progress.left(wanting.size());
   }
 
@@ -269,31 +271,44 @@ public final class Repair {
     }
   }
 
-  /** Gives a member what was read for it: one sync there for all of it. */
+  /**
+   * Gives a member what was read for it: one sync there for all of it. The next batch is read
+   * meanwhile.
+   */
   private void send(Member member, Batch batch) {
-    try {
-      Waiting.await(store.copy(member, List.copyOf(batch.chunks)), timeoutMs());
-      progress = progress.gave(batch.chunks.size());
-      copies.add(batch.chunks.size());
-      batch.chunks.forEach(
-          chunk -> wanting.computeIfPresent(chunk.id(), (id, n) -> n == 1 ? null : n - 1));
-    } catch (StoreException e) {
-      stopIfInterrupted(e);
-      left.add(member.id());
-      LOG.warn(
-          "{} chunks could not be copied to {}: {}",
-          batch.chunks.size(),
-          member.id(),
-          e.getMessage());
-    }
+    settle(member, batch);
+    List<Blob> chunks = List.copyOf(batch.chunks);
+    batch.sent = chunks.stream().map(Blob::id).toList();
+    batch.stored = Lane.attempt(() -> store.copy(member, chunks));
     throttle.done(batch.bytes);
     batch.clear();
   }
 
-  /** Chunks on their way to one member, as many as a message takes. */
+  /** Waits for what was sent to a member last. */
+  private void settle(Member member, Batch batch) {
+    List<ChunkId> sent = batch.sent;
+    if (sent.isEmpty()) {
+      return;
+    }
+    batch.sent = List.of();
+    try {
+      Waiting.await(batch.stored, timeoutMs());
+      progress = progress.gave(sent.size());
+      copies.add(sent.size());
+      sent.forEach(chunk -> wanting.computeIfPresent(chunk, (id, n) -> n == 1 ? null : n - 1));
+    } catch (StoreException e) {
+      stopIfInterrupted(e);
+      left.add(member.id());
+      LOG.warn("{} chunks could not be copied to {}: {}", sent.size(), member.id(), e.getMessage());
+    }
+  }
+
+  /** Chunks for one member, as many as a message takes, and those that are on their way to it. */
   private static final class Batch {
     private final List<Blob> chunks = new ArrayList<>();
     private long bytes;
+    private List<ChunkId> sent = List.of();
+    private Future<Void> stored = Future.succeededFuture();
 
     boolean takes(int more) {
       return bytes + more <= ReplicationLimits.BATCH_BYTES_MAX

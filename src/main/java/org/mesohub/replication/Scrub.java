@@ -2,6 +2,8 @@ package org.mesohub.replication;
 
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -38,6 +40,9 @@ public final class Scrub implements AutoCloseable {
   /** Rate at which chunks are read, bytes a second. */
   private static final long BYTES_PER_SECOND = 16L << 20;
 
+  /** Chunks that are being fetched at once: each waits for another node, and for a sync. */
+  private static final int HEALING_MAX = 8;
+
   private static final int PAGE = 256;
   private static final long TIMEOUT_MS = 60_000;
 
@@ -58,6 +63,7 @@ public final class Scrub implements AutoCloseable {
           });
   private volatile Outcome outcome = new Outcome(0, 0, 0, 0);
   private Outcome total = outcome;
+  private final Deque<Future<Boolean>> healing = new ArrayDeque<>();
   private int unread;
   private int unreadInRow;
   private volatile Rounds rounds = new Rounds(0, false, "");
@@ -178,11 +184,13 @@ public final class Scrub implements AutoCloseable {
   private String readAll() {
     unread = 0;
     unreadInRow = 0;
+    healing.clear();
     byte[] hash = new byte[ChunkId.BYTES];
     ThreadLocalRandom.current().nextBytes(hash);
     ChunkId first = ChunkId.ofHash(hash);
     readBetween(first, null);
     readBetween(null, first);
+    awaitHealing(0);
     return unread == 0 ? "" : unread + " chunks could not be read: see the log, check the disk";
   }
 
@@ -215,18 +223,23 @@ public final class Scrub implements AutoCloseable {
     } catch (StoreException e) {
       if (e.reason() == Reason.CORRUPT) {
         LOG.warn("{}", e.getMessage());
-        boolean healed = isHealed(() -> heal.apply(id));
-        outcome =
-            new Outcome(
-                before.chunks + 1,
-                before.bytes,
-                before.corrupt + 1,
-                before.healed + (healed ? 1 : 0));
+        outcome = before.plus(new Outcome(1, 0, 1, 0));
+        healing.add(Lane.attempt(() -> heal.apply(id)));
+        awaitHealing(HEALING_MAX - 1);
       } else if (e.reason() != Reason.NOT_FOUND) {
         passBy(id, e);
       } else if (isHealed(() -> restored(id))) {
         outcome =
             new Outcome(before.chunks + 1, before.bytes, before.corrupt + 1, before.healed + 1);
+      }
+    }
+  }
+
+  /** Waits until so many chunks at most are being healed, and counts those that are. */
+  private void awaitHealing(int left) {
+    while (healing.size() > left) {
+      if (isHealed(healing::remove)) {
+        outcome = outcome.plus(new Outcome(0, 0, 0, 1));
       }
     }
   }

@@ -1,23 +1,39 @@
 package org.mesohub.replication;
 
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
 /** Keeps background work to a rate: whoever did some waits until that much was due. */
 final class Throttle {
   private final long bytesPerSecond;
-  private long dueNanos = System.nanoTime();
+  private final LongSupplier clockNanos;
+  private final LongConsumer sleepNanos;
+  private long dueNanos;
 
   Throttle(long bytesPerSecond) {
+    this(bytesPerSecond, System::nanoTime, Waiting::sleep);
+  }
+
+  Throttle(long bytesPerSecond, LongSupplier clockNanos, LongConsumer sleepNanos) {
     if (bytesPerSecond < 1) {
       throw new IllegalArgumentException("a rate is positive, got " + bytesPerSecond);
     }
     this.bytesPerSecond = bytesPerSecond;
+    this.clockNanos = clockNanos;
+    this.sleepNanos = sleepNanos;
+    this.dueNanos = clockNanos.getAsLong();
   }
 
-  /** Waits for what has been done to be due; pauses before do not count. */
+  /**
+   * Waits for what has been done to be due. The time that it took counts; what is left of a longer
+   * pause before it is not saved up.
+   */
   void done(long bytes) {
-    long now = System.nanoTime();
-    dueNanos = Math.max(dueNanos, now) + nanos(bytes, bytesPerSecond);
-    if (dueNanos - now > 0) {
-      Waiting.sleep(dueNanos - now);
+    long now = clockNanos.getAsLong();
+    long wait = Math.max(0, dueNanos + nanos(bytes, bytesPerSecond) - now);
+    dueNanos = now + wait;
+    if (wait > 0) {
+      sleepNanos.accept(wait);
     }
   }
 

@@ -4,9 +4,12 @@ import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.ClientOptionsBase;
+import io.vertx.core.net.JdkSSLEngineOptions;
 import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.OpenSSLEngineOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.SSLEngineOptions;
 import java.nio.file.Path;
 import java.util.Set;
 
@@ -27,6 +30,7 @@ public record PeerTls(Path certificate, Path key, Path authority) {
   public void secure(ClientOptionsBase options) {
     options
         .setSsl(true)
+        .setSslEngineOptions(engine())
         .setKeyCertOptions(new PemIdentity(certificate, key))
         .setTrustOptions(trust())
         .setEnabledSecureTransportProtocols(PROTOCOLS);
@@ -39,6 +43,7 @@ public record PeerTls(Path certificate, Path key, Path authority) {
   public void secure(NetServerOptions options) {
     options
         .setSsl(true)
+        .setSslEngineOptions(engine())
         .setKeyCertOptions(new PemIdentity(certificate, key))
         .setTrustOptions(trust())
         .setClientAuth(ClientAuth.REQUIRED)
@@ -46,6 +51,16 @@ public record PeerTls(Path certificate, Path key, Path authority) {
     if (options instanceof HttpServerOptions http) {
       http.setUseAlpn(true);
     }
+  }
+
+  /**
+   * BoringSSL where its library loads, else the JDK's. That one is as quick only once the second
+   * compiler has been over it, and nodes copy most when they have just started.
+   */
+  public static SSLEngineOptions engine() {
+    return OpenSSLEngineOptions.isAvailable()
+        ? new OpenSSLEngineOptions()
+        : new JdkSSLEngineOptions();
   }
 
   /** Throws IllegalStateException with what is wrong unless the key is the certificate's. */
