@@ -48,6 +48,12 @@ final class Drafter {
    */
   private static final long HEAP_BYTES_PER_KNOWN_KEY = 256;
 
+  /**
+   * Up to so many keys are read merged at once: little is merged for them, and a key that was
+   * corrected before would be read twice otherwise.
+   */
+  private static final int MERGED_KEYS_MAX = 128;
+
   private final QueryEngine engine;
   private final ChunkStore store;
   private final Leases leases;
@@ -308,8 +314,12 @@ final class Drafter {
       ObservationBatch rows = incoming.rows();
       days.incoming(rows);
       List<Column> columns = rows.columns().stream().map(ColumnVector::column).toList();
+      var filter = new KeyFilter(asked);
       PutDiff.Result diff;
-      try (FoldedCursor parts = engine.storedParts(basis, new KeyFilter(asked), columns)) {
+      try (FoldedCursor parts =
+          asked.rows() <= MERGED_KEYS_MAX
+              ? engine.stored(basis, filter, columns)
+              : engine.storedParts(basis, filter, columns)) {
         diff =
             PutDiff.diff(
                 incoming,

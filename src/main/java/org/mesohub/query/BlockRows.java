@@ -24,6 +24,9 @@ final class BlockRows implements Cells {
   private int @Nullable [] origin;
   private boolean @Nullable [] keep;
 
+  /** The rows in question, as long as nobody has asked for {@link #keep}; null for all. */
+  private int @Nullable [] only;
+
   BlockRows(OpenSlice slice, int index) {
     this.slice = slice;
     this.index = index;
@@ -44,6 +47,11 @@ final class BlockRows implements Cells {
     return station == null ? station = block.station() : station;
   }
 
+  /** Of some rows; null for all. */
+  int[] station(int @Nullable [] picks) {
+    return picks == null ? station() : block.station(picks);
+  }
+
   @Override
   public StationKey stationAt(int row) {
     return slice.chunk().stations().get(station()[row]);
@@ -56,9 +64,23 @@ final class BlockRows implements Cells {
     return timeMicros;
   }
 
+  /** Of some rows; null for all. */
+  long[] timeMicros(int @Nullable [] picks) {
+    if (picks == null) {
+      return timeMicros();
+    }
+    PackedLongs packed = timeMicros == null ? packedTimes() : null;
+    return packed == null ? Picks.gather(timeMicros(), picks) : packed.gather(picks);
+  }
+
+  private @Nullable PackedLongs packedTimes() {
+    DecodedChunk decoded = slice.decoded();
+    return decoded == null ? null : decoded.times(index);
+  }
+
   private long[] decodeTimes() {
     DecodedChunk decoded = slice.decoded();
-    PackedLongs packed = decoded == null ? null : decoded.times(index);
+    PackedLongs packed = packedTimes();
     if (packed != null) {
       return packed.unpack();
     }
@@ -71,6 +93,25 @@ final class BlockRows implements Cells {
 
   int[] origin() {
     return origin == null ? origin = block.origin() : origin;
+  }
+
+  /** Of some rows; null for all. */
+  int[] origin(int @Nullable [] picks) {
+    if (picks == null) {
+      return origin();
+    }
+    if (slice.origins().list().size() == 1) {
+      return new int[picks.length];
+    }
+    DecodedChunk decoded = slice.decoded();
+    PackedLongs packed = decoded == null || origin != null ? null : decoded.origins(index);
+    if (packed != null) {
+      return Picks.toInts(packed.gather(picks));
+    }
+    if (decoded != null && slice.keeps() && slice.hasFewStations()) {
+      decoded.keepOrigins(index, origin());
+    }
+    return Picks.gather(origin(), picks);
   }
 
   /** The cells of a column; null when the chunk has no such column or the block no such cell. */
@@ -124,13 +165,24 @@ final class BlockRows implements Cells {
   boolean[] keep() {
     if (keep == null) {
       keep = new boolean[rows];
-      Arrays.fill(keep, true);
+      if (only == null) {
+        Arrays.fill(keep, true);
+      } else {
+        for (int row : only) {
+          keep[row] = true;
+        }
+      }
     }
     return keep;
   }
 
+  /** Leaves some rows in question, ascending; before any other narrowing. */
+  void keepOnly(int[] picks) {
+    only = picks.length == rows ? null : picks;
+  }
+
   /** Positions of the rows kept; null when all are. */
   int @Nullable [] picks() {
-    return Picks.of(keep, rows);
+    return keep == null ? only : Picks.of(keep, rows);
   }
 }

@@ -41,6 +41,9 @@ public interface ChunkSource {
    */
   default void prefetch(List<ChunkId> ids) {}
 
+  /** Says that these chunks are not likely to be asked for again. */
+  default void forget(List<ChunkId> ids) {}
+
   /** {@link #prefetch} for manifests. */
   default void prefetchManifests(List<ChunkId> ids) {}
 }

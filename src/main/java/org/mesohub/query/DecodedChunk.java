@@ -17,6 +17,7 @@ public final class DecodedChunk {
   private final int columns;
   private final AtomicReferenceArray<@Nullable PackedColumn> cells;
   private final AtomicReferenceArray<@Nullable PackedLongs> times;
+  private final AtomicReferenceArray<@Nullable PackedLongs> origins;
   private final AtomicReferenceArray<@Nullable KeyPrints> prints;
   private final IntConsumer onGrowth;
   private volatile @Nullable HourStations hours;
@@ -29,6 +30,7 @@ public final class DecodedChunk {
     this.columns = chunk.columns().size();
     this.cells = new AtomicReferenceArray<>(chunk.blocks() * columns);
     this.times = new AtomicReferenceArray<>(chunk.blocks());
+    this.origins = new AtomicReferenceArray<>(chunk.blocks());
     this.prints = new AtomicReferenceArray<>(chunk.blocks());
     this.onGrowth = onGrowth;
   }
@@ -39,6 +41,18 @@ public final class DecodedChunk {
 
   @Nullable PackedLongs times(int block) {
     return times.get(block);
+  }
+
+  @Nullable PackedLongs origins(int block) {
+    return origins.get(block);
+  }
+
+  /** Keeps which origin each row of a block has. */
+  void keepOrigins(int block, int[] origin) {
+    PackedLongs packed = PackedLongs.ofIndexes(origin);
+    if (origins.compareAndSet(block, null, packed)) {
+      onGrowth.accept(packed.bytes());
+    }
   }
 
   @Nullable KeyPrints prints(int block) {

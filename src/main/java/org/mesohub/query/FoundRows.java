@@ -98,14 +98,16 @@ public final class FoundRows {
       Set<RowKey> untouched = keys(put);
       List<Day> days = untouched.stream().map(key -> Day.of(key.timeMicros())).distinct().toList();
       for (Day day : days) {
-        engine.forEachKey(
-            at,
-            day,
-            commit,
-            (station, time) -> {
-              untouched.remove(new RowKey(station, time));
-              return true;
-            });
+        engine
+            .keys()
+            .forEach(
+                at,
+                day,
+                commit,
+                (station, time) -> {
+                  untouched.remove(new RowKey(station, time));
+                  return true;
+                });
       }
       ObservationBatch touched = those(put, row -> !untouched.contains(key(put, row)));
       return keeping(

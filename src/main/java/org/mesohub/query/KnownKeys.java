@@ -15,6 +15,10 @@ import org.mesohub.segment.Batches;
  * The keys stored in the days that small puts go to, as hashes: tells of a new key that it is new,
  * however many runs its day has. What is known of a day is of one version of it and includes all
  * keys then stored, perhaps some deleted since. For one thread, but for {@link #learn}.
+ *
+ * <p>Most puts go forward in time, and need no key from before. So a day may have a <i>horizon</i>,
+ * up to which any key is taken for stored: it begins with the one that its manifests tell, and gets
+ * one when its hashes have to make room. Keys are read only when a put has rows up to the horizon.
  */
 public final class KnownKeys {
   /**
@@ -22,12 +26,29 @@ public final class KnownKeys {
    * of a million keys one new key in 4,000 is taken for a known one, and looked for in vain.
    */
   private static final class OfDay {
+    static final int TABLE_MIN = 32;
+
     long version;
     int count;
-    int[] table = new int[32];
+    int[] table = new int[TABLE_MIN];
 
-    OfDay(long version) {
+    /** Keys up to this time need not be in the table; Long.MIN_VALUE when all are. */
+    long horizonMicros;
+
+    /** No key is later. */
+    long latestMicros;
+
+    OfDay(long version, long horizonMicros) {
       this.version = version;
+      this.horizonMicros = horizonMicros;
+      this.latestMicros = horizonMicros;
+    }
+
+    /** Makes room: all that is known so far goes behind the horizon. */
+    void shed() {
+      table = new int[TABLE_MIN];
+      count = 0;
+      horizonMicros = latestMicros;
     }
 
     /** Keys there is room for: what counts, as many days may have a key or two. */
@@ -86,8 +107,8 @@ public final class KnownKeys {
   private long mayLearn;
 
   /**
-   * @param keysMax most keys there is room for at once, 8 bytes each; days used longest ago go
-   *     first
+   * @param keysMax most keys there is room for at once, 8 bytes each; those of days used longest
+   *     ago go first
    * @param rowsMax rows that one call reads, all together: neither a large day nor a few rows of
    *     many days may keep the thread
    * @param largeDays told, with each put, of a day that {@link #learn} should be called for
@@ -104,17 +125,23 @@ public final class KnownKeys {
     mayLearn = Math.min(rowsMax, keysMax);
     var picks = new int[rows.rows()];
     int picked = 0;
-    Day day = null;
-    OfDay known = null;
-    for (int row = 0; row < picks.length; row++) {
-      long time = rows.timeMicros()[row];
-      if (day == null || Day.epochDayOf(time) != day.epochDay()) {
-        day = Day.of(time);
-        known = at(basis, day);
+    long[] time = rows.timeMicros();
+    for (int row = 0; row < picks.length; ) {
+      Day day = Day.of(time[row]);
+      int end = row;
+      long earliest = Long.MAX_VALUE;
+      for (; end < picks.length && Day.epochDayOf(time[end]) == day.epochDay(); end++) {
+        earliest = Math.min(earliest, time[end]);
       }
-      if (known == null || known.has(hash(rows.stationAt(row), time))) {
-        picks[picked++] = row;
+      OfDay known = at(basis, day, earliest);
+      for (; row < end; row++) {
+        if (time[row] <= known.horizonMicros
+            || (time[row] <= known.latestMicros
+                && known.has(hash(rows.stationAt(row), time[row])))) {
+          picks[picked++] = row;
+        }
       }
+      trim();
     }
     return picked == picks.length ? rows : Batches.gather(rows, picks, picked);
   }
@@ -133,6 +160,7 @@ public final class KnownKeys {
                 for (int i = 0; i < added.count(); i++) {
                   known.add(fold(added.hash(i)));
                 }
+                known.latestMicros = Math.max(known.latestMicros, added.latestMicros());
                 known.version = commit;
                 keys += known.room() - before;
               }
@@ -145,64 +173,80 @@ public final class KnownKeys {
    * seconds. The state must be pinned.
    */
   public void learn(CatalogueState at, Day day) {
-    var ofDay = new OfDay(0);
+    var ofDay = new OfDay(0, Long.MIN_VALUE);
     if (read(at, day, ofDay, dayKeysMax()) >= 0) {
       ofDay.version = at.dayVersion(day);
       learned.set(new Learned(day.epochDay(), ofDay));
     }
   }
 
-  private @Nullable OfDay at(CatalogueState basis, Day day) {
-    long version = basis.dayVersion(day);
-    OfDay known = days.get(day.epochDay());
-    if (known != null && known.version == version) {
-      return known;
+  /** What is known of a day as a state has it, from some time on if that can be had. */
+  private OfDay at(CatalogueState basis, Day day, long fromMicros) {
+    OfDay known = best(day);
+    if (known == null || !catchUp(basis, day, known)) {
+      known = new OfDay(basis.dayVersion(day), engine.keys().latestMicros(basis, day));
     }
-    Learned news = learned.get();
-    if (news != null && news.epochDay == day.epochDay()) {
-      learned.compareAndSet(news, null);
-      if (known == null || known.version < news.keys.version) {
-        known = news.keys;
-      }
-    }
-    forget(day);
-    if (known == null || known.version > version || !catchUp(basis, day, known)) {
-      known = new OfDay(0);
-      if (!catchUp(basis, day, known)) {
-        return null;
-      }
+    if (fromMicros <= known.horizonMicros) {
+      OfDay whole = whole(basis, day);
+      known = whole == null ? known : whole;
     }
     days.put(day.epochDay(), known);
     keys += known.room();
-    trim();
     return known;
   }
 
-  /** Reads what a day got since it was known; false when that is too much. */
-  private boolean catchUp(CatalogueState basis, Day day, OfDay known) {
+  /** Takes out what is known of a day, or what was learned of it if that is worth more. */
+  private @Nullable OfDay best(Day day) {
+    OfDay known = days.remove(day.epochDay());
+    keys -= known == null ? 0 : known.room();
+    Learned news = learned.get();
+    if (news == null || news.epochDay != day.epochDay()) {
+      return known;
+    }
+    learned.compareAndSet(news, null);
+    boolean isBetter =
+        known == null || known.horizonMicros > Long.MIN_VALUE || known.version < news.keys.version;
+    return isBetter ? news.keys : known;
+  }
+
+  /** All keys of a day; null when they are too many to be read now. */
+  private @Nullable OfDay whole(CatalogueState basis, Day day) {
     DayEntry entry = basis.days().get(day);
-    if (known.version == 0 && entry != null && entry.rows() > mayLearn) {
+    if (entry != null && entry.rows() > mayLearn) {
       if (entry.rows() <= dayKeysMax()) {
         largeDays.accept(day);
       }
-      return false;
+      return null;
+    }
+    var all = new OfDay(0, Long.MIN_VALUE);
+    return catchUp(basis, day, all) ? all : null;
+  }
+
+  /** Reads what a day got since it was known; false when that is too much, or the day went. */
+  private boolean catchUp(CatalogueState basis, Day day, OfDay known) {
+    long version = basis.dayVersion(day);
+    if (known.version >= version) {
+      return known.version == version;
     }
     mayLearn = read(basis, day, known, mayLearn);
-    known.version = basis.dayVersion(day);
+    known.version = version;
     return mayLearn >= 0;
   }
 
   /** Adds what came after the version known; gives how many rows less than allowed it were. */
   private long read(CatalogueState at, Day day, OfDay known, long rowsMax) {
     var left = new long[] {rowsMax};
-    engine.forEachKey(
-        at,
-        day,
-        known.version,
-        (station, time) -> {
-          known.add(hash(station, time));
-          return --left[0] >= 0;
-        });
+    engine
+        .keys()
+        .forEach(
+            at,
+            day,
+            known.version,
+            (station, time) -> {
+              known.add(hash(station, time));
+              known.latestMicros = Math.max(known.latestMicros, time);
+              return --left[0] >= 0;
+            });
     return left[0];
   }
 
@@ -211,14 +255,18 @@ public final class KnownKeys {
     return Long.highestOneBit(keysMax);
   }
 
-  private void forget(Day day) {
-    OfDay old = days.remove(day.epochDay());
-    keys -= old == null ? 0 : old.room();
-  }
-
-  /** Lets the days go that were used longest ago. */
+  /** Lets the hashes of the days go that were used longest ago, and then such days themselves. */
   private void trim() {
     var oldest = days.values().iterator();
+    while (keys > keysMax && oldest.hasNext()) {
+      OfDay day = oldest.next();
+      if (day.table.length > OfDay.TABLE_MIN) {
+        keys -= day.room();
+        day.shed();
+        keys += day.room();
+      }
+    }
+    oldest = days.values().iterator();
     while (keys > keysMax && oldest.hasNext()) {
       keys -= oldest.next().room();
       oldest.remove();

@@ -26,19 +26,14 @@ final class LatestKeys {
   NavigableMap<StationKey, Long> find(Plan plan) {
     List<Slice> slices = new ArrayList<>();
     plan.units().forEach(unit -> slices.addAll(unit.slices()));
-    slices.sort(Comparator.comparingLong(LatestKeys::lastMicros).reversed());
+    slices.sort(Comparator.comparingLong(Slice::lastMicros).reversed());
     slices.forEach(this::search);
     return newest.found();
   }
 
-  /** Latest time that a row of a slice may have. */
-  private static long lastMicros(Slice slice) {
-    return Math.min(slice.part().summary().timeMaxMicros(), slice.range().toMicros() - 1);
-  }
-
   private void search(Slice slice) {
     OpenSlice open = scan.open(slice);
-    if (open == null) {
+    if (open == null || open.isEmpty()) {
       return;
     }
     List<StationKey> dictionary = open.chunk().stations();
@@ -50,7 +45,7 @@ final class LatestKeys {
     int[] positions = newest.positions(dictionary, asked);
     var wanted = new BitSet(dictionary.size());
     for (int i = 0; i < asked.length; i++) {
-      if (newest.isBelow(positions[i], lastMicros(slice))) {
+      if (newest.isBelow(positions[i], slice.lastMicros())) {
         wanted.set(asked[i]);
       }
     }
@@ -77,14 +72,11 @@ final class LatestKeys {
     }
     scan.existence().narrow(rows, open.origins(), open.chunk().stations());
     int[] picks = rows.picks();
-    int[] station = rows.station();
-    long[] time = rows.timeMicros();
-    int count = picks == null ? rows.rows() : picks.length;
-    for (int i = 0; i < count; i++) {
-      int row = picks == null ? i : picks[i];
-      int after = i + 1 == count ? -1 : picks == null ? i + 1 : picks[i + 1];
-      if ((after < 0 || station[after] != station[row]) && wanted.get(station[row])) {
-        newest.see(positions[Arrays.binarySearch(asked, station[row])], time[row]);
+    int[] station = rows.station(picks);
+    long[] time = rows.timeMicros(picks);
+    for (int i = 0; i < time.length; i++) {
+      if ((i + 1 == time.length || station[i + 1] != station[i]) && wanted.get(station[i])) {
+        newest.see(positions[Arrays.binarySearch(asked, station[i])], time[i]);
       }
     }
   }

@@ -1,5 +1,6 @@
 package org.mesohub.query;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -12,10 +13,14 @@ import org.mesohub.segment.ChunkOrigins;
 
 /** A slice with its chunk opened: tells which rows of a block have keys asked for. */
 final class OpenSlice {
+  /** Rows of up to so many stations are looked up; of more, all rows of a block are looked at. */
+  private static final int FEW_STATIONS_MAX = 128;
+
   private final Slice slice;
   private final Chunk chunk;
   private final ChunkOrigins origins;
   private final @Nullable BitSet stations;
+  private final boolean hasFewStations;
   private final @Nullable SortedKeys keys;
 
   /**
@@ -41,6 +46,7 @@ final class OpenSlice {
     long commitTime = slice.part().ref().commitTimeMicros();
     this.origins = chunk.origins(commit, commitTime);
     this.stations = scope.stationsIn(chunk, slice.part().summary().networks());
+    this.hasFewStations = stations != null && stations.cardinality() <= FEW_STATIONS_MAX;
     this.keys = scope.keys();
   }
 
@@ -87,6 +93,15 @@ final class OpenSlice {
     return stations;
   }
 
+  boolean hasFewStations() {
+    return hasFewStations;
+  }
+
+  /** Whether none of its stations is asked for. */
+  boolean isEmpty() {
+    return stations != null && stations.isEmpty();
+  }
+
   /** Origins of the chunk with placeholders filled in. */
   ChunkOrigins origins() {
     return origins;
@@ -128,6 +143,11 @@ final class OpenSlice {
       decoded.keep(
           index, KeyPrints.of(chunk.stations(), rows.station(), rows.timeMicros(), rows.rows()));
     }
+    if (coverage == Coverage.SOME && stations != null && hasFewStations) {
+      int[] picks = asked(rows, block.rowsOf(stations));
+      rows.keepOnly(picks);
+      return picks.length == 0 ? null : rows;
+    }
     keepTimes(rows);
     keepDays(rows);
     if (coverage == Coverage.SOME && stations != null) {
@@ -142,6 +162,26 @@ final class OpenSlice {
       keys.narrow(rows, chunk.stations(), numbers);
     }
     return rows;
+  }
+
+  /** Those of some rows whose times, and keys, are asked for. */
+  private int[] asked(BlockRows rows, int[] some) {
+    if (some.length == 0) {
+      return some;
+    }
+    long[] time = rows.timeMicros(some);
+    boolean[] named = keys == null ? null : keys.has(chunk.stations(), rows.station(some), time);
+    BitSet listed = slice.listed();
+    int firstDay = slice.range().firstDay().epochDay();
+    int count = 0;
+    for (int i = 0; i < some.length; i++) {
+      if (slice.range().contains(time[i])
+          && (listed == null || listed.get(Day.epochDayOf(time[i]) - firstDay))
+          && (named == null || named[i])) {
+        some[count++] = some[i];
+      }
+    }
+    return count == some.length ? some : Arrays.copyOf(some, count);
   }
 
   /** How many of a block's stations are asked for. */

@@ -39,11 +39,11 @@ record Part(RunRef ref, int run, ChunkSummary summary, byte @Nullable [] inline)
 
   /** What a manifest would say of an inline chunk. */
   private static ChunkSummary summary(RunRef.Body.Inline in, ChunkSource source) {
-    Chunk chunk = source.inline(in.id(), in.chunk());
-    DecodedChunk decoded = source.decoded(in.id());
-    ChunkSummary known = decoded == null ? null : decoded.summary();
+    DecodedChunk before = source.decoded(in.id());
+    ChunkSummary known = before == null ? null : before.summary();
     if (known == null) {
-      known = summary(in, chunk);
+      known = summary(in, source.inline(in.id(), in.chunk()));
+      DecodedChunk decoded = source.decoded(in.id());
       if (decoded != null) {
         decoded.keep(known);
       }

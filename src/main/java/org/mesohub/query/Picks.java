@@ -29,6 +29,14 @@ final class Picks {
     return out;
   }
 
+  static int[] toInts(long[] values) {
+    var out = new int[values.length];
+    for (int i = 0; i < out.length; i++) {
+      out[i] = (int) values[i];
+    }
+    return out;
+  }
+
   static long[] gather(long[] values, int[] picks) {
     var out = new long[picks.length];
     for (int i = 0; i < picks.length; i++) {

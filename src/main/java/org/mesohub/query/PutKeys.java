@@ -21,6 +21,7 @@ public final class PutKeys {
     private long[] hashes = new long[4];
     private int count;
     private boolean sorted;
+    private long latestMicros = Long.MIN_VALUE;
 
     private void add(long hash) {
       if (count == hashes.length) {
@@ -40,6 +41,10 @@ public final class PutKeys {
 
     int count() {
       return count;
+    }
+
+    long latestMicros() {
+      return latestMicros;
     }
 
     long hash(int index) {
@@ -80,6 +85,7 @@ public final class PutKeys {
       }
       if (ofDay != null) {
         ofDay.add(KeyPrints.hash(rows.stationAt(row), time));
+        ofDay.latestMicros = Math.max(ofDay.latestMicros, time);
         keys++;
       }
     }
@@ -105,11 +111,13 @@ public final class PutKeys {
     for (Day day : stored) {
       OfDay ofDay = days.get(day.epochDay());
       if (ofDay == null
-          || !engine.forEachKey(
-              now,
-              day,
-              after,
-              (station, time) -> --left[0] >= 0 && !ofDay.has(KeyPrints.hash(station, time)))) {
+          || !engine
+              .keys()
+              .forEach(
+                  now,
+                  day,
+                  after,
+                  (station, time) -> --left[0] >= 0 && !ofDay.has(KeyPrints.hash(station, time)))) {
         return false;
       }
     }

@@ -11,7 +11,6 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
-import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -201,19 +200,9 @@ public final class QueryEngine {
     return stored(at, keys, columns, StoredRows::parts);
   }
 
-  /**
-   * Tells every key that was stored in a day after a commit, perhaps repeatedly, and perhaps some
-   * earlier or deleted ones, until the visitor has enough; false when it had.
-   */
-  boolean forEachKey(CatalogueState at, Day day, long after, StoredKeys.Visitor visitor) {
-    DayEntry entry = at.days().get(day);
-    if (entry == null) {
-      return true;
-    }
-    // A reference that compaction has made has the newest commit of those that it took the place
-    // of.
-    List<RunRef> runs = entry.runs().stream().filter(run -> run.commit() > after).toList();
-    return StoredKeys.forEach(planner.plan(runs, day.range()), chunks, day.range(), visitor);
+  /** The keys of stored rows alone. */
+  StoredKeys keys() {
+    return new StoredKeys(planner, chunks);
   }
 
   private FoldedCursor stored(

@@ -39,6 +39,11 @@ record Slice(
         last.compareTo(dayEnd) > 0 ? dayEnd : last);
   }
 
+  /** Latest time that one of its rows may have. */
+  long lastMicros() {
+    return Math.min(part.summary().timeMaxMicros(), range.toMicros() - 1);
+  }
+
   /** Whether every row of the chunk counts. */
   boolean isWhole() {
     return listed == null

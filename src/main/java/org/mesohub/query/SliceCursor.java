@@ -82,18 +82,16 @@ final class SliceCursor implements VersionCursor {
         vectors.add(vector);
       }
     }
-    int[] station = picks == null ? rows.station() : Picks.gather(rows.station(), picks);
+    int[] station = rows.station(picks);
     int[] positions = wanted;
     if (positions != null) {
       for (int i = 0; i < station.length; i++) {
         station[i] = Arrays.binarySearch(positions, station[i]);
       }
     }
-    long[] time = picks == null ? rows.timeMicros() : Picks.gather(rows.timeMicros(), picks);
-    int[] origin = picks == null ? rows.origin() : Picks.gather(rows.origin(), picks);
     return new VersionBatch(
-        new ObservationBatch(station.length, stations, station, time, vectors),
+        new ObservationBatch(station.length, stations, station, rows.timeMicros(picks), vectors),
         slice.origins().list(),
-        origin);
+        rows.origin(picks));
   }
 }

@@ -216,6 +216,43 @@ final class SortedKeys {
     }
   }
 
+  /**
+   * Per row whether its key is here.
+   *
+   * @param rowStation per row an index into the dictionary
+   */
+  boolean[] has(List<StationKey> dictionary, int[] rowStation, long[] rowTime) {
+    var found = new boolean[rowTime.length];
+    int number = -1;
+    for (int row = 0; row < found.length; row++) {
+      if (row == 0 || rowStation[row] != rowStation[row - 1]) {
+        number = find(dictionary.get(rowStation[row]), number + 1);
+      } else if (rowTime[row] == rowTime[row - 1]) {
+        found[row] = found[row - 1];
+        continue;
+      }
+      found[row] = number >= 0 && has(number, rowTime[row]);
+    }
+    return found;
+  }
+
+  private boolean has(int number, long time) {
+    int low = 0;
+    int high = count;
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      int order = Integer.compare(Day.epochDayOf(timeMicros[middle]), Day.epochDayOf(time));
+      order = order != 0 ? order : Integer.compare(station[middle], number);
+      order = order != 0 ? order : Long.compare(timeMicros[middle], time);
+      if (order == 0) {
+        return true;
+      }
+      low = order < 0 ? middle + 1 : low;
+      high = order < 0 ? high : middle;
+    }
+    return false;
+  }
+
   private static boolean anyKept(boolean[] keep, int from, int to) {
     for (int row = from; row < to; row++) {
       if (keep[row]) {

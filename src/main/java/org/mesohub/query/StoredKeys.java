@@ -1,5 +1,10 @@
 package org.mesohub.query;
 
+import java.util.List;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.catalog.RunRef;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.segment.Chunk;
@@ -11,10 +16,39 @@ final class StoredKeys {
     boolean key(StationKey station, long timeMicros);
   }
 
-  private StoredKeys() {}
+  private final Planner planner;
+  private final ChunkSource chunks;
 
-  /** Tells every key of a plan within a range, one per version; false when told to stop. */
-  static boolean forEach(Plan plan, ChunkSource chunks, TimeRange range, Visitor visitor) {
+  StoredKeys(Planner planner, ChunkSource chunks) {
+    this.planner = planner;
+    this.chunks = chunks;
+  }
+
+  /** A time after which a day has no row, by its manifests; Long.MIN_VALUE when it has none. */
+  long latestMicros(CatalogueState at, Day day) {
+    DayEntry entry = at.days().get(day);
+    return entry == null
+        ? Long.MIN_VALUE
+        : planner.plan(entry.runs(), day.range()).units().stream()
+            .flatMap(unit -> unit.slices().stream())
+            .mapToLong(Slice::lastMicros)
+            .max()
+            .orElse(Long.MIN_VALUE);
+  }
+
+  /**
+   * Tells every key that was stored in a day after a commit, perhaps repeatedly, and perhaps some
+   * earlier or deleted ones, until the visitor has enough; false when it had.
+   */
+  boolean forEach(CatalogueState at, Day day, long after, Visitor visitor) {
+    DayEntry entry = at.days().get(day);
+    if (entry == null) {
+      return true;
+    }
+    // What compaction has made has the newest commit of the runs that it took the place of.
+    List<RunRef> runs = entry.runs().stream().filter(run -> run.commit() > after).toList();
+    TimeRange range = day.range();
+    Plan plan = planner.plan(runs, range);
     for (Unit unit : plan.units()) {
       for (Slice slice : unit.slices()) {
         if (!forEach(slice.part().open(chunks), range, visitor)) {

@@ -64,17 +64,13 @@ final class StoredRows {
         groups.add(group);
       }
       group.add(slice);
-      end = Math.max(end, timeMax(slice));
+      end = Math.max(end, slice.lastMicros());
     }
     return groups;
   }
 
   private static long timeMin(Slice slice) {
     return Math.max(slice.range().fromMicros(), slice.part().summary().timeMinMicros());
-  }
-
-  private static long timeMax(Slice slice) {
-    return Math.min(slice.range().toMicros() - 1, slice.part().summary().timeMaxMicros());
   }
 
   /** The rows found, with the stations of the keys, without the columns that have no cell. */

@@ -40,7 +40,7 @@ final class UnitCursor {
 
   private static @Nullable SliceCursor cursor(
       @Nullable OpenSlice slice, List<Column> columns, @Nullable SliceFilter filter) {
-    return slice == null
+    return slice == null || slice.isEmpty()
         ? null
         : new SliceCursor(slice, 0, slice.chunk().blocks(), columns, filter);
   }

@@ -22,7 +22,7 @@ import org.mesohub.store.ChunkStore;
 /**
  * Chunks and manifests of the store, opened and kept on the heap for a while, chunks with what was
  * decoded of them. Content never changes under an id, so nothing is ever invalidated; entries leave
- * by size and after a minute without use.
+ * by size, after a minute without use, and when compaction has replaced them.
  */
 public final class CachedChunks implements ChunkSource {
   /** Longest wait for one chunk, milliseconds. */
@@ -151,6 +151,11 @@ public final class CachedChunks implements ChunkSource {
   @Override
   public void prefetch(List<ChunkId> ids) {
     ids.forEach(this::chunkFuture);
+  }
+
+  @Override
+  public void forget(List<ChunkId> ids) {
+    chunks.synchronous().invalidateAll(ids);
   }
 
   @Override

@@ -162,6 +162,16 @@ public final class Chunk {
     /** Per row: index into {@link Chunk#stations()}. */
     int[] station();
 
+    /** The same of some rows. */
+    int[] station(int[] rows);
+
+    /**
+     * The rows of some stations, ascending; costs by these, not by the rows of the block.
+     *
+     * @param stations indexes into {@link Chunk#stations()}
+     */
+    int[] rowsOf(BitSet stations);
+
     /** Per row: microseconds since 1970. */
     long[] timeMicros();
 

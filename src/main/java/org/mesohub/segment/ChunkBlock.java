@@ -1,5 +1,6 @@
 package org.mesohub.segment;
 
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ColumnVector;
 
@@ -103,6 +104,16 @@ final class ChunkBlock implements Chunk.Block {
   @Override
   public int[] station() {
     return runs().stations();
+  }
+
+  @Override
+  public int[] station(int[] some) {
+    return runs().stations(some);
+  }
+
+  @Override
+  public int[] rowsOf(BitSet stations) {
+    return runs().rowsOf(stations);
   }
 
   @Override

@@ -57,6 +57,17 @@ public final class PackedLongs {
     return of(times, null, count, false, min, max, divisor(times, count, min));
   }
 
+  /** Positions in a table, which are all there. */
+  public static PackedLongs ofIndexes(int[] indexes) {
+    var numbers = new long[indexes.length];
+    long max = 0;
+    for (int i = 0; i < numbers.length; i++) {
+      numbers[i] = indexes[i];
+      max = Math.max(max, indexes[i]);
+    }
+    return of(numbers, null, numbers.length, false, 0, max, 1);
+  }
+
   private static long divisor(long[] times, int count, long min) {
     for (long divisor : DIVISORS) {
       int i = 0;
@@ -198,7 +209,7 @@ public final class PackedLongs {
     }
   }
 
-  /** The numbers at some places; for times. */
+  /** The numbers at some places; for times and indexes. */
   public long[] gather(int[] picks) {
     return gather(picks, new byte[picks.length], (byte) 0);
   }

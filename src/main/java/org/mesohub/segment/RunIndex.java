@@ -1,5 +1,8 @@
 package org.mesohub.segment;
 
+import java.util.Arrays;
+import java.util.BitSet;
+
 /**
  * Where the stations of a block stand: runs of rows of one station, and a dense number (slot) for
  * each station that occurs.
@@ -66,6 +69,43 @@ final class RunIndex {
   /** Per row: station dictionary index, a copy. */
   int[] stations() {
     return stationOfRow.clone();
+  }
+
+  /** The same of some rows. */
+  int[] stations(int[] some) {
+    return ColumnGather.ints(stationOfRow, some, some.length);
+  }
+
+  /** The rows of some stations, ascending. */
+  int[] rowsOf(BitSet wanted) {
+    int found = 0;
+    for (int run = next(wanted, 0); run < count; run = next(wanted, run + 1)) {
+      found += start[run + 1] - start[run];
+    }
+    var some = new int[found];
+    int at = 0;
+    for (int run = 0; at < found; run++) {
+      run = next(wanted, run);
+      for (int row = start[run]; row < start[run + 1]; row++) {
+        some[at++] = row;
+      }
+    }
+    return some;
+  }
+
+  /** The first run of a wanted station from a run on; {@link #count} when there is none. */
+  private int next(BitSet wanted, int from) {
+    int run = from;
+    while (run < count && !wanted.get(station[run])) {
+      if (stationsOnce) { // they ascend
+        int sought = wanted.nextSetBit(station[run]);
+        int at = sought < 0 ? count : Arrays.binarySearch(station, run, count, sought);
+        run = at < 0 ? -at - 1 : at;
+      } else {
+        run++;
+      }
+    }
+    return run;
   }
 
   private int number(int stations) {

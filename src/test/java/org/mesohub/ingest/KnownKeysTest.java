@@ -131,6 +131,67 @@ class KnownKeysTest {
     }
   }
 
+  @Test
+  void rows_after_all_that_a_large_day_has_are_new_without_a_key_being_read() throws Exception {
+    try (var world = new IngestWorld()) {
+      put(world, new Row("A", 0, 1), new Row("A", 1, 1), new Row("B", 7, 1));
+      var large = new ArrayList<Day>();
+      var known = new KnownKeys(world.engine, 1_000, 0, large::add);
+
+      assertThat(known.maybeStored(world.state(), sorted(new Row("A", 8, 1))).rows()).isZero();
+      assertThat(large).isEmpty();
+      assertThat(known.maybeStored(world.state(), sorted(new Row("B", 7, 1))).rows()).isOne();
+    }
+  }
+
+  @Test
+  void more_keys_than_fit_go_on_being_new_while_they_go_forward() throws Exception {
+    try (var world = new IngestWorld()) {
+      var known = new KnownKeys(world.engine, 64, 0, day -> {});
+      for (int minute = 0; minute < 100; minute++) {
+        Row[] rows = {new Row("A", minute, 1), new Row("B", DAY_MINUTES + minute, 1)};
+        var basis = world.state();
+        assertThat(known.maybeStored(basis, sorted(rows)).rows()).as("at %d", minute).isZero();
+        put(world, rows);
+        known.committed(basis, world.state(), world.state().commit(), keys(rows));
+      }
+    }
+  }
+
+  @Test
+  void no_stored_key_is_ever_taken_for_new_however_little_fits() throws Exception {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      var random = new Random(seed);
+      Map<String, Integer> values = new HashMap<>();
+      try (var world = new IngestWorld()) {
+        var wanted = new ArrayList<Day>();
+        var known =
+            new KnownKeys(world.engine, 16 << random.nextInt(4), random.nextInt(40), wanted::add);
+        for (int put = 0; put < 80; put++) {
+          int minute = random.nextInt(2) * DAY_MINUTES + put / 2 - random.nextInt(4);
+          var rows = new Row[1 + random.nextInt(4)];
+          int value = put;
+          Arrays.setAll(rows, i -> new Row("S" + random.nextInt(3), minute, value));
+          var basis = world.state();
+          for (Row row : rows) {
+            if (values.containsKey(row.station() + "@" + row.minute())) {
+              assertThat(known.maybeStored(basis, sorted(row)).rows()).as("seed %d", seed).isOne();
+            }
+          }
+          known.maybeStored(basis, sorted(rows));
+          if (!wanted.isEmpty() && random.nextInt(4) == 0) {
+            known.learn(basis, wanted.remove(wanted.size() - 1));
+          }
+          counts(values, rows);
+          put(world, rows);
+          if (random.nextInt(5) > 0) { // else another kind of commit
+            known.committed(basis, world.state(), world.state().commit(), keys(rows));
+          }
+        }
+      }
+    }
+  }
+
   private static void put(IngestWorld world, Row... rows) throws Exception {
     world
         .committer
