@@ -139,6 +139,14 @@ public record CatalogueState(
     return with(next -> next.tombstones = newTombstones);
   }
 
+  /**
+   * The same for whoever reads rows: it may hold a state for long, in which the tokens that only it
+   * would still hold are an eighth of the heap.
+   */
+  public CatalogueState withoutTokens() {
+    return withTokens(TokenWindow.EMPTY);
+  }
+
   CatalogueState withTokens(TokenWindow newTokens) {
     return with(next -> next.tokens = newTokens);
   }

@@ -1,8 +1,8 @@
 package org.mesohub.catalog;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnsafeByteOperations;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +12,6 @@ import org.mesohub.observation.Day;
 import org.mesohub.proto.internal.v1.ExpiredClient;
 import org.mesohub.proto.internal.v1.Snapshot;
 import org.mesohub.proto.internal.v1.SnapshotDay;
-import org.mesohub.proto.internal.v1.TokenRecord;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Tombstone;
 import org.pcollections.HashTreePSet;
@@ -55,6 +54,11 @@ public final class Snapshots {
 
   /** The state as bytes. */
   public static byte[] encode(CatalogueState state) {
+    return pieces(state).toByteArray();
+  }
+
+  /** The same bytes, not in one array. */
+  public static ByteString pieces(CatalogueState state) {
     var snapshot =
         Snapshot.newBuilder()
             .setFormat(FORMAT)
@@ -100,7 +104,6 @@ public final class Snapshots {
       snapshot.addDays(day);
     }
     state.tombstones().forEach(t -> snapshot.addTombstones(Tombstones.toProto(t)));
-    state.tokens().expire(state.timeMicros()).oldestFirst().forEach(snapshot::addTokens);
     state.condemned().forEach(id -> snapshot.addCondemned(ByteString.copyFrom(id.hash())));
     if (!state.restore().isNone()) {
       snapshot
@@ -108,7 +111,7 @@ public final class Snapshots {
           .setRestoreCount(state.restore().count())
           .addAllRestoreParts(state.restore().parts());
     }
-    return snapshot.build().toByteArray();
+    return SnapshotTokens.encode(snapshot.build(), state.tokens().expire(state.timeMicros()));
   }
 
   /** Level that a release must know to read a state. */
@@ -131,12 +134,14 @@ public final class Snapshots {
   }
 
   static CatalogueState decode(ByteString bytes) {
-    Snapshot snapshot;
     try {
-      snapshot = Snapshot.parseFrom(bytes);
-    } catch (InvalidProtocolBufferException e) {
+      return decode(SnapshotTokens.without(bytes), bytes);
+    } catch (IOException e) {
       throw new IllegalStateException("the catalogue snapshot is damaged", e);
     }
+  }
+
+  private static CatalogueState decode(Snapshot snapshot, ByteString bytes) throws IOException {
     if (snapshot.getFormat() != FORMAT || snapshot.getFeatureLevel() > FEATURE_LEVEL) {
       throw new IllegalStateException(
           "catalogue snapshot of format "
@@ -167,10 +172,7 @@ public final class Snapshots {
     snapshot
         .getTombstonesList()
         .forEach(t -> tombstones.add(Tombstones.fromProto(t, t.getCommit())));
-    TokenWindow tokens = TokenWindow.EMPTY.expire(snapshot.getTimeUs());
-    for (TokenRecord record : snapshot.getTokensList()) {
-      tokens = tokens.plus(record);
-    }
+    TokenWindow tokens = SnapshotTokens.decode(bytes, snapshot.getTimeUs());
     for (ExpiredClient expired : snapshot.getExpiredList()) {
       tokens = tokens.withExpired(expired.getClient(), expired.getUpTo(), snapshot.getTimeUs());
     }

@@ -1,10 +1,8 @@
 package org.mesohub.catalog;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.List;
+import java.util.BitSet;
 
 /**
  * Some tokens in arrays, ascending by key; beside its answer each takes {@value #TOKEN_BYTES}
@@ -102,7 +100,7 @@ final class TokenRun {
     return contentHigh[at] == hash.getLong() && contentLow[at] == hash.getLong();
   }
 
-  private Item item(int at) {
+  Item item(int at) {
     byte[] answer = answer(at);
     byte[] content =
         answer.length == 0
@@ -377,21 +375,18 @@ final class TokenRun {
     }
   }
 
-  /** All tokens by time, then key, without marks that another one makes needless. */
-  List<Item> oldestFirst(long cut) {
-    List<Item> items = new ArrayList<>(size);
+  /** Positions by time, then key, without marks that another one makes needless. */
+  int[] oldestFirst(long cut) {
+    var told = new BitSet(size);
     long markedUpTo = Long.MIN_VALUE;
     for (int at = size - 1; at >= 0; at--) {
       boolean sameClient = at + 1 < size && high[at] == high[at + 1] && low[at] == low[at + 1];
       markedUpTo = sameClient ? markedUpTo : Long.MIN_VALUE;
-      if (time[at] > cut) {
-        items.add(item(at));
-      } else if (time[at] > markedUpTo) {
-        items.add(item(at));
-        markedUpTo = time[at];
+      told.set(at, time[at] > cut || time[at] > markedUpTo);
+      if (time[at] <= cut) {
+        markedUpTo = Math.max(markedUpTo, time[at]);
       }
     }
-    items.sort(Comparator.comparingLong(Item::timeMicros).thenComparing(Item::key));
-    return items;
+    return Arrays.stream(byAgeAndKey(0), 0, size).filter(told::get).toArray();
   }
 }

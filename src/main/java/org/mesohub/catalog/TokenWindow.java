@@ -1,6 +1,5 @@
 package org.mesohub.catalog;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -254,24 +253,14 @@ public final class TokenWindow {
             TokenKey.of(client, upTo), new byte[0], nowMicros - KEPT_MICROS, new byte[0]));
   }
 
-  /**
-   * Records, oldest first, with the hash of the client in place of its name: the same for windows
-   * that say the same.
-   */
-  List<TokenRecord> oldestFirst() {
-    List<TokenRecord> records = new ArrayList<>();
-    for (TokenRun.Item item : all(forgotten()).oldestFirst(cut)) {
-      records.add(
-          record(item.answer()).toBuilder()
-              .setToken(
-                  Token.newBuilder()
-                      .setSequence(item.key().sequence())
-                      .setContent(ByteString.copyFrom(item.content())))
-              .setClientHash(ByteString.copyFrom(item.key().clientHash()))
-              .setTimeUs(item.timeMicros())
-              .build());
-    }
-    return records;
+  /** All tokens, and the marks that are kept. */
+  TokenRun all() {
+    return all(forgotten());
+  }
+
+  /** Tokens up to this time have left. */
+  long cut() {
+    return cut;
   }
 
   private static TokenRecord record(byte[] answer) {

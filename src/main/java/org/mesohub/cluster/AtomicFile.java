@@ -9,16 +9,19 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Small files that survive a power cut whole or not at all: written aside, synced, renamed, folder
+ * Files that survive a power cut whole or not at all: written aside, synced, renamed, folder
  * synced.
  */
 final class AtomicFile {
   /** Ending of a file being written; leftovers of it carry no data. */
   static final String UNFINISHED = ".tmp";
 
+  /** Moved at once: a channel copies that much aside, and its thread keeps the room for it. */
+  static final int PIECE_BYTES = 1 << 20;
+
   private AtomicFile() {}
 
-  static void write(Path file, ByteBuffer content) throws IOException {
+  static void write(Path file, ByteBuffer... content) throws IOException {
     Path aside = file.resolveSibling(file.getFileName() + UNFINISHED);
     try {
       try (FileChannel out =
@@ -27,8 +30,11 @@ final class AtomicFile {
               StandardOpenOption.CREATE,
               StandardOpenOption.TRUNCATE_EXISTING,
               StandardOpenOption.WRITE)) {
-        while (content.hasRemaining()) {
-          out.write(content);
+        for (ByteBuffer part : content) {
+          while (part.hasRemaining()) {
+            int length = Math.min(PIECE_BYTES, part.remaining());
+            part.position(part.position() + out.write(part.slice(part.position(), length)));
+          }
         }
         out.force(true);
       }

@@ -29,6 +29,13 @@ public final class CatalogueLog {
   }
 
   /**
+   * The same without tokens, for those that hold it long: see {@link CatalogueState#withoutTokens}.
+   */
+  public CatalogueState rows() {
+    return machine.state().withoutTokens();
+  }
+
+  /**
    * A state that includes everything acknowledged before the call, anywhere in the cluster. Fails
    * as NOT_LEADER when it cannot be told in time whether this node still leads.
    */

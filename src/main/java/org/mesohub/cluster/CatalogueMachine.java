@@ -1,6 +1,8 @@
 package org.mesohub.cluster;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.Consumer;
 import org.mesohub.catalog.Catalogue;
 import org.mesohub.catalog.CatalogueState;
@@ -45,8 +47,8 @@ public final class CatalogueMachine implements LogStateMachine {
   }
 
   @Override
-  public byte[] snapshot() {
-    return Snapshots.encode(state);
+  public List<ByteBuffer> snapshot() {
+    return Snapshots.pieces(state).asReadOnlyByteBufferList();
   }
 
   @Override

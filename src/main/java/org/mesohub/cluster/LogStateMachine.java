@@ -1,5 +1,8 @@
 package org.mesohub.cluster;
 
+import java.nio.ByteBuffer;
+import java.util.List;
+
 /**
  * What the log is applied to. All methods are called from one thread at a time and must not block
  * on I/O; {@link #apply} must be deterministic in its arguments and the state.
@@ -16,8 +19,8 @@ public interface LogStateMachine {
    */
   byte[] apply(long index, long timeMicros, byte[] entry);
 
-  /** The whole state at this moment, a few MB at most. */
-  byte[] snapshot();
+  /** The whole state at this moment, in pieces that follow each other. */
+  List<ByteBuffer> snapshot();
 
   /**
    * Replaces the state by a snapshot's; fails with IllegalStateException and a clear text for an

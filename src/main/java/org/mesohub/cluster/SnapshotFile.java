@@ -1,10 +1,13 @@
 package org.mesohub.cluster;
 
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
@@ -23,19 +26,22 @@ record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
   private static final int TRAILER_BYTES = 4;
 
   /** Writes the file so that it is either whole and durable or absent. */
-  void write(Path file) throws IOException {
-    ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + state.length + TRAILER_BYTES);
-    out.putInt(MAGIC).putInt(FORMAT).putLong(opIndex).putLong(timeMicros).putInt(state.length);
-    out.put(state);
-    out.putInt(crc(out.array(), HEADER_BYTES + state.length));
-    AtomicFile.write(file, out.flip());
+  static void write(Path file, long opIndex, long timeMicros, List<ByteBuffer> state)
+      throws IOException {
+    int length = Math.toIntExact(state.stream().mapToLong(ByteBuffer::remaining).sum());
+    ByteBuffer header = ByteBuffer.allocate(HEADER_BYTES);
+    header.putInt(MAGIC).putInt(FORMAT).putLong(opIndex).putLong(timeMicros).putInt(length);
+    List<ByteBuffer> parts = new ArrayList<>(List.of(header.flip()));
+    parts.addAll(state);
+    parts.add(ByteBuffer.allocate(TRAILER_BYTES).putInt(crc(parts)).flip());
+    AtomicFile.write(file, parts.toArray(ByteBuffer[]::new));
   }
 
   /** Fails with IllegalStateException for an unknown format version or a damaged file. */
   static SnapshotFile read(Path file) throws IOException {
-    byte[] bytes = Files.readAllBytes(file);
-    try {
-      ByteBuffer in = ByteBuffer.wrap(bytes);
+    try (var rest = new DataInputStream(Files.newInputStream(file))) {
+      byte[] header = rest.readNBytes(HEADER_BYTES);
+      ByteBuffer in = ByteBuffer.wrap(header);
       if (in.getInt() != MAGIC) {
         throw damaged(file, "is no snapshot of this program", null);
       }
@@ -48,12 +54,14 @@ record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
       long opIndex = in.getLong();
       long timeMicros = in.getLong();
       int length = in.getInt();
-      if (length < 0 || length != in.remaining() - TRAILER_BYTES) {
+      if (length < 0 || length != Files.size(file) - HEADER_BYTES - TRAILER_BYTES) {
         throw damaged(file, "has the wrong length", null);
       }
       byte[] state = new byte[length];
-      in.get(state);
-      if (in.getInt() != crc(bytes, HEADER_BYTES + length)) {
+      for (int at = 0; at < length; at += AtomicFile.PIECE_BYTES) {
+        rest.readFully(state, at, Math.min(AtomicFile.PIECE_BYTES, length - at));
+      }
+      if (rest.readInt() != crc(List.of(ByteBuffer.wrap(header), ByteBuffer.wrap(state)))) {
         throw damaged(file, "does not match its checksum", null);
       }
       return new SnapshotFile(opIndex, timeMicros, state);
@@ -70,9 +78,9 @@ record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
         cause);
   }
 
-  private static int crc(byte[] bytes, int length) {
+  private static int crc(List<ByteBuffer> parts) {
     CRC32C crc = new CRC32C();
-    crc.update(bytes, 0, length);
+    parts.forEach(part -> crc.update(part.duplicate()));
     return (int) crc.getValue();
   }
 }

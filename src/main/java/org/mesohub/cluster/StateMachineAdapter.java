@@ -238,7 +238,7 @@ final class StateMachineAdapter extends BaseStateMachine {
     SingleFileSnapshotInfo before = storage.getLatestSnapshot();
     Path file = storage.getSnapshotFile(last.getTerm(), last.getIndex()).toPath();
     try {
-      new SnapshotFile(opIndex, timeMicros, machine.snapshot()).write(file);
+      SnapshotFile.write(file, opIndex, timeMicros, machine.snapshot());
       FileInfo info = new FileInfo(file, MD5FileUtil.computeAndSaveMd5ForFile(file.toFile()));
       storage.updateLatestSnapshot(new SingleFileSnapshotInfo(info, last));
     } catch (IOException | RuntimeException | Error e) { // an error would close the log

@@ -2,6 +2,7 @@ package org.mesohub.node;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,8 +48,8 @@ final class ChangeOfLeaders {
         }
 
         @Override
-        public byte[] snapshot() {
-          return new byte[0];
+        public List<ByteBuffer> snapshot() {
+          return List.of();
         }
 
         @Override

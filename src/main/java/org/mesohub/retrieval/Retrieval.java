@@ -131,7 +131,7 @@ public final class Retrieval {
   }
 
   private PreparedRead pinned(Query query, boolean latest) {
-    return pins.pin(catalogue::state)
+    return pins.pin(catalogue::rows)
         .handTo(
             pinned ->
                 new PinnedRead(
@@ -151,7 +151,7 @@ public final class Retrieval {
                 .compose(
                     ignored ->
                         workers.executeBlocking(
-                            () -> answer(pins.pin(catalogue::state), query, latest), false)));
+                            () -> answer(pins.pin(catalogue::rows), query, latest), false)));
   }
 
   /** An answer from a state that its reader holds pinned until this is done. */

@@ -82,6 +82,7 @@ final class Collection {
   private record Garbage(Leases.Watch watch, long epoch, long reign) {}
 
   private @Nullable Garbage noted;
+  private long keptBytes;
 
   Collection(
       CatalogueLog catalogue,
@@ -121,6 +122,11 @@ final class Collection {
     return removeCondemned() + removeNoted();
   }
 
+  /** Bytes of the chunks that were referred to when garbage was looked for last. */
+  long keptBytes() {
+    return keptBytes;
+  }
+
   private int removeNoted() {
     Garbage garbage = noted;
     if (garbage == null) {
@@ -149,6 +155,7 @@ final class Collection {
 
   private List<ChunkId> garbage(CatalogueState state) {
     Inventory inventory = Inventory.of(state, chunks);
+    keptBytes = inventory.bytes();
     List<ChunkId> garbage = new ArrayList<>();
     @Nullable ChunkId after = null;
     while (garbage.size() < CONDEMNED_MAX) {

@@ -1,5 +1,7 @@
 package org.mesohub.upkeep;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,9 +17,13 @@ import org.mesohub.ingest.RunUpload;
 import org.mesohub.observation.Day;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.query.ChunkSource;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.segment.ChunkId;
+import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.CorruptChunkException;
+import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.store.ChunkStore;
@@ -33,9 +39,16 @@ import org.slf4j.LoggerFactory;
 final class Compaction {
   private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
 
+  /**
+   * With more runs in a day nobody rests: puts come faster than a third of the pace joins them, and
+   * every put and query pays for each run.
+   */
+  private static final int RUNS_BEHIND = 2 * ChunkLimits.FAN_IN_MAX;
+
   private final Rests rests;
   private final CatalogueLog catalogue;
   private final QueryEngine engine;
+  private final ChunkSource chunks;
   private final ChunkStore store;
   private final Leases leases;
   private final Pins pins;
@@ -44,6 +57,7 @@ final class Compaction {
   Compaction(
       CatalogueLog catalogue,
       QueryEngine engine,
+      ChunkSource chunks,
       ChunkStore store,
       Leases leases,
       Pins pins,
@@ -51,6 +65,7 @@ final class Compaction {
     this.rests = rests;
     this.catalogue = catalogue;
     this.engine = engine;
+    this.chunks = chunks;
     this.store = store;
     this.leases = leases;
     this.pins = pins;
@@ -67,7 +82,7 @@ final class Compaction {
    * @param between done after each batch of rows; may compact other runs
    */
   boolean compact(CompactionPlan.Task task, Runnable between) {
-    Pins.Pinned pinned = pins.pin(catalogue::state);
+    Pins.Pinned pinned = pins.pin(catalogue::rows);
     var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);
     boolean settled = true;
     try {
@@ -80,9 +95,13 @@ final class Compaction {
       }
       Set<Day> emptied = rewrite(state, task.inputs(), upload, between);
       Entry.Builder entry = RunReplacement.entry(state, task, upload.finish(0), emptied);
+      List<ChunkId> replaced = usedUp(state, task);
       Applied applied = catalogue.propose(entry);
       if (applied.hasConflict()) {
         LOG.debug("compaction of {} came too late: {}", task, applied.getConflict().getWhat());
+      }
+      if (applied.hasDone()) {
+        chunks.forget(replaced);
       }
       return applied.hasDone();
     } catch (LogException e) {
@@ -96,6 +115,35 @@ final class Compaction {
         upload.release();
       }
     }
+  }
+
+  /**
+   * Chunks of a task that no other day reads. Left in the cache they would fill it, and a small
+   * heap with it, in the place of what queries want.
+   */
+  private List<ChunkId> usedUp(CatalogueState state, CompactionPlan.Task task) {
+    Map<RunRef.Body, Integer> days = new HashMap<>();
+    task.inputs()
+        .values()
+        .forEach(runs -> runs.forEach(r -> days.merge(r.body(), 1, Integer::sum)));
+    List<ChunkId> ids = new ArrayList<>();
+    days.forEach(
+        (body, listed) -> {
+          if (body instanceof RunRef.Body.Stored stored) {
+            chunks.manifest(stored.manifest()).runs().stream()
+                .flatMap(List::stream)
+                .filter(chunk -> isOf(task, chunk.first()) && isOf(task, chunk.last()))
+                .forEach(chunk -> ids.add(chunk.id()));
+          } else if (body instanceof RunRef.Body.Inline inline
+              && state.inline().daysOf(inline.id()) == listed) {
+            ids.add(inline.id());
+          }
+        });
+    return ids;
+  }
+
+  private static boolean isOf(CompactionPlan.Task task, RowKey key) {
+    return task.inputs().containsKey(Day.of(key.timeMicros()));
   }
 
   /** Whether what was to be read is lost or corrupt, which does not pass. */
@@ -119,12 +167,21 @@ final class Compaction {
       for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
         upload.add(batch);
         removeDays(emptied, batch.rows().timeMicros(), batch.rows().rows());
-        rests.after(System.nanoTime() - start);
+        if (!isBehind(inputs.keySet())) {
+          rests.after(System.nanoTime() - start);
+        }
         between.run();
         start = System.nanoTime();
       }
     }
     return emptied;
+  }
+
+  private boolean isBehind(Set<Day> days) {
+    Map<Day, DayEntry> now = catalogue.state().days();
+    return days.stream()
+        .map(now::get)
+        .anyMatch(day -> day != null && day.runs().size() > RUNS_BEHIND);
   }
 
   /** Removes the days of some times, which ascend by day. */

@@ -75,8 +75,14 @@ final class CompactionPlan {
   /** An older run is rewritten with newer ones that have at least this many times its rows. */
   private static final int GROWTH = 4;
 
-  /** Heap that a run takes while it is read: its open chunk and the rows decoded of it. */
-  private static final int ROW_BYTES = 48;
+  /** Heap that a run takes while it is read, for each row of its open chunk. */
+  private static final int OPEN_ROW_BYTES = 28;
+
+  /**
+   * And for each row of the two blocks that are decoded, with the columns of MesoWest: these are
+   * all rows of a small run.
+   */
+  private static final int DECODED_ROW_BYTES = 160;
 
   /** The same for a run however small. */
   private static final int RUN_BYTES = 16 << 10;
@@ -209,7 +215,7 @@ final class CompactionPlan {
     long heap = 0;
     for (RunRef run : runs) {
       long own = rowsOf.of(run, day);
-      long ownHeap = RUN_BYTES + ROW_BYTES * Math.min(ChunkLimits.ROWS_MAX, own);
+      long ownHeap = heapBytes(own);
       if (part.size() == RUNS_MAX || part.size() > 1 && heap + ownHeap > needs.heapBytesMax) {
         stretches.add(new Stretch(List.copyOf(part), rows));
         part.clear();
@@ -224,6 +230,13 @@ final class CompactionPlan {
       stretches.add(new Stretch(List.copyOf(part), rows));
     }
     return stretches;
+  }
+
+  /** What a run of so many rows takes while it is read. */
+  static long heapBytes(long rows) {
+    return RUN_BYTES
+        + OPEN_ROW_BYTES * Math.min(ChunkLimits.ROWS_MAX, rows)
+        + DECODED_ROW_BYTES * Math.min(2 * ChunkLimits.BLOCK_ROWS, rows);
   }
 
   private static int firstInline(List<RunRef> runs) {

@@ -36,6 +36,9 @@ final class CompactionPolicy {
   /** Inline bytes in the catalogue from which they are moved to the store while commits go on. */
   private static final long INLINE_BYTES_BUSY = 4 << 20;
 
+  /** Share of that while commits go on, whose puts, tokens and snapshots want heap as well. */
+  private static final int BUSY_SHARE = 2;
+
   /** Share of the heap for runs that a minor compaction takes on top of it. */
   private static final int MINOR_SHARE = 4;
 
@@ -49,6 +52,11 @@ final class CompactionPolicy {
     this.heapBytes = heapBytesMax / HEAP_SHARE;
     this.runsBusy =
         (int) Math.max(RUNS_BUSY_MIN, Math.min(RUNS_BUSY_MAX, heapBytes / RUN_HEAP_BYTES));
+  }
+
+  /** References from which a day is compacted while commits go on. */
+  int runsBusy() {
+    return runsBusy;
   }
 
   /** When somebody has asked for it. */
@@ -66,11 +74,11 @@ final class CompactionPolicy {
   /** While commits go on; values superseded by {@code trimBelow} are overdue. */
   Needs busy(CatalogueState state, long trimBelow) {
     boolean flush = state.inline().bytes() >= INLINE_BYTES_BUSY;
-    return new Needs(runsBusy, flush, trimBelow, 0, Long.MIN_VALUE, heapBytes);
+    return new Needs(runsBusy, flush, trimBelow, 0, Long.MIN_VALUE, heapBytes / BUSY_SHARE);
   }
 
-  /** Amid another compaction. */
+  /** Amid another compaction, whose runs are still there as well. */
   Needs minor() {
-    return new Needs(runsBusy, false, 0, 0, Long.MIN_VALUE, heapBytes / MINOR_SHARE);
+    return new Needs(runsBusy / 2, false, 0, 0, Long.MIN_VALUE, heapBytes / MINOR_SHARE);
   }
 }

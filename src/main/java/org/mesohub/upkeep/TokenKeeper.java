@@ -24,10 +24,10 @@ final class TokenKeeper implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TokenKeeper.class);
 
   /**
-   * Heap for each token and each mark, bytes: they take a sixth of that, and twice as much while
-   * some leave.
+   * Heap for each token and each mark, bytes: they take a sixteenth of that, and three times as
+   * much while a snapshot is written.
    */
-  private static final int HEAP_BYTES = 1_024;
+  private static final int HEAP_BYTES = 2_048;
 
   /** Pause between two looks, milliseconds. */
   private static final long PERIOD_MS = 1_000;

@@ -26,6 +26,7 @@ import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.store.ChunkStore;
+import org.mesohub.upkeep.CollectionSchedule.Load;
 import org.mesohub.upkeep.CompactionPlan.Needs;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,17 +43,11 @@ public final class Upkeep implements AutoCloseable {
 
   private static final long STORE_TIMEOUT_MS = 300_000;
 
-  /** Puts that were given up leave chunks behind: an idle node looks for them this often. */
-  private static final long COLLECT_NANOS = TimeUnit.HOURS.toNanos(1);
-
-  /** The same while there is no room: what is left of refused puts may be what takes it. */
-  private static final long COLLECT_FULL_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-  /** Bytes that compaction writes while there is no room until it collects what they replace. */
-  private static final long FULL_BYTES_MAX = 8 << 20;
-
   /** Pause between two looks, milliseconds. */
   private static final long PERIOD_MS = 2_000;
+
+  /** The same while many commits come: each leaves a run that puts and queries have to open. */
+  private static final long HURRIED_MS = 200;
 
   private final CatalogueLog catalogue;
   private final ChunkSource chunks;
@@ -79,14 +74,12 @@ public final class Upkeep implements AutoCloseable {
   private final Set<CompletableFuture<CompactOutcome>> asked = ConcurrentHashMap.newKeySet();
   private long commitSeen = -1;
   private long quietSinceNanos;
-  private long collectedNanos = System.nanoTime();
+  private long lookedNanos = System.nanoTime();
 
   /** Whether chunks were removed since the data file was shrunk. */
   private boolean freed;
 
-  /** Bytes that compaction had written when it last collected for lack of room. */
-  private long bytesCollected;
-
+  private final CollectionSchedule schedule = new CollectionSchedule(System.nanoTime());
   private final DamagedDays damaged = new DamagedDays(System::nanoTime);
 
   /**
@@ -124,7 +117,7 @@ public final class Upkeep implements AutoCloseable {
     this.catalogue = catalogue;
     this.chunks = chunks;
     this.store = store;
-    this.compaction = new Compaction(catalogue, engine, store, leases, pins, rests);
+    this.compaction = new Compaction(catalogue, engine, chunks, store, leases, pins, rests);
     this.collection = new Collection(catalogue, chunks, store, leases, cluster, committer, rests);
     this.history = new HistoryKeeper(catalogue, settings.history, clockMicros);
     this.oldDays =
@@ -147,8 +140,17 @@ public final class Upkeep implements AutoCloseable {
 
   /** Starts looking by itself. */
   public void start() {
-    thread.scheduleWithFixedDelay(this::look, PERIOD_MS, PERIOD_MS, TimeUnit.MILLISECONDS);
+    thread.scheduleWithFixedDelay(this::lookIfDue, PERIOD_MS, HURRIED_MS, TimeUnit.MILLISECONDS);
     tokens.start();
+  }
+
+  private void lookIfDue() {
+    boolean hurries =
+        cluster.reign() > 0 && catalogue.state().commit() - commitSeen >= policy.runsBusy() / 2;
+    if (hurries || System.nanoTime() - lookedNanos >= PERIOD_MS * 1_000_000) {
+      look();
+      lookedNanos = System.nanoTime();
+    }
   }
 
   /** Compacts everything, collects, and shrinks the file now. */
@@ -189,7 +191,7 @@ public final class Upkeep implements AutoCloseable {
     int days = 0;
     boolean isCut = true;
     for (int round = 0; round < ROUNDS_MAX && isCut; round++) {
-      CatalogueState state = catalogue.state();
+      CatalogueState state = catalogue.rows();
       List<CompactionPlan.Task> tasks = plan(state, policy.onDemand(state));
       int compacted = compact(tasks, minorAfter(state));
       days = round == 0 ? compacted : days;
@@ -197,7 +199,7 @@ public final class Upkeep implements AutoCloseable {
       isCut = CompactionPlan.isCut(state, tasks);
     }
     history.dropTombstones();
-    collected(collection.collect());
+    collect();
     Blocking.await(store.compact(), STORE_TIMEOUT_MS, "the store");
     Inventory after = Inventory.ofRows(catalogue.state(), chunks);
     return new CompactOutcome(
@@ -207,6 +209,15 @@ public final class Upkeep implements AutoCloseable {
   /** Lets go of days and uploads that are overdue; gives whether that left garbage. */
   private boolean dropOld() {
     return attempt(objects) | attempt(() -> oldDays.drop(counters.dropped()));
+  }
+
+  /** Looks for garbage and removes it; gives whether there was any. */
+  private boolean collect() {
+    try {
+      return collected(collection.collect());
+    } finally {
+      schedule.looked(System.nanoTime(), compaction.bytes(), collection.keptBytes());
+    }
   }
 
   /** Counts chunks that were removed; gives whether there were any. */
@@ -257,7 +268,7 @@ public final class Upkeep implements AutoCloseable {
    * @param dropped whether there is garbage that need not wait
    */
   private boolean tidy(boolean dropped) {
-    CatalogueState state = catalogue.state();
+    CatalogueState state = catalogue.rows();
     long now = System.nanoTime();
     if (state.commit() != commitSeen) {
       commitSeen = state.commit();
@@ -269,12 +280,9 @@ public final class Upkeep implements AutoCloseable {
     boolean idle = full || quietNanos >= settings.idle.toNanos();
     boolean compacted =
         settings.compaction && attempt(() -> compactDue(state, idle, quietNanos) > 0);
-    long pause = full ? COLLECT_FULL_NANOS : COLLECT_NANOS;
-    boolean removed = false;
-    if (dropped || (idle && (compacted || now - collectedNanos >= pause))) {
-      collectedNanos = now;
-      removed = collected(collection.collect());
-    }
+    Load load = full ? Load.FULL : idle ? Load.IDLE : Load.BUSY;
+    boolean isDue = dropped || schedule.isDue(load, now, compaction.bytes(), compacted);
+    boolean removed = isDue && collect();
     if (freed && idle) {
       freed = false;
       Blocking.await(store.compact(), STORE_TIMEOUT_MS, "the store");
@@ -297,7 +305,7 @@ public final class Upkeep implements AutoCloseable {
 
   private MinorCompaction minorAfter(CatalogueState planned) {
     return new MinorCompaction(
-        catalogue::state, chunks, compaction, policy.minor(), planned.commit());
+        catalogue::rows, chunks, compaction, policy.minor(), planned.commit());
   }
 
   /** Does some tasks; gives how many days were compacted. */
@@ -314,9 +322,8 @@ public final class Upkeep implements AutoCloseable {
         if (compaction.compact(task, () -> attempt(minor::runIfDue))) {
           days += task.inputs().size();
           counters.compacted().add(task.inputs().size());
-          if (compaction.bytes() - bytesCollected >= FULL_BYTES_MAX && cluster.isFull()) {
-            bytesCollected = compaction.bytes();
-            collected(collection.collect());
+          if (schedule.hasUsedReserve(compaction.bytes()) && cluster.isFull()) {
+            collect();
           }
         }
       } catch (RuntimeException e) {

@@ -12,6 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.proto.internal.v1.PutOutcome;
+import org.mesohub.proto.internal.v1.Snapshot;
 import org.mesohub.proto.internal.v1.Token;
 import org.mesohub.proto.internal.v1.TokenRecord;
 
@@ -167,7 +168,10 @@ class TokenWindowTest {
         if (random.nextInt(40) == 0) {
           CatalogueState state = CatalogueState.empty("here").at(now).withTokens(replica);
           replica = Snapshots.decode(Snapshots.encode(state)).tokens();
-          assertThat(replica.oldestFirst()).as(as).isEqualTo(window.oldestFirst());
+          Snapshot none = Snapshot.getDefaultInstance();
+          assertThat(SnapshotTokens.encode(none, replica))
+              .as(as)
+              .isEqualTo(SnapshotTokens.encode(none, window));
         }
       }
     }

@@ -71,7 +71,7 @@ class LedgerMachine implements LogStateMachine {
   }
 
   @Override
-  public synchronized byte[] snapshot() {
+  public synchronized List<ByteBuffer> snapshot() {
     if (snapshotFails) {
       throw new OutOfMemoryError("as if");
     }
@@ -80,7 +80,7 @@ class LedgerMachine implements LogStateMachine {
       text.append(line.index).append(' ').append(line.timeMicros).append(' ');
       text.append(line.entry).append('\n');
     }
-    return text.toString().getBytes(StandardCharsets.UTF_8);
+    return List.of(ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)));
   }
 
   @Override

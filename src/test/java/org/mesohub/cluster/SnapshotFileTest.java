@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +20,11 @@ class SnapshotFileTest {
   @BeforeEach
   void writeOne() throws IOException {
     file = folder.resolve("snapshot.1_2");
-    new SnapshotFile(41, 1_700_000_000_000_000L, new byte[] {1, 2, 3, 4, 5}).write(file);
+    SnapshotFile.write(
+        file,
+        41,
+        1_700_000_000_000_000L,
+        List.of(ByteBuffer.wrap(new byte[] {1, 2}), ByteBuffer.wrap(new byte[] {3, 4, 5})));
   }
 
   @Test

@@ -87,7 +87,7 @@ class TokenKeeperTest {
 
   @Test
   void theLeaderMakesRoomForTokensOnceEveryVoterKnowsHow() {
-    try (var keeper = new TokenKeeper(log, cluster, ROOM << 10)) {
+    try (var keeper = new TokenKeeper(log, cluster, ROOM << 11)) {
       for (int i = 0; i < 60; i++) {
         put(i);
       }
@@ -110,7 +110,7 @@ class TokenKeeperTest {
 
   @Test
   void clientsThatHaveNotComeForLongestAreForgottenWhenThereAreMany() {
-    try (var keeper = new TokenKeeper(log, cluster, ROOM << 10)) {
+    try (var keeper = new TokenKeeper(log, cluster, ROOM << 11)) {
       for (int i = 0; i < 2 * ROOM; i++) {
         put("client " + i, 1);
       }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,6 +34,11 @@ class UpkeepTest {
   }
 
   private static Upkeep upkeep(IngestWorld world, BooleanSupplier objects, Rests rests) {
+    return upkeep(world, objects, rests, Duration.ZERO);
+  }
+
+  private static Upkeep upkeep(
+      IngestWorld world, BooleanSupplier objects, Rests rests, Duration idle) {
     return new Upkeep(
         world.catalogue,
         world.engine,
@@ -44,7 +50,7 @@ class UpkeepTest {
         world.committer,
         rests,
         1 << 28,
-        new Upkeep.Settings(true, Duration.ZERO, null, null),
+        new Upkeep.Settings(true, idle, null, null),
         objects,
         () -> 0);
   }
@@ -119,6 +125,28 @@ class UpkeepTest {
         expected.add(new Row("B", value, value));
       }
       assertThat(world.put(expected.toArray(Row[]::new)).unchanged()).isEqualTo(expected.size());
+    }
+  }
+
+  @Test
+  void a_node_that_is_never_idle_removes_what_compaction_has_replaced() throws Exception {
+    try (var world = new IngestWorld();
+        var upkeep = upkeep(world, () -> false, new Rests(() -> false), Duration.ofDays(1))) {
+      var random = new Random(1);
+      for (int minute = 0; minute < 50; minute++) {
+        var rows = new Row[18_000]; // more bytes than go into the log
+        for (int station = 0; station < rows.length; station++) {
+          rows[station] = new Row("S" + station, minute, random.nextInt());
+        }
+        world.put(rows);
+      }
+      Set<ChunkId> before = Set.copyOf(world.stored.keySet());
+
+      upkeep.look();
+
+      Inventory named = Inventory.of(world.catalogue.state(), world.chunks);
+      assertThat(before).as("replaced").anyMatch(id -> !named.refersTo(id));
+      assertThat(world.stored.keySet()).allMatch(named::refersTo);
     }
   }
 
