@@ -24,6 +24,7 @@ import org.HdrHistogram.ConcurrentHistogram;
 final class ClusterBench {
   private static final Path OUT = Path.of(System.getProperty("bench.out"));
   private static final int ROUNDS = Integer.getInteger("bench.rounds");
+  private static final int WARMUP = Integer.getInteger("bench.warmup");
   private static final int SECONDS = Integer.getInteger("bench.seconds");
   private static final int KILLS = Integer.getInteger("bench.kills");
   private static final List<String> STORES = List.of(System.getProperty("bench.stores").split(","));
@@ -57,12 +58,12 @@ final class ClusterBench {
       for (SmallOps store : stores) {
         say("| " + store.name() + " | " + mib(store.residentKiB()) + " |");
       }
-      for (int round = 0; round <= ROUNDS; round++) {
+      for (int round = 1 - WARMUP; round <= ROUNDS; round++) {
         for (String series : SERIES) {
-          String what = series.substring(0, 3);
-          int clients = Integer.parseInt(series.substring(3));
+          String what = series.replaceAll("[0-9]", "");
+          int clients = Integer.parseInt(series.substring(what.length()));
           for (SmallOps store : stores) {
-            measure(store, what, clients, what.equals("put") ? store::put : store::get, round);
+            measure(store, what, clients, operation(store, what), round);
           }
         }
       }
@@ -85,6 +86,15 @@ final class ClusterBench {
       }
       Files.writeString(OUT.resolve("cluster.md"), String.join("\n", lines) + "\n");
     }
+  }
+
+  private static IntFunction<Future<?>> operation(SmallOps store, String what) {
+    return switch (what) {
+      case "put" -> store::put;
+      case "feed" -> store::feed;
+      case "get" -> store::get;
+      default -> throw new IllegalArgumentException("no such series: " + what);
+    };
   }
 
   private void open(List<SmallOps> stores) throws Exception {
@@ -113,7 +123,7 @@ final class ClusterBench {
     Series series = loop.run();
     String text = "%s, %3d clients: %s".formatted(what, clients, store.name());
     System.err.printf("round %d %s: %s%n", round, text, series);
-    // Round 0 warms up.
+    // Rounds up to 0 warm up.
     if (round > 0) {
       results.computeIfAbsent(text, t -> new ArrayList<>()).add(series);
     }

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +16,8 @@ import java.util.function.IntPredicate;
 import org.mesohub.config.HostPort;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.proto.v1.Column;
+import org.mesohub.proto.v1.ColumnBatch;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutRequest;
@@ -30,6 +34,7 @@ final class SmallNodes implements SmallOps {
   private static final int CONNECTIONS = 4;
   private static final int CLIENTS_MAX = 1_000;
   private static final long START_US = 1_521_158_400_000_000L;
+  private static final List<Column> COLUMNS = BatchCodec.columnsOf(VariableDictionary.mesowest());
 
   private final Path scripts;
   private final Path run;
@@ -94,18 +99,28 @@ final class SmallNodes implements SmallOps {
 
   @Override
   public Future<?> put(int client) {
-    return put(at(leader - 1, client), client);
+    return put(at(leader - 1, client), client, batches[client].batch());
   }
 
-  private Future<PutResponse> put(NodeClient node, int client) {
+  /** Stations of the client's own network, at this instant: all clients put to one day. */
+  @Override
+  public Future<?> feed(int client) {
+    var rows = batches[client].batch().toBuilder();
+    rows.setTimeDeltaUs(0, ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()));
+    String network = "f" + client;
+    rows.getStationsBuilderList().forEach(station -> station.setNetwork(network));
+    return put(at(leader - 1, client), client, rows.build());
+  }
+
+  private Future<PutResponse> put(NodeClient node, int client, ColumnBatch rows) {
     var header =
         PutHeader.newBuilder()
             .setToken(
                 PutToken.newBuilder()
                     .setClient(name + "-" + client)
                     .setSequence(sequences[client].incrementAndGet()))
-            .addAllColumns(BatchCodec.columnsOf(VariableDictionary.mesowest()));
-    var batch = PutRequest.newBuilder().setBatch(batches[client].batch());
+            .addAllColumns(COLUMNS);
+    var batch = PutRequest.newBuilder().setBatch(rows);
     return node.<PutRequest, PutResponse>open(ObservationServiceGrpcClient.Put)
         .compose(
             request -> {
@@ -135,7 +150,8 @@ final class SmallNodes implements SmallOps {
   @Override
   public Future<?> tryPut() {
     int turn = Math.floorMod(turns.incrementAndGet(), nodes);
-    return put(at(turn, turn), CLIENTS_MAX - 1 - turn % 100).timeout(500, TimeUnit.MILLISECONDS);
+    int client = CLIENTS_MAX - 1 - turn % 100;
+    return put(at(turn, turn), client, batches[client].batch()).timeout(500, TimeUnit.MILLISECONDS);
   }
 
   private NodeClient at(int node, int client) {

@@ -9,6 +9,11 @@ interface SmallOps extends AutoCloseable {
   /** Puts about 1 KB under a new key. */
   Future<?> put(int client);
 
+  /** The same as a feed of a mesonet does it, where a store can tell the difference. */
+  default Future<?> feed(int client) {
+    return put(client);
+  }
+
   /** Reads what some put wrote. */
   Future<?> get(int client);
 
