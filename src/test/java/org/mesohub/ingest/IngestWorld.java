@@ -45,6 +45,7 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
 
   public final Map<ChunkId, byte[]> stored = new ConcurrentHashMap<>();
   final List<Integer> entries = new CopyOnWriteArrayList<>();
+  public final Set<ChunkId> forgotten = ConcurrentHashMap.newKeySet();
   public final Leases leases = new Leases();
   public final Pins pins = new Pins();
   final CatalogueMachine machine = new CatalogueMachine();
@@ -69,6 +70,11 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
           @Override
           public Manifest manifest(ChunkId id) {
             return Manifest.decode(stored.get(id));
+          }
+
+          @Override
+          public void forget(List<ChunkId> ids) {
+            forgotten.addAll(ids);
           }
 
           @Override

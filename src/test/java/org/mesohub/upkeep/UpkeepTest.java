@@ -99,6 +99,41 @@ class UpkeepTest {
   }
 
   @Test
+  void compaction_does_not_rest_on_a_day_that_has_got_far_ahead_of_it() throws Exception {
+    var rested = new AtomicInteger();
+    var rests = new Rests(() -> true, millis -> rested.incrementAndGet());
+    try (var world = new IngestWorld();
+        var upkeep = upkeep(world, () -> false, rests)) {
+      for (int minute = 0; minute < 200; minute++) {
+        world.commitElsewhere(new Row("A", minute, 1));
+      }
+      Day day = world.catalogue.state().days().firstKey();
+
+      upkeep.look();
+
+      assertThat(runs(world, day)).hasSize(1);
+      assertThat(rested).hasValue(0);
+    }
+  }
+
+  @Test
+  void what_compaction_has_replaced_is_not_kept_for_readers() throws Exception {
+    try (var world = new IngestWorld();
+        var upkeep = upkeep(world, () -> false)) {
+      world.put(new Row("A", 0, 1));
+      world.put(new Row("A", 1, 1));
+      List<ChunkId> replaced =
+          runs(world, world.catalogue.state().days().firstKey()).stream()
+              .map(run -> ((RunRef.Body.Inline) run.body()).id())
+              .toList();
+
+      upkeep.look();
+
+      assertThat(world.forgotten).containsExactlyInAnyOrderElementsOf(replaced);
+    }
+  }
+
+  @Test
   void corrections_that_come_amid_a_compaction_are_joined_amid_it_and_still_win() throws Exception {
     int puts = 100;
     var world = new IngestWorld();
