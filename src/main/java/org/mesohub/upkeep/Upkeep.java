@@ -146,7 +146,7 @@ public final class Upkeep implements AutoCloseable {
 
   private void lookIfDue() {
     boolean hurries =
-        cluster.reign() > 0 && catalogue.state().commit() - commitSeen >= policy.runsBusy() / 2;
+        attempt(() -> catalogue.state().commit() - commitSeen >= policy.runsBusy() / 2);
     if (hurries || System.nanoTime() - lookedNanos >= PERIOD_MS * 1_000_000) {
       look();
       lookedNanos = System.nanoTime();
