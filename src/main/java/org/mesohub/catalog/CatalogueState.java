@@ -140,8 +140,8 @@ public record CatalogueState(
   }
 
   /**
-   * The same for whoever reads rows: it may hold a state for long, in which the tokens that only it
-   * would still hold are an eighth of the heap.
+   * The same without the tokens of puts. Readers of rows need none, and one that holds a state for
+   * long would keep tokens on the heap that the catalogue has let go.
    */
   public CatalogueState withoutTokens() {
     return withTokens(TokenWindow.EMPTY);
