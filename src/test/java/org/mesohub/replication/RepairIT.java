@@ -179,10 +179,7 @@ class RepairIT {
   void copiesThatOthersKeepGoWhenThoseHaveThemAll() throws Exception {
     try (var cluster = new ChunkCluster(4, folder, TWO_COPIES)) {
       Node node = cluster.nodes.get(0);
-      List<Blob> blobs = blobs(1, 60, 3_000);
-      for (Node each : cluster.nodes) {
-        await(each.database.put(blobs));
-      }
+      List<Blob> blobs = onEveryNode(cluster);
       Blob onlyHere =
           blobs(2, 100, 700).stream().filter(blob -> !belongsTo(node, blob)).findFirst().get();
       await(node.database.put(List.of(onlyHere)));
@@ -214,10 +211,7 @@ class RepairIT {
   void aNodeCountsOnNobodyWhoLeavesWhileItRemovesCopies() throws Exception {
     try (var cluster = new ChunkCluster(4, folder, TWO_COPIES)) {
       Node node = cluster.nodes.get(0);
-      List<Blob> blobs = blobs(1, 60, 3_000);
-      for (Node each : cluster.nodes) {
-        await(each.database.put(blobs));
-      }
+      List<Blob> blobs = onEveryNode(cluster);
       List<ChunkId> before = ids(blobs.stream().filter(blob -> !belongsTo(node, blob)).toList());
       var roster = Roster.first(node.membership.now().all()).leaving("n4");
       new Surplus(
@@ -240,6 +234,14 @@ class RepairIT {
       }
       assertThat(blobs).anyMatch(blob -> before.contains(blob.id()) && belongsTo(node, blob));
     }
+  }
+
+  private static List<Blob> onEveryNode(ChunkCluster cluster) throws Exception {
+    List<Blob> blobs = blobs(1, 60, 3_000);
+    for (Node each : cluster.nodes) {
+      await(each.database.put(blobs));
+    }
+    return blobs;
   }
 
   private static boolean belongsTo(Node node, Blob blob) {
