@@ -3,6 +3,7 @@ package org.mesohub.cluster;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -36,7 +37,8 @@ record RatisSeat(RaftServer server, RaftServer.Division division) implements Suc
             peers.calls(),
             admin::electorates,
             new RatisSeat(server, division),
-            CompletableFuture::runAsync);
+            CompletableFuture::runAsync,
+            CompletableFuture.delayedExecutor(Succession.PAUSE_MS, TimeUnit.MILLISECONDS));
   }
 
   @Override

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * Has a leader succeeded at once when its process has ended, rather than after the silence that
  * Ratis waits for. Whoever sees it end asks the other voters; when a majority finds the same and
  * nobody still reaches that leader, the one of them whose log is furthest stands for election. This
- * takes the place of Ratis' round before the vote: nobody who can reach the leader is disturbed.
- * Where it does not come to that, the silence still counts.
+ * takes the place of Ratis' round before the vote: nobody who can reach the leader is disturbed. A
+ * round that elects nobody is repeated: a process does not end for all in the same moment, and a
+ * busy node answers late. Where it does not come to an election, the silence still counts.
  *
  * <p>Threading: any.
  */
@@ -40,7 +40,13 @@ final class Succession implements Closeable {
   }
 
   /** Answers that come later are not waited for, if there are enough. */
-  private static final long WAIT_MS = 100;
+  static final long WAIT_MS = 100;
+
+  /** Pause between two rounds, milliseconds. */
+  static final long PAUSE_MS = 25;
+
+  /** Rounds after one end; together they last as long as the silence would. */
+  static final int ROUNDS_MAX = 40;
 
   private static final byte NO = 0;
   private static final byte GONE = 1;
@@ -50,7 +56,11 @@ final class Succession implements Closeable {
   private final Supplier<List<Set<String>>> electorates;
   private final Seat seat;
   private final Executor elections;
-  private final AtomicBoolean out = new AtomicBoolean();
+  private final Executor paused;
+  private volatile boolean closed;
+
+  /** Term in which rounds of this node are under way. */
+  private final AtomicLong askedTerm = new AtomicLong(-1);
 
   /** Term in which this node has asked because another one did. */
   private final AtomicLong heardTerm = new AtomicLong(-1);
@@ -58,18 +68,21 @@ final class Succession implements Closeable {
   /**
    * @param electorates voters; two sets while a change of them is under way, each of which elects
    * @param elections where this node stands for election
+   * @param paused runs a task {@link #PAUSE_MS} later
    */
   Succession(
       String selfId,
       PeerCalls calls,
       Supplier<List<Set<String>>> electorates,
       Seat seat,
-      Executor elections) {
+      Executor elections,
+      Executor paused) {
     this.selfId = selfId;
     this.calls = calls;
     this.electorates = electorates;
     this.seat = seat;
     this.elections = elections;
+    this.paused = paused;
     calls.answerSuspicions(this::answer);
     calls.onGone(this::gone);
   }
@@ -77,14 +90,26 @@ final class Succession implements Closeable {
   /** The process of a node has ended. */
   void gone(String peer) {
     long term = seat.term();
-    if (seat.leader().equals(peer) && out.compareAndSet(false, true)) {
-      try {
-        ask(peer, term).whenComplete((stood, failure) -> out.set(false));
-      } catch (RuntimeException e) { // the log is closing; silence still counts
-        out.set(false);
-        throw e;
-      }
+    if (seat.leader().equals(peer) && askedTerm.getAndAccumulate(term, Math::max) < term) {
+      round(peer, term, 1);
     }
+  }
+
+  private void round(String leader, long term, int number) {
+    CompletableFuture.completedFuture(leader)
+        .thenCompose(ended -> ask(ended, term))
+        .whenComplete(
+            (asked, failure) -> {
+              if (number < ROUNDS_MAX && follows(leader, term)) {
+                paused.execute(() -> round(leader, term, number + 1));
+              } else { // a false alarm must not hide a true one of the same term
+                askedTerm.compareAndSet(term, term - 1);
+              }
+            });
+  }
+
+  private boolean follows(String leader, long term) {
+    return !closed && seat.term() == term && seat.leader().equals(leader);
   }
 
   private CompletableFuture<Void> ask(String leader, long term) {
@@ -92,12 +117,12 @@ final class Succession implements Closeable {
     Set<String> others = new HashSet<>();
     voters.forEach(others::addAll);
     others.remove(leader);
-    if (!others.remove(selfId)) {
+    if (!others.remove(selfId) || !follows(leader, term)) {
       return CompletableFuture.completedFuture(null);
     }
     byte[] question = question(leader, term);
     var answers = new Answers(voters);
-    CompletableFuture<?>[] all =
+    CompletableFuture<?>[] each =
         others.stream()
             .map(
                 id ->
@@ -105,13 +130,14 @@ final class Succession implements Closeable {
                         .suspect(id, question)
                         .handle((answer, failure) -> answers.add(id, answer)))
             .toArray(CompletableFuture<?>[]::new);
-    return CompletableFuture.allOf(all)
+    CompletableFuture<Void> all = CompletableFuture.allOf(each);
+    return all.copy()
         .completeOnTimeout(null, WAIT_MS, TimeUnit.MILLISECONDS)
+        .thenCompose(
+            waited -> answers.areEnough(selfId) ? CompletableFuture.completedFuture(null) : all)
         .thenRunAsync(
             () -> {
-              if (answers.elect(seat.standing())
-                  && seat.term() == term
-                  && seat.leader().equals(leader)) {
+              if (answers.elect(seat.standing()) && follows(leader, term)) {
                 seat.stand(leader);
               }
             },
@@ -180,7 +206,12 @@ final class Succession implements Closeable {
     synchronized boolean elect(Standing mine) {
       return !denied
           && gone.values().stream().allMatch(other -> other.compareTo(mine) < 0)
-          && electorates.stream().allMatch(voters -> isMajority(voters, mine.id()));
+          && areEnough(mine.id());
+    }
+
+    /** Whether those that find the leader gone are a majority with this node. */
+    synchronized boolean areEnough(String self) {
+      return electorates.stream().allMatch(voters -> isMajority(voters, self));
     }
 
     private boolean isMajority(Set<String> voters, String self) {
@@ -191,6 +222,7 @@ final class Succession implements Closeable {
 
   @Override
   public void close() {
+    closed = true;
     calls.onGone(null);
     calls.answerSuspicions(null);
   }

@@ -1,7 +1,6 @@
 package org.mesohub.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,10 +8,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -28,6 +30,7 @@ class SuccessionTest {
   private final class Voter implements PeerCalls, Succession.Seat {
     final String id;
     final List<String> stood = new CopyOnWriteArrayList<>();
+    final CompletableFuture<String> standsFirst = new CompletableFuture<>();
     Standing standing;
     long term = TERM;
     String leader = LEADER;
@@ -87,6 +90,7 @@ class SuccessionTest {
     public void stand(String ended) {
       stood.add(ended);
       leader = "";
+      standsFirst.complete(ended);
     }
 
     @Override
@@ -113,8 +117,12 @@ class SuccessionTest {
   private final Map<String, Voter> voters = new LinkedHashMap<>();
   private final Set<String> ids = new HashSet<>();
 
+  /** Rounds that wait for their pause to end. */
+  private final Queue<Runnable> paused = new ConcurrentLinkedQueue<>();
+
   private void cluster(int size) {
     voters.clear();
+    paused.clear();
     ids.clear();
     ids.add(LEADER);
     for (int i = 2; i <= size; i++) {
@@ -123,13 +131,25 @@ class SuccessionTest {
       voters.put(voter.id, voter);
     }
     List<Set<String>> electorates = List.of(Set.copyOf(ids));
-    voters.values().forEach(v -> new Succession(v.id, v, () -> electorates, v, Runnable::run));
+    voters
+        .values()
+        .forEach(v -> new Succession(v.id, v, () -> electorates, v, Runnable::run, paused::add));
   }
 
   private void end(String... whoSee) {
     for (String id : whoSee) {
       voters.get(id).gone.accept(LEADER);
     }
+  }
+
+  /** Lets pauses end until nobody asks again; gives how many there were. */
+  private int goOn() {
+    int rounds = 0;
+    for (Runnable round = paused.poll(); round != null; round = paused.poll()) {
+      round.run();
+      rounds++;
+    }
+    return rounds;
   }
 
   private List<String> candidates() {
@@ -190,10 +210,71 @@ class SuccessionTest {
     cluster(3);
     Voter asks = voters.get("n3");
     asks.isClosed = true;
-    assertThatThrownBy(() -> end("n3")).hasMessage("closed");
+    end("n3");
+    assertThat(candidates()).isEmpty();
     asks.isClosed = false;
+    goOn();
+    assertThat(candidates()).containsExactly("n3");
+  }
+
+  @Test
+  void whoDidNotAnswerIsAskedAgain() {
+    cluster(3);
+    voters.get("n2").isSilent = true;
+    end("n3");
+    assertThat(candidates()).isEmpty();
+    voters.get("n2").isSilent = false;
+    goOn();
+    assertThat(candidates()).containsExactly("n3");
+  }
+
+  @Test
+  void whoStillReachedTheEndingProcessIsAskedAgain() {
+    cluster(3);
+    voters.get("n2").reachesLeader = true;
+    end("n3");
+    assertThat(candidates()).isEmpty();
+    voters.get("n2").reachesLeader = false;
+    goOn();
+    assertThat(candidates()).containsExactly("n3");
+    assertThat(voters.get("n3").stood).containsExactly(LEADER);
+  }
+
+  @Test
+  void aLateAnswerIsWaitedForWhenThereIsNoMajorityWithoutIt() {
+    cluster(3);
+    Voter late = voters.get("n2");
+    late.answers =
+        question ->
+            CompletableFuture.supplyAsync(
+                () -> gone(late.standing),
+                CompletableFuture.delayedExecutor(2 * Succession.WAIT_MS, TimeUnit.MILLISECONDS));
+    end("n3");
+    assertThat(voters.get("n3").standsFirst.orTimeout(1, TimeUnit.MINUTES).join())
+        .isEqualTo(LEADER);
+  }
+
+  @Test
+  void aFalseAlarmEndsByItselfAndHidesNoTrueOne() {
+    cluster(3);
+    voters.get("n2").reachesLeader = true;
+    end("n3", "n3");
+    assertThat(goOn()).isEqualTo(Succession.ROUNDS_MAX - 1);
+    assertThat(candidates()).isEmpty();
+    voters.get("n2").reachesLeader = false;
     end("n3");
     assertThat(candidates()).containsExactly("n3");
+  }
+
+  @Test
+  void roundsEndWithTheTerm() {
+    cluster(3);
+    voters.get("n2").reachesLeader = true;
+    end("n3");
+    voters.get("n2").reachesLeader = false;
+    voters.values().forEach(voter -> voter.term++);
+    assertThat(goOn()).isOne();
+    assertThat(candidates()).isEmpty();
   }
 
   @Test
@@ -251,6 +332,7 @@ class SuccessionTest {
       List<Voter> live = new ArrayList<>(voters.values());
       live.removeIf(voter -> voter.isSilent);
       live.stream().filter(v -> !v.reachesLeader).forEach(v -> v.gone.accept(LEADER));
+      goOn();
       boolean denied = live.stream().anyMatch(v -> v.reachesLeader || v.term != TERM);
       boolean majority = 2 * live.size() > ids.size();
       boolean allLater =
