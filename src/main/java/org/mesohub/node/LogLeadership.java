@@ -21,9 +21,13 @@ import org.mesohub.grpc.StaleBound;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Who leads, as the log of this node knows, and how it came about. Thread-safe. */
 final class LogLeadership implements Leadership, StaleBound, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(LogLeadership.class);
+
   /** Changes of leader that are remembered. */
   private static final int HISTORY_MAX = 100;
 
@@ -69,6 +73,9 @@ final class LogLeadership implements Leadership, StaleBound, AutoCloseable {
   }
 
   private void changed(LeaderChange change) {
+    if (change.ready()) {
+      LOG.info("this node leads in term {} and takes puts", change.term());
+    }
     synchronized (history) {
       Term last = history.peekLast();
       if (change.leaderId().isEmpty()
@@ -77,6 +84,7 @@ final class LogLeadership implements Leadership, StaleBound, AutoCloseable {
               && last.nodeId.equals(change.leaderId()))) {
         return;
       }
+      LOG.info("node {} is elected in term {}", change.leaderId(), change.term());
       history.add(new Term(change.term(), change.leaderId(), WallClock.micros()));
       if (history.size() > HISTORY_MAX) {
         history.remove();
