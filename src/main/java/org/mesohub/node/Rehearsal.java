@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.config.History;
@@ -46,6 +47,15 @@ final class Rehearsal {
   /** Puts of one row: the later ones correct it, and find it in more than one run. */
   private static final int PUTS = 5;
 
+  /**
+   * Clients that put at once, as those do that waited for a leader. With their turns they make more
+   * than the 200 calls after which the JVM compiles a method.
+   */
+  private static final int CROWD = 16;
+
+  private static final int TURNS = 20;
+  private static final int CROWD_ROWS = 16;
+
   private static final long BYTES_MAX = 1 << 20;
   private static final List<Column> COLUMNS = VariableDictionary.mesowest().subList(0, 3);
 
@@ -54,9 +64,9 @@ final class Rehearsal {
   private final GrpcClient client;
   private final SocketAddress node;
 
-  private Rehearsal(GrpcClient client, SocketAddress node) {
+  private Rehearsal(GrpcClient client, int port) {
     this.client = client;
-    this.node = node;
+    this.node = SocketAddress.inetSocketAddress(port, "127.0.0.1");
   }
 
   /** A rehearsal that takes place once, however often it is asked for. */
@@ -95,7 +105,11 @@ final class Rehearsal {
     GrpcClient client = GrpcClient.client(vertx);
     return clear(stage)
         .compose(clear -> Node.start(config(stage, "rehearsal", 1, ALONE, 0)))
-        .compose(node -> perform(client, node.port(), "rehearsal").eventually(node::close))
+        .compose(
+            node ->
+                perform(client, node.port(), "rehearsal")
+                    .compose(alone -> new Rehearsal(client, node.port()).crowd())
+                    .eventually(node::close))
         .compose(
             done ->
                 vertx.executeBlocking(
@@ -129,7 +143,7 @@ final class Rehearsal {
         null,
         new NodeConfig.Networks(null, Map.of(), Map.of()),
         Map.of(),
-        new NodeConfig.Limits(BYTES_MAX, 1, 1, BYTES_MAX, BYTES_MAX),
+        new NodeConfig.Limits(BYTES_MAX, 2 * CROWD, 1, BYTES_MAX, BYTES_MAX),
         NodeConfig.Cache.HEAP,
         new NodeConfig.Compaction(false, Duration.ofDays(1)),
         new NodeConfig.Metrics(false),
@@ -142,13 +156,26 @@ final class Rehearsal {
    * @param as name of the client in its tokens: what comes under the same again is stored once
    */
   static Future<?> perform(GrpcClient client, int port, String as) {
-    var part = new Rehearsal(client, SocketAddress.inetSocketAddress(port, "127.0.0.1"));
+    var part = new Rehearsal(client, port);
     Future<?> played = Future.succeededFuture();
     for (int put = 1; put <= PUTS; put++) {
-      List<PutRequest> rows = put(as, put);
+      List<PutRequest> rows = put(as, put, 1, 0);
       played = played.compose(before -> part.putAndRead(rows));
     }
     return played;
+  }
+
+  private Future<?> crowd() {
+    return Future.all(IntStream.range(0, CROWD).mapToObj(each -> feed("client" + each)).toList());
+  }
+
+  private Future<?> feed(String as) {
+    Future<?> fed = Future.succeededFuture();
+    for (int turn = 1; turn <= TURNS; turn++) {
+      List<PutRequest> rows = put(as, turn, CROWD_ROWS, turn);
+      fed = fed.compose(before -> call(ObservationServiceGrpcClient.Put, rows));
+    }
+    return fed;
   }
 
   private Future<?> putAndRead(List<PutRequest> rows) {
@@ -180,24 +207,24 @@ final class Rehearsal {
             });
   }
 
-  private static List<PutRequest> put(String as, int number) {
+  /** One row each of so many stations, in a network named as the client. */
+  private static List<PutRequest> put(String as, int number, int stations, long timeMicros) {
     var header =
         PutHeader.newBuilder()
             .setToken(PutToken.newBuilder().setClient(as).setSequence(number))
             .addAllColumns(BatchCodec.columnsOf(COLUMNS));
-    var row =
-        ColumnBatch.newBuilder()
-            .setRows(1)
-            .addStations(Station.newBuilder().setNetwork("1").setId("A"))
-            .addStation(0)
-            .addTimeDeltaUs(0);
-    for (int column = 0; column < COLUMNS.size(); column++) {
-      row.addColumns(
-          Cells.newBuilder().setState(ByteString.copyFrom(new byte[1])).addUnscaled(number));
+    var rows = ColumnBatch.newBuilder().setRows(stations);
+    var cells = Cells.newBuilder().setState(ByteString.copyFrom(new byte[stations]));
+    for (int station = 0; station < stations; station++) {
+      rows.addStations(Station.newBuilder().setNetwork(as).setId("A" + station))
+          .addStation(station)
+          .addTimeDeltaUs(station == 0 ? timeMicros : 0);
+      cells.addUnscaled(number + station);
     }
+    COLUMNS.forEach(column -> rows.addColumns(cells));
     return List.of(
         PutRequest.newBuilder().setHeader(header).build(),
-        PutRequest.newBuilder().setBatch(row).build());
+        PutRequest.newBuilder().setBatch(rows).build());
   }
 
   /** Removes a folder. */
