@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -32,11 +33,17 @@ final class ClusterBench {
   private static final int PUT_BYTES = 1_024;
   private static final long TRY_EVERY_NANOS = 5_000_000;
 
+  /** A put that took longer is acknowledged, but not promptly. */
+  private static final long PROMPT_NANOS = 500_000_000;
+
   /** Upper ends of the histogram's buckets, as bench/README.md has them. */
   private static final int[] BOUNDS_MILLIS = {250, 500, 750, 1_000, 1_250, 1_500, 2_000, 3_000};
 
   /** What one series gave: operations per second, latency in ms, failed operations. */
   private record Series(double rate, double p50, double p99, long errors) {}
+
+  /** From a kill until a put that began after it was acknowledged: any, and a prompt one. */
+  private record Failover(double firstMillis, double promptMillis) {}
 
   private final Map<String, List<Series>> results = new TreeMap<>();
   private final List<String> lines = new ArrayList<>();
@@ -191,34 +198,61 @@ final class ClusterBench {
     if (KILLS == 0) {
       return;
     }
-    var millis = new ArrayList<Double>();
+    var first = new double[KILLS];
+    var prompt = new double[KILLS];
     for (int i = 0; i < KILLS; i++) {
       SmallNodes.untilTrue(n -> store.leader() > 0, 0);
       Thread.sleep(1_000);
-      int leader = store.leader();
-      var acknowledged = new AtomicLong();
-      store.kill(leader);
-      long killed = System.nanoTime();
-      while (acknowledged.get() == 0 && System.nanoTime() - killed < 60_000_000_000L) {
-        store.tryPut().onSuccess(done -> acknowledged.compareAndSet(0, System.nanoTime()));
-        java.util.concurrent.locks.LockSupport.parkNanos(TRY_EVERY_NANOS);
-      }
-      millis.add(acknowledged.get() == 0 ? Double.NaN : (acknowledged.get() - killed) / 1e6);
-      System.err.println("failover of " + store.name() + ": " + millis.get(i) + " ms");
+      Failover failover = kill(store);
+      first[i] = failover.firstMillis;
+      prompt[i] = failover.promptMillis;
+      System.err.printf(
+          Locale.ROOT, "failover of %s: %.0f ms, prompt %.0f ms%n", store.name(), first[i], prompt[i]);
       store.mend();
     }
-    double[] sorted = millis.stream().mapToDouble(Double::doubleValue).sorted().toArray();
-    failovers.put(store.name(), sorted);
+    sayFailovers(store.name(), first);
+    sayFailovers(store.name() + ", until a prompt put", prompt);
+  }
+
+  private static Failover kill(SmallOps store) throws Exception {
+    var first = new AtomicLong();
+    var prompt = new AtomicLong();
+    store.kill(store.leader());
+    long killed = System.nanoTime();
+    while (prompt.get() == 0 && System.nanoTime() - killed < 60_000_000_000L) {
+      long begun = System.nanoTime();
+      store
+          .tryPut()
+          .onSuccess(
+              done -> {
+                long now = System.nanoTime();
+                first.compareAndSet(0, now - killed);
+                if (now - begun <= PROMPT_NANOS) {
+                  prompt.compareAndSet(0, now - killed);
+                }
+              });
+      LockSupport.parkNanos(TRY_EVERY_NANOS);
+    }
+    return new Failover(millis(first), millis(prompt));
+  }
+
+  private static double millis(AtomicLong nanos) {
+    return nanos.get() == 0 ? Double.NaN : nanos.get() / 1e6;
+  }
+
+  private void sayFailovers(String what, double[] millis) {
+    Arrays.sort(millis);
+    failovers.put(what, millis);
     say(
         String.format(
             Locale.ROOT,
             "| failover of %s, %d kills: median %.0f ms, p99 %.0f ms, %.0f–%.0f | | | | |",
-            store.name(),
-            KILLS,
-            sorted[sorted.length / 2],
-            sorted[(int) Math.ceil(sorted.length * 0.99) - 1],
-            sorted[0],
-            sorted[sorted.length - 1]));
+            what,
+            millis.length,
+            millis[millis.length / 2],
+            millis[(int) Math.ceil(millis.length * 0.99) - 1],
+            millis[0],
+            millis[millis.length - 1]));
   }
 
   /** How many failovers took how long. */

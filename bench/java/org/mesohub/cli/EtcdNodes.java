@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -117,9 +116,7 @@ final class EtcdNodes implements SmallOps {
   @Override
   public Future<?> tryPut() {
     int turn = Math.floorMod(turns.incrementAndGet(), NODES);
-    return at(turn, turn)
-        .unary(PUT, pair(turn, value))
-        .timeout(500, TimeUnit.MILLISECONDS);
+    return at(turn, turn).unary(PUT, pair(turn, value));
   }
 
   private NodeClient at(int node, int client) {

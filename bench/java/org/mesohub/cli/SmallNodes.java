@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
@@ -151,7 +150,7 @@ final class SmallNodes implements SmallOps {
   public Future<?> tryPut() {
     int turn = Math.floorMod(turns.incrementAndGet(), nodes);
     int client = CLIENTS_MAX - 1 - turn % 100;
-    return put(at(turn, turn), client, batches[client].batch()).timeout(500, TimeUnit.MILLISECONDS);
+    return put(at(turn, turn), client, batches[client].batch());
   }
 
   private NodeClient at(int node, int client) {

@@ -26,7 +26,7 @@ interface SmallOps extends AutoCloseable {
   /** Starts what was killed and waits until all is well. */
   void mend() throws Exception;
 
-  /** One put through any node that lives, given up after half a second. */
+  /** One put through the node whose turn it is, living or not. */
   Future<?> tryPut();
 
   /** Resident memory of each node in KiB. */
