@@ -14,7 +14,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.ClusterApi;
 import org.mesohub.bus.BusWatchdog;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Snapshots;
@@ -291,7 +290,7 @@ final class ClusterSide implements AutoCloseable {
     return leadership;
   }
 
-  ClusterApi info() {
+  ClusterInfo info() {
     return info;
   }
 

@@ -72,8 +72,9 @@ record Surroundings(
   /**
    * Begins when the other nodes can reach this one, and completes when clients may come. They take
    * their turns with the nodes, and each would wait for one whose code has never run; so one that
-   * comes back to others that serve practises first, as long as these have a leader. Before it has
-   * heard who that is it could only hold calls.
+   * comes back to others that serve practises first, on rows of its own and on the days that were
+   * put to last, as long as these have a leader. Before it has heard who that is it could only hold
+   * calls.
    */
   Future<?> takePart(Vertx vertx, RaftVerticle raft, @Nullable ClusterSide among) {
     if (among != null) {
@@ -101,6 +102,7 @@ record Surroundings(
               }
             });
     Future.fromCompletionStage(practice.get().toCompletionStage(), vertx.getOrCreateContext())
+        .compose(practised -> among.info().prepare())
         .onComplete(done -> over.tryComplete());
     return over.future()
         .timeout(WARM_UP_MS, TimeUnit.MILLISECONDS)
