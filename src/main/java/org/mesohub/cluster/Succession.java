@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Has a leader succeeded at once when its process has ended, rather than after the silence that
@@ -38,6 +40,8 @@ final class Succession implements Closeable {
     /** Stands for election after a leader that has ended; may block. */
     void stand(String leader);
   }
+
+  private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
 
   /** Answers that come later are not waited for, if there are enough. */
   static final long WAIT_MS = 100;
@@ -100,6 +104,9 @@ final class Succession implements Closeable {
         .thenCompose(ended -> ask(ended, term))
         .whenComplete(
             (asked, failure) -> {
+              if (failure != null && number == 1 && !closed) {
+                LOG.warn("the others could not be asked about node {}", leader, failure);
+              }
               if (number < ROUNDS_MAX && follows(leader, term)) {
                 paused.execute(() -> round(leader, term, number + 1));
               } else { // a false alarm must not hide a true one of the same term
