@@ -3,7 +3,7 @@
 # with fsync on this machine's disk; writes bench/out/cluster.md. Wants etcd: apt-get install etcd-server etcd-client.
 # Environment: ROUNDS (3), WARMUP (6 rounds before them: three JVMs compile for minutes on two cores), DURATION (5 s of each series), KILLS (20 of the leader), STORES
 # (one,three,etcd,etcd-quick: those to measure; etcd-quick has a heartbeat of 30 ms and elections after 300 ms), SERIES
-# (put1,put16,put128,feed128,get1,get128: what, by how many clients), JAR: another jar of the product.
+# (put1,put16,put128,feed128,get1,get128: what, by how many clients), IDLE (120 s until memory is measured again), JAR: another jar of the product.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 root=$PWD
@@ -18,5 +18,5 @@ bench=bench/java/org/mesohub/cli
 javac -nowarn -proc:none -cp "$jar" -d "$out/cluster-classes" "$bench"/{SmallOps,SmallNodes,EtcdNodes,ClusterBench}.java
 export MESOHUB_JAR=$jar
 exec java -Xmx1g -cp "$out/cluster-classes:$jar" -Dbench.out="$out" -Dbench.root="$root" -Dbench.rounds="${ROUNDS:-3}" \
-  -Dbench.warmup="${WARMUP:-6}" -Dbench.seconds="${DURATION:-5}" -Dbench.kills="${KILLS:-20}" -Dbench.stores="$stores" \
+  -Dbench.warmup="${WARMUP:-6}" -Dbench.seconds="${DURATION:-5}" -Dbench.idle="${IDLE:-120}" -Dbench.kills="${KILLS:-20}" -Dbench.stores="$stores" \
   -Dbench.series="${SERIES:-put1,put16,put128,feed128,get1,get128}" org.mesohub.cli.ClusterBench

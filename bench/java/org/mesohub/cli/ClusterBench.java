@@ -27,6 +27,7 @@ final class ClusterBench {
   private static final int ROUNDS = Integer.getInteger("bench.rounds");
   private static final int WARMUP = Integer.getInteger("bench.warmup");
   private static final int SECONDS = Integer.getInteger("bench.seconds");
+  private static final int IDLE_SECONDS = Integer.getInteger("bench.idle");
   private static final int KILLS = Integer.getInteger("bench.kills");
   private static final List<String> STORES = List.of(System.getProperty("bench.stores").split(","));
   private static final List<String> SERIES = List.of(System.getProperty("bench.series").split(","));
@@ -60,11 +61,8 @@ final class ClusterBench {
     var stores = new ArrayList<SmallOps>();
     try {
       open(stores);
-      say("| idle RSS, MiB a node, 10 s after the start | |");
-      Thread.sleep(10_000);
-      for (SmallOps store : stores) {
-        say("| " + store.name() + " | " + mib(store.residentKiB()) + " |");
-      }
+      sayIdleMemory(stores, "10 s after the start", 10);
+      sayIdleMemory(stores, IDLE_SECONDS + " s later", IDLE_SECONDS);
       for (int round = 1 - WARMUP; round <= ROUNDS; round++) {
         for (String series : SERIES) {
           String what = series.replaceAll("[0-9]", "");
@@ -92,6 +90,14 @@ final class ClusterBench {
         store.close();
       }
       Files.writeString(OUT.resolve("cluster.md"), String.join("\n", lines) + "\n");
+    }
+  }
+
+  private void sayIdleMemory(List<SmallOps> stores, String when, int seconds) throws Exception {
+    say("| idle RSS, MiB a node, " + when + " | |");
+    Thread.sleep(seconds * 1_000L);
+    for (SmallOps store : stores) {
+      say("| " + store.name() + " | " + mib(store.residentKiB()) + " |");
     }
   }
 

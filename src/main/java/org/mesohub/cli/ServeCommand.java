@@ -10,6 +10,7 @@ import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.config.EffectiveConfig;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.node.IdleMemory;
 import org.mesohub.node.Node;
 import org.mesohub.node.Supervisor;
 import org.mesohub.node.TrainingRun;
@@ -68,6 +69,7 @@ final class ServeCommand implements Callable<Integer> {
     try {
       Node node = supervisor.start().toCompletionStage().toCompletableFuture().join();
       console.err().println(node.listening());
+      IdleMemory.watch();
       return Cli.STILL_RUNNING;
     } catch (CompletionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();

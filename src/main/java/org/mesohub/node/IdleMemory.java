@@ -1,0 +1,136 @@
+package org.mesohub.node;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.VMOption;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryUsage;
+import java.time.Duration;
+import java.util.stream.Stream;
+import javax.management.JMException;
+import javax.management.ObjectName;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gives the system the memory back that a process has grown to, once it has nothing to do.
+ *
+ * <p>G1 shrinks its heap after a concurrent cycle, and an idle process has none. Its periodic
+ * collection (JEP 346) would make one again and again, also when nothing is to be had; so that is
+ * turned on for a moment, once after each growth. {@link System#gc} would stop all threads, with a
+ * large heap for longer than the others wait for a leader.
+ */
+public final class IdleMemory {
+  private static final Logger LOG = LoggerFactory.getLogger(IdleMemory.class);
+
+  private static final Duration QUIET = Duration.ofSeconds(30);
+
+  /** Whoever allocates less in the quiet time has nothing to do but heartbeats. */
+  private static final long IDLE_BYTES_MAX = 32L << 20;
+
+  /** A heap that grew by less is not worth a cycle. */
+  private static final long GROWTH_BYTES_MIN = 16L << 20;
+
+  private static final String PERIOD = "G1PeriodicGCInterval";
+  private static final String FREE_PERCENT = "MaxHeapFreeRatio";
+
+  /** G1 looks once a second whether a periodic collection is due. */
+  private static final long BEGIN_MS = 2_000;
+
+  /** For the cycle, and for the heap's regions to leave the process after it. */
+  private static final long CYCLE_MS = 3_000;
+
+  private final HotSpotDiagnosticMXBean jvm =
+      ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+
+  private IdleMemory() {}
+
+  /**
+   * Watches this process from now on. Does nothing with another collector than G1, or where the
+   * command line sets {@code G1PeriodicGCInterval} or {@code MaxHeapFreeRatio}.
+   */
+  public static void watch() {
+    watch(QUIET);
+  }
+
+  static void watch(Duration quiet) {
+    var thread = new Thread(() -> run(quiet), "mesohub-idle-memory");
+    thread.setDaemon(true);
+    thread.start();
+  }
+
+  private static void run(Duration quiet) {
+    try {
+      var memory = new IdleMemory();
+      if (memory.isLeftToUs()) {
+        memory.giveBackWheneverIdle(quiet);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException | LinkageError e) {
+      LOG.info("this JVM keeps its memory when idle: {}", e.toString());
+    }
+  }
+
+  private boolean isLeftToUs() {
+    return Boolean.parseBoolean(jvm.getVMOption("UseG1GC").getValue())
+        && Stream.of(PERIOD, FREE_PERCENT)
+            .allMatch(name -> jvm.getVMOption(name).getOrigin() == VMOption.Origin.DEFAULT);
+  }
+
+  private void giveBackWheneverIdle(Duration quiet) throws InterruptedException {
+    long kept = 0;
+    while (true) {
+      long collections = collections();
+      long used = heap().getUsed();
+      Thread.sleep(quiet.toMillis());
+      MemoryUsage heap = heap();
+      boolean idle = collections() == collections && heap.getUsed() - used < IDLE_BYTES_MAX;
+      if (idle && heap.getCommitted() - kept > GROWTH_BYTES_MIN) {
+        shrinkHeap();
+        trimNativeHeap();
+        kept = heap().getCommitted();
+        LOG.debug("idle heap_before={} heap={}", heap.getCommitted(), kept);
+      }
+    }
+  }
+
+  /** To twice what lives in it. */
+  private void shrinkHeap() throws InterruptedException {
+    String usual = jvm.getVMOption(FREE_PERCENT).getValue();
+    try {
+      jvm.setVMOption(FREE_PERCENT, "50");
+      jvm.setVMOption(PERIOD, "1000");
+      Thread.sleep(BEGIN_MS);
+      jvm.setVMOption(PERIOD, "0");
+      Thread.sleep(CYCLE_MS);
+    } finally {
+      jvm.setVMOption(PERIOD, "0");
+      jvm.setVMOption(FREE_PERCENT, usual);
+    }
+  }
+
+  /** What the compilers have freed stays with the C library until it is asked for. */
+  private static void trimNativeHeap() {
+    try {
+      ManagementFactory.getPlatformMBeanServer()
+          .invoke(
+              new ObjectName("com.sun.management:type=DiagnosticCommand"),
+              "systemTrimNativeHeap",
+              null,
+              null);
+    } catch (JMException e) {
+      LOG.debug("this JVM does not trim its native heap", e);
+    }
+  }
+
+  private static MemoryUsage heap() {
+    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
+  }
+
+  private static long collections() {
+    return ManagementFactory.getGarbageCollectorMXBeans().stream()
+        .mapToLong(GarbageCollectorMXBean::getCollectionCount)
+        .sum();
+  }
+}

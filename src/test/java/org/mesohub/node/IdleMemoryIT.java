@@ -1,0 +1,62 @@
+package org.mesohub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.mesohub.ChildJvm;
+
+/** A process of its own, whose heap is far greater than what lives in it. */
+@Tag("long")
+class IdleMemoryIT {
+  private static final int HEAP_MIB = 256;
+
+  @Test
+  void anIdleProcessGivesItsHeapBack() throws Exception {
+    assertThat(heapMibAfter(60, "-XX:+UseG1GC")).isLessThan(HEAP_MIB / 4);
+  }
+
+  @Test
+  void whatTheCommandLineSetsStays() throws Exception {
+    assertThat(heapMibAfter(6, "-XX:MaxHeapFreeRatio=71")).isEqualTo(HEAP_MIB);
+  }
+
+  /** Or as soon as it has shrunk. */
+  private static int heapMibAfter(int seconds, String option) throws Exception {
+    Process idle =
+        ChildJvm.withClassPath(
+                "-XX:+UseG1GC",
+                "-XX:InitialHeapSize=" + HEAP_MIB + "m",
+                "-XX:MinHeapSize=8m",
+                "-Xmx" + HEAP_MIB + "m",
+                option,
+                Idle.class.getName(),
+                String.valueOf(seconds))
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    try (BufferedReader output = idle.inputReader(StandardCharsets.UTF_8)) {
+      return Integer.parseInt(output.readLine());
+    } finally {
+      idle.destroyForcibly().waitFor();
+    }
+  }
+
+  static final class Idle {
+    private Idle() {}
+
+    public static void main(String[] args) throws InterruptedException {
+      IdleMemory.watch(Duration.ofMillis(200));
+      for (int left = 10 * Integer.parseInt(args[0]); left > 0 && heapMib() == HEAP_MIB; left--) {
+        Thread.sleep(100);
+      }
+      System.out.println(heapMib());
+    }
+
+    private static long heapMib() {
+      return Runtime.getRuntime().totalMemory() >> 20;
+    }
+  }
+}
