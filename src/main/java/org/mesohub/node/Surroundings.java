@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cluster.RaftVerticle;
 import org.mesohub.cluster.ReplicatedLog;
 import org.mesohub.store.ChunkStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a node stands on: the time, and how it sees the two things that must survive it.
@@ -31,6 +33,7 @@ record Surroundings(
     UnaryOperator<ReplicatedLog> log,
     Supplier<Future<?>> practice,
     Consumer<ClusterSide> entering) {
+  private static final Logger LOG = LoggerFactory.getLogger(Surroundings.class);
 
   /** Clients are not kept waiting longer by a node that starts, milliseconds. */
   private static final long WARM_UP_MS = 10_000;
@@ -103,6 +106,7 @@ record Surroundings(
             });
     Future.fromCompletionStage(practice.get().toCompletionStage(), vertx.getOrCreateContext())
         .compose(practised -> among.info().prepare())
+        .onFailure(failure -> LOG.info("not prepared for leading; first puts may be slow", failure))
         .onComplete(done -> over.tryComplete());
     return over.future()
         .timeout(WARM_UP_MS, TimeUnit.MILLISECONDS)
