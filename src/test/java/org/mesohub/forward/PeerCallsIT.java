@@ -134,8 +134,10 @@ class PeerCallsIT {
     vertx.setPeriodic(
         100,
         look -> {
-          PeerProbe.tryNow(vertx, "here", book, client);
-          if (!book.breaker().isOpen()) {
+          if (book.breaker().isOpen()) {
+            PeerProbe.tryNow(vertx, "here", book, client);
+          } else {
+            vertx.cancelTimer(look); // no call is to begin while Vert.x closes
             answers.complete(null);
           }
         });
