@@ -249,6 +249,33 @@ class PagesIT {
   }
 
   @Test
+  void aPageThatIsLeftBeforeItsScriptHasComeIsNotMadeUnseen() throws Exception {
+    Optional<Path> chromium = Browser.find();
+    assumeTrue(chromium.isPresent(), "no Chromium");
+    try (var browser = new Browser(chromium.get(), folder.resolve("hasty"))) {
+      browser.open("http://127.0.0.1:" + node.port() + "/");
+      browser.until("document.querySelector('#legend')?.innerText.includes('2 of 4 stations')");
+      browser.value(
+          """
+          (() => {
+            for (const page of ['cluster', 'data']) {
+              history.pushState(null, '', '#/' + page);
+              dispatchEvent(new Event('hashchange'));
+            }
+            const script = new URL('cluster.js', document.querySelector('script[src$="app.js"]').src);
+            import(script).then(() => setTimeout(() => { window.come = true; }));
+          })()
+          """);
+      browser.until("window.come");
+      assertThat(browser.value("document.querySelector('#cluster-page').childElementCount"))
+          .isEqualTo("0");
+      browser.click("nav a[href=\"#/cluster\"]");
+      browser.until("document.querySelectorAll('.day.l5').length === 1");
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
   void theFileOfAStationIsAskedForByItsWholeIdAndWithTheTokenOfTheTab() throws Exception {
     Optional<Path> chromium = Browser.find();
     assumeTrue(chromium.isPresent(), "no Chromium");

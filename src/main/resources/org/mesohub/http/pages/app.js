@@ -6,6 +6,7 @@ import { showMap, hideMap } from "./stations.js";
 const pages = { map: document.getElementById("map-page"), cluster: document.getElementById("cluster-page"), data: document.getElementById("data-page") };
 const units = document.getElementById("units");
 units.value = address().shown.units;
+let cluster = null; // its script, once somebody has asked for that page
 
 async function show() {
   const { page: name, shown } = address();
@@ -14,12 +15,14 @@ async function show() {
     if (link.hash === `#/${name}`) link.setAttribute("aria-current", "page");
     else link.removeAttribute("aria-current");
   }
-  const cluster = name === "cluster" || pages.cluster.childElementCount ? await import("./cluster.js") : null;
   if (name !== "cluster") cluster?.hideCluster();
   if (name !== "map") hideMap();
   if (name === "map") showMap({ ...shown, units: units.value }); // another tab may have chosen others
-  else if (name === "cluster") cluster.showCluster(pages.cluster);
-  else (await import("./data.js")).showData(pages.data);
+  else if (name === "data") (await import("./data.js")).showData(pages.data);
+  else {
+    cluster ??= await import("./cluster.js");
+    if (!pages.cluster.hidden) cluster.showCluster(pages.cluster); // the visitor may have gone on
+  }
 }
 
 units.addEventListener("change", () => {

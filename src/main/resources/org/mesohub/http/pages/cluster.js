@@ -6,23 +6,21 @@ import { bytes, count, h, span, utc } from "./words.js";
 const AGAIN_MS = 2_000;
 const HOLDINGS_EVERY = 30; // rounds
 const DAY = 86400;
-let timer = 0;
-let shown = false;
+let visit = null; // the one that goes on; what is left of an earlier one ends when it wakes
 
 export function hideCluster() {
-  shown = false;
-  clearTimeout(timer);
+  visit = null;
 }
 
 export async function showCluster(page) {
-  if (shown) return;
-  shown = true;
+  if (visit) return;
+  const mine = (visit = Symbol());
   const parts = Object.fromEntries(["notice", "summary", "members", "peers", "days", "networks", "silent", "rejects"].map((name) => [name, h("section", { id: `part-${name}` })]));
   page.replaceChildren(...Object.values(parts));
-  for (let round = 0; shown; round++) {
+  for (let round = 0; visit === mine; round++) {
     try {
       const state = await ask("pages/cluster");
-      if (!shown) return;
+      if (visit !== mine) return;
       parts.notice.replaceChildren();
       parts.summary.replaceChildren(...summary(state));
       parts.members.replaceChildren(...members(state));
@@ -31,7 +29,7 @@ export async function showCluster(page) {
     } catch (failure) {
       parts.notice.replaceChildren(h("p", { className: "bad", role: "alert" }, failure.message));
     }
-    await new Promise((done) => { timer = setTimeout(done, AGAIN_MS); });
+    await new Promise((done) => setTimeout(done, AGAIN_MS));
   }
 }
 
