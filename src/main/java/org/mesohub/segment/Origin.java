@@ -35,7 +35,7 @@ public record Origin(
   /** By the commits alone, which tell nearly all apart: merges look origins up all the time. */
   @Override
   public int hashCode() {
-    return Long.hashCode(31 * commit + originCommit);
+    return Long.hashCode(30 * commit + originCommit); // an odd multiple where the two are equal
   }
 
   /** Whether rows of both are of the same cluster, under the same licence. */
