@@ -40,10 +40,10 @@ final class Compaction {
   private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
 
   /**
-   * With more runs in a day nobody rests: puts come faster than a third of the pace joins them, and
-   * every put and query pays for each run.
+   * With more runs in a day that is put to nobody rests: puts come faster than a third of the pace
+   * joins them, and every put and query pays for each run, and merges in two steps.
    */
-  private static final int RUNS_BEHIND = 2 * ChunkLimits.FAN_IN_MAX;
+  private static final int RUNS_BEHIND = ChunkLimits.FAN_IN_MAX;
 
   private final Rests rests;
   private final CatalogueLog catalogue;
@@ -167,7 +167,7 @@ final class Compaction {
       for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
         upload.add(batch);
         removeDays(emptied, batch.rows().timeMicros(), batch.rows().rows());
-        if (!isBehind(inputs.keySet())) {
+        if (!isBehind(inputs.keySet(), state.commit())) {
           rests.after(System.nanoTime() - start);
         }
         between.run();
@@ -177,11 +177,11 @@ final class Compaction {
     return emptied;
   }
 
-  private boolean isBehind(Set<Day> days) {
-    Map<Day, DayEntry> now = catalogue.state().days();
-    return days.stream()
-        .map(now::get)
-        .anyMatch(day -> day != null && day.runs().size() > RUNS_BEHIND);
+  /** Whether these days are, or one that waits for them and was put to after a commit. */
+  private boolean isBehind(Set<Day> days, long commit) {
+    return catalogue.state().days().entrySet().stream()
+        .filter(day -> day.getValue().runs().size() > RUNS_BEHIND)
+        .anyMatch(day -> day.getValue().version() > commit || days.contains(day.getKey()));
   }
 
   /** Removes the days of some times, which ascend by day. */

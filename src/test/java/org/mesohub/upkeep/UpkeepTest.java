@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -18,6 +19,7 @@ import org.mesohub.ingest.IngestWorld.Row;
 import org.mesohub.ingest.Space;
 import org.mesohub.observation.Day;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.Manifest;
 
 class UpkeepTest {
@@ -113,6 +115,38 @@ class UpkeepTest {
 
       assertThat(runs(world, day)).hasSize(1);
       assertThat(rested).hasValue(0);
+    }
+  }
+
+  @Test
+  void compaction_does_not_rest_while_puts_to_another_day_get_far_ahead_of_it() throws Exception {
+    var rested = new AtomicInteger();
+    var world = new IngestWorld();
+    var rests =
+        new Rests(
+            () -> true,
+            millis -> {
+              // Too few for a minor compaction, and just too many with those that were there.
+              for (int more = rested.incrementAndGet() == 1 ? 0 : 5; more < 5; more++) {
+                world.commitElsewhere(new Row("B", 1_440, more));
+              }
+            });
+    try (world;
+        var upkeep = upkeep(world, () -> false, rests)) {
+      var many = new Row[70_000];
+      for (int value = 0; value < 2; value++) {
+        int own = value;
+        Arrays.setAll(many, i -> new Row("S" + i / 100, i % 100, own));
+        world.commitElsewhere(many);
+      }
+      for (int value = 0; value < ChunkLimits.FAN_IN_MAX; value++) {
+        world.commitElsewhere(new Row("A", 1_440, value));
+      }
+
+      upkeep.look();
+
+      assertThat(runs(world, world.catalogue.state().days().firstKey())).hasSize(1);
+      assertThat(rested).hasValue(1);
     }
   }
 
