@@ -19,6 +19,14 @@ public interface PutSession {
   /** One message of the 2018 contract: whole rows, standing alone. */
   Future<Void> message(byte[] data);
 
+  /**
+   * Tells that the next rows have come and are about to be decoded; fails when so many would be
+   * refused afterwards for lack of a place.
+   *
+   * @param bytes their length on the wire
+   */
+  Future<Void> announce(int bytes);
+
   /** The next rows. */
   Future<Void> batch(ObservationBatch rows);
 

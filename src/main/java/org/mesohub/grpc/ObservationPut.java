@@ -67,7 +67,9 @@ final class ObservationPut {
       PutSession open = enter(State.BATCHES);
       return bytes.length() <= INLINE_BYTES_MAX
           ? open.batch(rows(bytes))
-          : call.vertx().executeBlocking(() -> rows(bytes), false).compose(open::batch);
+          : open.announce(bytes.length())
+              .compose(admitted -> call.vertx().executeBlocking(() -> rows(bytes), false))
+              .compose(open::batch);
     }
     return part(Inbound.parse(PutRequest.parser(), bytes));
   }

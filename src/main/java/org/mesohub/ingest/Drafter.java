@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -15,6 +16,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.proto.internal.v1.DayDelta;
+import org.mesohub.query.ComparedPut;
 import org.mesohub.query.FoundRows;
 import org.mesohub.query.KeyFilter;
 import org.mesohub.query.KnownKeys;
@@ -53,6 +55,9 @@ final class Drafter {
    * corrected before would be read twice otherwise.
    */
   private static final int MERGED_KEYS_MAX = 128;
+
+  /** Keys of a draft that others have stored since, and that are compared again: a small put. */
+  private static final int RECOUNTED_KEYS_MAX = 2_048;
 
   private final QueryEngine engine;
   private final ChunkStore store;
@@ -137,8 +142,8 @@ final class Drafter {
   }
 
   /**
-   * The same draft for a later state, if nothing that it was compared with has changed since; null
-   * when that is not so, or when more rows than allowed would have to be read to know.
+   * The draft for a later state, if the same cells are to be written by it; null when that is not
+   * so, or when more rows than allowed would have to be read to know.
    */
   @Nullable Draft rebased(Draft draft, CatalogueState now, long rowsMax) {
     CatalogueState basis = draft.basis();
@@ -152,11 +157,19 @@ final class Drafter {
       }
       deltas.add(delta.toBuilder().setBasis(version).build());
     }
-    boolean isTrue =
-        leases.keptBetween(basis.condemnEpoch(), now.condemnEpoch())
-            && !mayHaveDeleted(basis.commit(), now, changed)
-            && draft.keys().isUntouched(engine, now, changed, basis.commit(), rowsMax);
-    return isTrue ? draft.at(now, deltas) : null;
+    if (!leases.keptBetween(basis.condemnEpoch(), now.condemnEpoch())
+        || mayHaveDeleted(basis.commit(), now, changed)) {
+      return null;
+    }
+    ComparedPut compared = draft.compared();
+    int touchedMax = compared == null ? 0 : RECOUNTED_KEYS_MAX;
+    Set<Long> touched =
+        draft.keys().touched(engine, now, changed, basis.commit(), rowsMax, touchedMax);
+    if (touched == null || compared == null || touched.isEmpty()) {
+      return touched == null ? null : draft.at(now, deltas);
+    }
+    ComparedPut.Recount recount = compared.recount(engine, now, touched);
+    return recount == null ? null : draft.at(now, deltas).recounted(recount);
   }
 
   /** Whether rows of some days may have been deleted after a commit. */
@@ -228,6 +241,7 @@ final class Drafter {
     private final @Nullable RunUpload upload;
     private final long nowMicros = clockMicros.getAsLong();
     private final PutKeys keys = new PutKeys();
+    private @Nullable ComparedPut compared;
 
     Run(CatalogueState basis, int puts, boolean dryRun) {
       this.basis = basis;
@@ -257,6 +271,7 @@ final class Drafter {
           found.forget();
         }
         take(incoming.rows(), found.diff(engine, basis, incoming), new int[incoming.rows().rows()]);
+        compared = found.with(incoming);
         return finish();
       } catch (RuntimeException | Error e) {
         giveUp();
@@ -362,6 +377,7 @@ final class Drafter {
           days.networks(),
           new ArrayList<>(List.of(tallies)),
           keys,
+          compared,
           upload);
     }
 

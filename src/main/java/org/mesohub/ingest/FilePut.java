@@ -48,17 +48,6 @@ final class FilePut implements PutSession {
   /** Cell of a row that comes in a batch, bytes. */
   private static final int CELL_BYTES = 9;
 
-  /** A piece of input. */
-  private sealed interface Piece {
-    @SuppressWarnings("ArrayRecordComponent")
-    record Bytes(byte[] data, int from, int length) implements Piece {}
-
-    @SuppressWarnings("ArrayRecordComponent")
-    record Message(byte[] data) implements Piece {}
-
-    record Rows(ObservationBatch rows) implements Piece {}
-  }
-
   private final Ingest ingest;
   private final PutOptions options;
   private final String putId;
@@ -109,6 +98,19 @@ final class FilePut implements PutSession {
   }
 
   @Override
+  public Future<Void> announce(int more) {
+    if (!over && !large && bytes + more >= PIECE_BYTES) {
+      try {
+        ingest.enterLargePut();
+      } catch (ApiException e) {
+        return broken(e);
+      }
+      large = true;
+    }
+    return Future.succeededFuture();
+  }
+
+  @Override
   public Future<Void> batch(ObservationBatch rows) {
     long size = (long) rows.rows() * (ROW_KEY_BYTES + (long) CELL_BYTES * rows.columns().size());
     boolean small = size <= SMALL_BYTES && isPlain(rows);
@@ -147,13 +149,9 @@ final class FilePut implements PutSession {
                   + ingest.putBytesMax()
                   + " bytes (limits.putBytesMax); nothing was stored, put it in parts"));
     }
-    if (!large && this.bytes >= PIECE_BYTES) {
-      try {
-        ingest.enterLargePut();
-      } catch (ApiException e) {
-        return broken(e);
-      }
-      large = true;
+    Future<Void> admitted = announce(0);
+    if (admitted.failed()) {
+      return admitted;
     }
     gathered.add(piece);
     gatheredBytes += bytes;
@@ -334,16 +332,16 @@ final class FilePut implements PutSession {
   private void read(List<Piece> pieces) {
     for (Piece piece : pieces) {
       if (piece instanceof Piece.Bytes bytes) {
-        digest(bytes.data, bytes.from, bytes.length);
+        digest(bytes.data(), bytes.from(), bytes.length());
         FormatReader current = reader;
         if (current == null) {
           current = FormatReaders.detect(readerOptions(), collector);
           reader = current;
         }
         FormatReader feeding = current;
-        reading(() -> feeding.feed(bytes.data, bytes.from, bytes.length));
+        reading(() -> feeding.feed(bytes.data(), bytes.from(), bytes.length()));
       } else if (piece instanceof Piece.Message message) {
-        digest(message.data, 0, message.data.length);
+        digest(message.data(), 0, message.data().length);
         ContractText current = contract;
         if (current == null) {
           current = new ContractText(readerOptions, collector);
@@ -351,9 +349,9 @@ final class FilePut implements PutSession {
           format = "contract";
         }
         ContractText feeding = current;
-        reading(() -> feeding.message(message.data, 0, message.data.length));
+        reading(() -> feeding.message(message.data(), 0, message.data().length));
       } else {
-        ObservationBatch rows = ((Piece.Rows) piece).rows;
+        ObservationBatch rows = ((Piece.Rows) piece).rows();
         format = "columns";
         if (digest != null) {
           BatchDigest.update(digest, rows);

@@ -350,7 +350,7 @@ public final class Ingest implements AutoCloseable {
     // What was committed during a long draft is looked at here, however much it is.
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       Draft current = drafter.rebased(draft, pinned.state(), Long.MAX_VALUE);
-      return current == null ? draft : current;
+      return current == null ? draft.outdated() : current;
     } catch (RuntimeException | Error e) {
       draft.release();
       throw e;

@@ -14,6 +14,15 @@ record PutTally(long stored, long unchanged, long corrected, long future) {
         future + moreFuture);
   }
 
+  /** With some rows counted anew. */
+  PutTally recounted(PutDiff.Counts before, PutDiff.Counts after) {
+    return new PutTally(
+        stored - before.stored() + after.stored(),
+        unchanged - before.unchanged() + after.unchanged(),
+        corrected - before.corrected() + after.corrected(),
+        future);
+  }
+
   boolean changes() {
     return stored + corrected > 0;
   }

@@ -106,6 +106,11 @@ final class KeptSource implements PutSession {
   }
 
   @Override
+  public Future<Void> announce(int bytes) {
+    return rows().announce(bytes);
+  }
+
+  @Override
   public Future<Void> batch(ObservationBatch batch) {
     return rows().batch(batch);
   }

@@ -160,6 +160,11 @@ final class LocalNode implements NodeApi {
       }
 
       @Override
+      public Future<Void> announce(int bytes) {
+        return told(session.announce(bytes));
+      }
+
+      @Override
       public Future<Void> batch(ObservationBatch rows) {
         return told(session.batch(rows));
       }

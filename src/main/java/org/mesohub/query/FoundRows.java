@@ -44,6 +44,11 @@ public final class FoundRows {
     return known != null;
   }
 
+  /** The put with what its last comparison found; null when that was too much to keep. */
+  public @Nullable ComparedPut with(VersionBatch incoming) {
+    return known == null ? null : new ComparedPut(incoming, List.copyOf(known));
+  }
+
   /** Has the next comparison read everything: necessary when rows may have been deleted. */
   public void forget() {
     known = null;
@@ -146,7 +151,7 @@ public final class FoundRows {
   }
 
   /** Flags are left out: no comparison looks at them. */
-  private static List<FoldedBatch> without(List<FoldedBatch> batches, ObservationBatch keys) {
+  static List<FoldedBatch> without(List<FoldedBatch> batches, ObservationBatch keys) {
     Set<RowKey> gone = keys(keys);
     var left = new ArrayList<FoldedBatch>();
     for (FoldedBatch batch : batches) {

@@ -1,9 +1,12 @@
 package org.mesohub.query;
 
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
@@ -101,26 +104,38 @@ public final class PutKeys {
   }
 
   /**
-   * Whether none of the keys was stored in some days after a commit; reads what was stored since.
+   * Hashes of those keys that may have been stored in some days after a commit; reads what was
+   * stored since. Null when that is beyond a limit, or the keys of a day were not kept.
    *
-   * @param rowsMax rows that are read at most, of all days; when there are more, the answer is no
+   * @param rowsMax rows that are read at most, of all days
+   * @param touchedMax keys that are told at most
    */
-  public boolean isUntouched(
-      QueryEngine engine, CatalogueState now, List<Day> stored, long after, long rowsMax) {
+  public @Nullable Set<Long> touched(
+      QueryEngine engine,
+      CatalogueState now,
+      List<Day> stored,
+      long after,
+      long rowsMax,
+      int touchedMax) {
+    var touched = new HashSet<Long>();
     var left = new long[] {rowsMax};
     for (Day day : stored) {
       OfDay ofDay = days.get(day.epochDay());
-      if (ofDay == null
-          || !engine
-              .keys()
-              .forEach(
-                  now,
-                  day,
-                  after,
-                  (station, time) -> --left[0] >= 0 && !ofDay.has(KeyPrints.hash(station, time)))) {
-        return false;
+      if (ofDay == null) {
+        return null;
+      }
+      StoredKeys.Visitor note =
+          (station, time) -> {
+            long hash = KeyPrints.hash(station, time);
+            if (ofDay.has(hash)) {
+              touched.add(hash);
+            }
+            return --left[0] >= 0 && touched.size() <= touchedMax;
+          };
+      if (!engine.keys().forEach(now, day, after, note)) {
+        return null;
       }
     }
-    return true;
+    return touched;
   }
 }

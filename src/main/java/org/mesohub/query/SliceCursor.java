@@ -9,6 +9,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.segment.Batches;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
@@ -20,6 +21,12 @@ final class SliceCursor implements VersionCursor {
    */
   private static final int SHORTER = 4;
 
+  /**
+   * The first rows get a dictionary of their own when they are this many times fewer than its
+   * stations: often no more come, as of the few late rows that a large put has for another day.
+   */
+  private static final int FEWER = 64;
+
   private final OpenSlice slice;
   private final List<Column> columns;
   private final @Nullable SliceFilter filter;
@@ -30,6 +37,7 @@ final class SliceCursor implements VersionCursor {
 
   private final List<StationKey> stations;
   private int next;
+  private boolean begun;
 
   SliceCursor(
       OpenSlice slice,
@@ -89,8 +97,12 @@ final class SliceCursor implements VersionCursor {
         station[i] = Arrays.binarySearch(positions, station[i]);
       }
     }
+    var batch =
+        new ObservationBatch(station.length, stations, station, rows.timeMicros(picks), vectors);
+    boolean areFew = !begun && station.length * FEWER < stations.size();
+    begun = true;
     return new VersionBatch(
-        new ObservationBatch(station.length, stations, station, rows.timeMicros(picks), vectors),
+        areFew ? Batches.withOwnStations(batch) : batch,
         slice.origins().list(),
         rows.origin(picks));
   }

@@ -12,6 +12,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.segment.Batches;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.RowKey;
 
@@ -47,9 +48,14 @@ final class SortedKeys {
     this.timeMicros = timeMicros;
   }
 
-  /** The keys of rows in key order with stations ascending. */
+  /**
+   * The keys of rows in key order with stations ascending. Some rows of a large batch still name
+   * all of its stations, which nobody is to look for.
+   */
   static SortedKeys of(ObservationBatch sorted) {
-    return new SortedKeys(sorted.rows(), sorted.stations(), sorted.station(), sorted.timeMicros());
+    ObservationBatch own =
+        sorted.stations().size() > sorted.rows() ? Batches.withOwnStations(sorted) : sorted;
+    return new SortedKeys(own.rows(), own.stations(), own.station(), own.timeMicros());
   }
 
   /** One time per station. */

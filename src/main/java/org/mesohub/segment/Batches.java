@@ -6,13 +6,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 
 /**
- * Parts of batches. Station dictionaries are kept whole; arrays are shared where that is possible.
+ * Parts of batches. Station dictionaries are kept whole unless that is said; arrays are shared
+ * where that is possible.
  */
 public final class Batches {
   private static final Comparator<ColumnVector> BY_COLUMN =
@@ -96,11 +98,59 @@ public final class Batches {
     return withColumns(batch, selected);
   }
 
+  /** The same rows with a dictionary of only their stations, in the order that these had. */
+  public static ObservationBatch withOwnStations(ObservationBatch batch) {
+    int[] used = Arrays.stream(batch.station(), 0, batch.rows()).distinct().sorted().toArray();
+    var station = new int[batch.rows()];
+    Arrays.setAll(station, row -> Arrays.binarySearch(used, batch.station()[row]));
+    return new ObservationBatch(
+        batch.rows(),
+        Arrays.stream(used).mapToObj(batch.stations()::get).toList(),
+        station,
+        batch.timeMicros(),
+        batch.columns());
+  }
+
   /** The versions without columns that have no cell. */
   static VersionBatch withoutEmptyColumns(VersionBatch batch) {
     List<ColumnVector> telling =
         batch.rows().columns().stream().filter(Batches::saysAnything).toList();
     return new VersionBatch(withColumns(batch.rows(), telling), batch.origins(), batch.origin());
+  }
+
+  /** Whether two batches have the same keys in the same order, and cells spelled the same. */
+  static boolean haveSameCells(VersionBatch one, VersionBatch other) {
+    ObservationBatch a = ascendingColumns(withoutEmptyColumns(one).rows());
+    ObservationBatch b = ascendingColumns(withoutEmptyColumns(other).rows());
+    return a.rows() == b.rows()
+        && a.columns().size() == b.columns().size()
+        && IntStream.range(0, a.rows())
+            .allMatch(
+                row ->
+                    a.timeMicros()[row] == b.timeMicros()[row]
+                        && a.stationAt(row).equals(b.stationAt(row)))
+        && IntStream.range(0, a.columns().size())
+            .allMatch(c -> haveSameCells(a.columns().get(c), b.columns().get(c)));
+  }
+
+  private static boolean haveSameCells(ColumnVector a, ColumnVector b) {
+    return a.column().equals(b.column())
+        && IntStream.range(0, a.size())
+            .allMatch(
+                row ->
+                    a.states()[row] == b.states()[row]
+                        && (!a.isPresent(row) || value(a, row).equals(value(b, row))));
+  }
+
+  private static Object value(ColumnVector vector, int row) {
+    if (vector instanceof ColumnVector.Decimals decimals) {
+      return decimals.unscaled()[row];
+    }
+    if (vector instanceof ColumnVector.Floats floats) {
+      return floats.values()[row];
+    }
+    var texts = (ColumnVector.Texts) vector;
+    return texts.dictionary()[texts.codes()[row]];
   }
 
   /** Whether a column has a cell that is not absent. */

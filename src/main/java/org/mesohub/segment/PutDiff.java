@@ -25,7 +25,16 @@ public final class PutDiff {
    * @param counts by put
    */
   @SuppressWarnings("ArrayRecordComponent")
-  public record Result(@Nullable VersionBatch changed, boolean[] created, List<Counts> counts) {}
+  public record Result(@Nullable VersionBatch changed, boolean[] created, List<Counts> counts) {
+    /**
+     * Whether another comparison of the same rows has the same cells written, however they count.
+     */
+    public boolean writesTheSame(Result other) {
+      return changed == null || other.changed == null
+          ? changed == null && other.changed == null
+          : Batches.haveSameCells(changed, other.changed);
+    }
+  }
 
   private PutDiff() {}
 

@@ -138,6 +138,11 @@ final class FakeNode implements NodeApi {
     }
 
     @Override
+    public Future<Void> announce(int length) {
+      return Future.succeededFuture();
+    }
+
+    @Override
     public Future<Void> batch(ObservationBatch batch) {
       rows.add(batch);
       return taken();

@@ -99,6 +99,18 @@ class FilePutTest {
     expectToWait(builder.build());
   }
 
+  @Test
+  void a_long_batch_without_a_place_is_refused_before_it_is_decoded() {
+    PutSession first = put();
+    assertThat(first.announce(1 << 20).succeeded()).isTrue();
+    assertThat(put().announce(1 << 20).cause()).hasMessageContaining("limits.putsMax");
+    assertThat(put().announce(1 << 14).succeeded()).isTrue();
+
+    first.cancel();
+    assertThat(first.announce(1 << 20).succeeded()).as("it takes no place again").isTrue();
+    assertThat(put().announce(1 << 20).succeeded()).isTrue();
+  }
+
   private void expectToWait(ObservationBatch batch) {
     PutSession put = put();
     put.batch(batch);

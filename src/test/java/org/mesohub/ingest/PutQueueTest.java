@@ -107,7 +107,7 @@ class PutQueueTest {
   }
 
   @Test
-  void a_draft_stays_true_until_somebody_else_stores_one_of_its_keys() {
+  void a_draft_stays_true_until_somebody_else_stores_one_of_its_values() {
     try (var world = new IngestWorld()) {
       commit(world, new Row("A", 0, 1));
       Draft draft = draft(world, sorted(new Row("A", 0, 2), new Row("B", 5, 1)));
@@ -240,7 +240,8 @@ class PutQueueTest {
   }
 
   @Test
-  void a_put_that_is_always_overtaken_holds_up_the_others_only_after_ten_drafts() throws Exception {
+  void a_put_whose_cells_always_change_holds_up_the_others_only_after_ten_drafts()
+      throws Exception {
     var drafted = new AtomicInteger();
     try (var world = new IngestWorld();
         var puts =
@@ -248,7 +249,7 @@ class PutQueueTest {
                 world.committer,
                 (info, rows) -> {
                   Draft draft = draft(world, rows);
-                  commit(world, new Row("A", 0, drafted.incrementAndGet()));
+                  commit(world, new Row("A", 0, drafted.incrementAndGet() % 2));
                   return draft;
                 },
                 Runnable::run,
@@ -259,6 +260,66 @@ class PutQueueTest {
       assertThat(drafted).hasValue(10);
       assertThat(shown(world)).isEqualTo(Map.of("A@0", 1));
     }
+  }
+
+  @Test
+  void a_put_that_shares_a_busy_key_with_others_is_drafted_once() throws Exception {
+    var drafted = new AtomicInteger();
+    try (var world = new IngestWorld();
+        var puts =
+            new PutQueue(
+                world.committer,
+                (info, rows) -> {
+                  Draft draft = draft(world, rows);
+                  commit(world, new Row("A", 0, 100 + drafted.incrementAndGet()));
+                  return draft;
+                },
+                Runnable::run,
+                1)) {
+      PutOutcome outcome =
+          puts.put(IngestWorld.info(null, "s", "?"), sorted(new Row("A", 0, 1), new Row("B", 0, 1)))
+              .get(60, TimeUnit.SECONDS);
+
+      assertThat(drafted).hasValue(1);
+      assertThat(new long[] {outcome.stored(), outcome.corrected()}).containsExactly(1, 1);
+      assertThat(world.state().rows()).isEqualTo(2);
+      assertThat(shown(world)).isEqualTo(Map.of("A@0", 1, "B@0", 1));
+    }
+  }
+
+  @Test
+  void a_draft_is_kept_exactly_while_a_new_one_would_write_the_same_and_counts_as_that() {
+    int recounted = 0;
+    int outdated = 0;
+    for (int seed = 0; seed < SEEDS; seed++) {
+      var random = new Random(seed);
+      Row[] rows =
+          IntStream.range(0, 8)
+              .boxed()
+              .flatMap(i -> Stream.of(rows(random, random.nextInt(3))))
+              .toArray(Row[]::new);
+      try (var world = new IngestWorld()) {
+        Draft kept = draft(world, sorted(rows));
+        for (int round = 0; round < PUTS; round++) {
+          commit(world, rows(random, random.nextInt(9)));
+          Draft fresh = draft(world, sorted(rows));
+          Draft current = world.drafter.rebased(kept, world.state(), Long.MAX_VALUE);
+          if (current == null) {
+            assertThat(fresh.body()).usingRecursiveComparison().isNotEqualTo(kept.body());
+            outdated++;
+          } else {
+            String where = "seed " + seed + ", round " + round;
+            assertThat(current.body()).as(where).usingRecursiveComparison().isEqualTo(fresh.body());
+            assertThat(current.tallies()).as(where).isEqualTo(fresh.tallies());
+            assertThat(current.days()).as(where).isEqualTo(fresh.days());
+            recounted += current.tallies().equals(kept.tallies()) ? 0 : 1;
+          }
+          kept = current == null ? fresh : current;
+        }
+      }
+    }
+    assertThat(recounted).isGreaterThan(SEEDS);
+    assertThat(outdated).isGreaterThan(SEEDS);
   }
 
   @Test

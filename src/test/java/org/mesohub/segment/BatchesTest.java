@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -30,6 +31,12 @@ class BatchesTest {
       assertThat(Version.list(Batches.gather(batch, rows, count)))
           .as("seed %d", seed)
           .isEqualTo(picked);
+
+      ObservationBatch own = Batches.withOwnStations(Batches.gather(batch.rows(), rows, count));
+      assertThat(IntStream.range(0, count).mapToObj(row -> Version.key(own, row)))
+          .isEqualTo(picked.stream().map(Version::key).toList());
+      assertThat(own.stations())
+          .isEqualTo(picked.stream().map(v -> v.key().station()).distinct().sorted().toList());
 
       int from = random.nextInt(versions.size());
       int to = from + random.nextInt(versions.size() - from + 1);

@@ -343,4 +343,36 @@ class PutDiffTest {
     cells.put(TEMPERATURE, new Decimal(unscaled, state));
     return new Version(new RowKey(new StationKey("1", "A"), 0), cells, NEW);
   }
+
+  @Test
+  void two_results_write_the_same_unless_a_key_or_a_cell_differs() {
+    int same = 0;
+    for (int seed = 0; seed < 500; seed++) {
+      var random = new Random(seed);
+      var source = new RandomVersions(random);
+      List<Version> one = source.run(1 + random.nextInt(3));
+      var other = new ArrayList<>(one);
+      Version last = other.remove(other.size() - 1);
+      var cells = new TreeMap<>(last.cells());
+      source.cells().entrySet().stream()
+          .filter(cell -> random.nextInt(4) == 0)
+          .forEach(cell -> cells.put(cell.getKey(), cell.getValue()));
+      RowKey key = random.nextInt(4) == 0 ? source.key() : last.key();
+      other.add(new Version(key, cells, last.origin()));
+
+      assertThat(writing(one).writesTheSame(writing(other)))
+          .as("seed %d", seed)
+          .isEqualTo(one.equals(other));
+      same += one.equals(other) ? 1 : 0;
+      var nothing = new PutDiff.Result(null, new boolean[0], List.of());
+      assertThat(writing(one).writesTheSame(nothing)).isFalse();
+      assertThat(nothing.writesTheSame(writing(one))).isFalse();
+      assertThat(nothing.writesTheSame(nothing)).isTrue();
+    }
+    assertThat(same).isBetween(50, 450);
+  }
+
+  private static PutDiff.Result writing(List<Version> rows) {
+    return new PutDiff.Result(Version.batch(rows), new boolean[rows.size()], List.of());
+  }
 }

@@ -1,0 +1,82 @@
+package org.mesohub.query;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.segment.Batches;
+import org.mesohub.segment.FoldedBatch;
+import org.mesohub.segment.FoldedCursor;
+import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.VersionBatch;
+
+/**
+ * The rows of a put with exactly what one state had stored of their keys. When others store a few
+ * of these keys afterwards, it tells at the cost of a small put whether the same cells are still to
+ * be written, and how they count then. Immutable.
+ */
+public final class ComparedPut {
+  /**
+   * Two comparisons of some rows of a put, by which the same cells are written.
+   *
+   * @param before with the earlier state
+   * @param after with the later one
+   * @param compared the whole put with the later state
+   */
+  public record Recount(PutDiff.Result before, PutDiff.Result after, ComparedPut compared) {}
+
+  private final VersionBatch put;
+  private final List<FoldedBatch> stored;
+
+  /**
+   * @param put sorted
+   * @param stored each key once
+   */
+  ComparedPut(VersionBatch put, List<FoldedBatch> stored) {
+    this.put = put;
+    this.stored = stored;
+  }
+
+  /**
+   * Compares some keys with a later, pinned state, in which none was deleted; null when other cells
+   * are to be written by it. Blocks.
+   *
+   * @param touched {@link PutKeys#touched} between the two states, at least one
+   */
+  public @Nullable Recount recount(QueryEngine engine, CatalogueState now, Set<Long> touched) {
+    ObservationBatch all = put.rows();
+    int[] picks =
+        IntStream.range(0, all.rows())
+            .filter(
+                row -> touched.contains(KeyPrints.hash(all.stationAt(row), all.timeMicros()[row])))
+            .toArray();
+    VersionBatch some = Batches.gather(put, picks, picks.length);
+    PutDiff.Result before = PutDiff.diff(some, new int[picks.length], 1, cursor(stored));
+    var found = new FoundRows();
+    PutDiff.Result after = found.diff(engine, now, some);
+    ComparedPut ofSome = found.with(some);
+    if (ofSome == null || !before.writesTheSame(after)) {
+      return null;
+    }
+    var current = new ArrayList<>(FoundRows.without(stored, some.rows()));
+    current.addAll(ofSome.stored);
+    return new Recount(before, after, new ComparedPut(put, current));
+  }
+
+  private static FoldedCursor cursor(List<FoldedBatch> batches) {
+    Iterator<FoldedBatch> left = batches.iterator();
+    return new FoldedCursor() {
+      @Override
+      public @Nullable FoldedBatch next() {
+        return left.hasNext() ? left.next() : null;
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+}
