@@ -60,7 +60,8 @@ final class BlockScan implements HitCursor {
           return hits;
         }
       } else if (scan.predicate().mayMatch(new BlockStats(open, first, next))) {
-        var versions = new SliceCursor(open, first, next, scan.columns(), null);
+        var versions =
+            new SliceCursor(open, first, next, scan.columns(), null, scan.foldOfAnswer());
         repeated = new MergeScan(scan, new Merge(List.of(versions)));
       }
     }

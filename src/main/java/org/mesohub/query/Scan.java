@@ -45,6 +45,11 @@ record Scan(
         source, scope, predicate, existence, fold, trim, columns, history, other, keeps, sources);
   }
 
+  /** The fold that all versions go through; null when they are returned as they are. */
+  @Nullable Fold foldOfAnswer() {
+    return history ? null : fold;
+  }
+
   /** Opens a slice; null when it has nothing asked for. */
   @Nullable OpenSlice open(Slice slice) {
     if (!scope.mayMatch(slice.part().summary(), slice.range())) {

@@ -10,6 +10,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.segment.Batches;
+import org.mesohub.segment.Fold;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
@@ -32,6 +33,9 @@ final class SliceCursor implements VersionCursor {
   private final @Nullable SliceFilter filter;
   private final int end;
 
+  /** Null when every version is wanted. */
+  private final @Nullable Fold fold;
+
   /** Positions in the chunk's dictionary of the stations asked for; null for all. */
   private final int @Nullable [] wanted;
 
@@ -44,7 +48,9 @@ final class SliceCursor implements VersionCursor {
       int fromBlock,
       int toBlock,
       List<Column> columns,
-      @Nullable SliceFilter filter) {
+      @Nullable SliceFilter filter,
+      @Nullable Fold fold) {
+    this.fold = slice.slice().part().summary().singleVersions() ? null : fold;
     this.slice = slice;
     this.columns = columns;
     this.filter = filter;
@@ -76,7 +82,8 @@ final class SliceCursor implements VersionCursor {
       }
       int[] picks = rows.picks();
       if (picks == null || picks.length > 0) {
-        return batch(rows, picks);
+        VersionBatch batch = batch(rows, picks);
+        return fold == null ? batch : fold.withoutHidden(batch);
       }
     }
     return null;

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.segment.ChunkLimits;
+import org.mesohub.segment.Fold;
 import org.mesohub.segment.Merge;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
@@ -21,7 +22,7 @@ final class UnitCursor {
 
   /** All versions, for rewriting. */
   static VersionCursor of(Unit unit, Opener open, List<Column> columns) {
-    return of(unit, slice -> cursor(open.open(slice), columns, null));
+    return of(unit, slice -> cursor(open.open(slice), columns, null, null));
   }
 
   /**
@@ -34,15 +35,18 @@ final class UnitCursor {
         slice -> {
           OpenSlice open = scan.open(slice);
           SliceFilter filter = filters && open != null ? SliceFilter.of(open, unit, scan) : null;
-          return cursor(open, scan.columns(), filter);
+          return cursor(open, scan.columns(), filter, scan.foldOfAnswer());
         });
   }
 
   private static @Nullable SliceCursor cursor(
-      @Nullable OpenSlice slice, List<Column> columns, @Nullable SliceFilter filter) {
+      @Nullable OpenSlice slice,
+      List<Column> columns,
+      @Nullable SliceFilter filter,
+      @Nullable Fold fold) {
     return slice == null || slice.isEmpty()
         ? null
-        : new SliceCursor(slice, 0, slice.chunk().blocks(), columns, filter);
+        : new SliceCursor(slice, 0, slice.chunk().blocks(), columns, filter, fold);
   }
 
   private static VersionCursor of(Unit unit, Function<Slice, @Nullable SliceCursor> open) {

@@ -73,6 +73,54 @@ public final class Fold {
     return rows == null ? versions : Batches.gather(versions, rows, rows.length);
   }
 
+  /**
+   * Leaves out versions that show in no fold, whatever others they are merged with: those that the
+   * next one replaces in every cell, and whose source it tells as well. Keys need not be complete.
+   */
+  public VersionBatch withoutHidden(VersionBatch versions) {
+    ObservationBatch rows = versions.rows();
+    if (!hasRepeatedKeys(rows)) {
+      return versions;
+    }
+    int[] existing = visibility.rows(versions);
+    int count = existing == null ? rows.rows() : existing.length;
+    var isHidden = new boolean[rows.rows()];
+    for (int i = 0; i < count; i++) {
+      int row = existing == null ? i : existing[i];
+      if (row > 0) {
+        isHidden[row - 1] = hides(versions, row, row - 1);
+      }
+    }
+    var kept = new int[rows.rows()];
+    int left = 0;
+    for (int row = 0; row < kept.length; row++) {
+      if (!isHidden[row]) {
+        kept[left++] = row;
+      }
+    }
+    return left == kept.length ? versions : Batches.gather(versions, kept, left);
+  }
+
+  private boolean hides(VersionBatch versions, int later, int earlier) {
+    ObservationBatch rows = versions.rows();
+    if (rows.timeMicros()[later] != rows.timeMicros()[earlier]
+        || rows.station()[later] != rows.station()[earlier]) {
+      return false;
+    }
+    for (int i = 0; i < rows.columns().size(); i++) {
+      byte[] states = rows.columns().get(i).states();
+      if (states[later] == CellState.ABSENT && states[earlier] != CellState.ABSENT) {
+        return false;
+      }
+    }
+    Origin a = origin(versions, earlier);
+    Origin b = origin(versions, later);
+    // Of one cluster, they rank alike whoever owns the network.
+    return a.isLicensedLike(b)
+        && a.source().equals(b.source())
+        && rank.compare(a, b, Set.of()) <= 0;
+  }
+
   private static boolean hasRepeatedKeys(ObservationBatch rows) {
     int[] station = rows.station();
     long[] time = rows.timeMicros();

@@ -255,4 +255,57 @@ class FoldTest {
   private static Object value(FoldedBatch folded) {
     return Version.cells(folded.rows(), 0).get(TEMPERATURE);
   }
+
+  @Test
+  void runsWithoutTheirHiddenVersionsFoldToTheSameAndTellTheSameSources() {
+    int hidden = 0;
+    for (long seed = 0; seed < 3_000; seed++) {
+      var random = new Random(seed);
+      var source = new RandomVersions(random);
+      Fold fold = Reading.random(random, source).fold();
+      var all = new ArrayList<Version>();
+      var left = new ArrayList<Version>();
+      for (int runs = 1 + random.nextInt(3); runs > 0; runs--) {
+        List<Version> run =
+            source.run(1 + random.nextInt(60)).stream()
+                .map(version -> random.nextInt(8) == 0 ? fromElsewhere(version) : version)
+                .toList();
+        all.addAll(run);
+        left.addAll(Version.list(fold.withoutHidden(Version.batch(run))));
+      }
+      all.sort(Version.ORDER);
+      left.sort(Version.ORDER);
+
+      assertThat(Version.list(fold.stamped(Version.batch(left))))
+          .as("seed %d", seed)
+          .isEqualTo(Version.list(fold.stamped(Version.batch(all))));
+      assertThat(sources(left)).as("seed %d", seed).isEqualTo(sources(all));
+      hidden += all.size() - left.size();
+    }
+    assertThat(hidden).isGreaterThan(3_000);
+  }
+
+  private static Version fromElsewhere(Version version) {
+    Origin o = version.origin();
+    boolean even = o.commit() % 2 == 0;
+    return new Version(
+        version.key(),
+        version.cells(),
+        new Origin(
+            o.commit(),
+            o.cluster(),
+            o.originCommit(),
+            o.originTimeMicros(),
+            even ? "desk" : o.source(),
+            even ? "" : "CC0"));
+  }
+
+  private static Set<List<Object>> sources(List<Version> versions) {
+    var sources = new HashSet<List<Object>>();
+    for (Version version : versions) {
+      Origin o = version.origin();
+      sources.add(List.of(version.key(), o.cluster(), o.source(), o.licence()));
+    }
+    return sources;
+  }
 }
