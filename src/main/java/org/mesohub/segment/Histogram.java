@@ -50,7 +50,7 @@ final class Histogram {
     long range = max - min;
     long rangeMax = Math.min(DIRECT_RANGE_MAX, (long) (to - from) * DIRECT_RANGE_PER_NUMBER);
     if (range < rangeMax) {
-      int[] count = scratch.zeros(DIRECT_RANGE_MAX);
+      int[] count = scratch.zeros((int) range + 1);
       Histogram all = direct(numbers, from, to, min, (int) range, count, scratch);
       scratch.giveZeros(count);
       return all;
@@ -59,9 +59,9 @@ final class Histogram {
     if (division.divisor == 1 || division.of(range) >= rangeMax) {
       return hashed(numbers, from, to, min, division);
     }
-    int[] count = scratch.zeros(DIRECT_RANGE_MAX);
-    Histogram all =
-        divided(numbers, from, to, min, division, (int) division.of(range), count, scratch);
+    int quotientMax = (int) division.of(range);
+    int[] count = scratch.zeros(quotientMax + 1);
+    Histogram all = divided(numbers, from, to, min, division, quotientMax, count, scratch);
     scratch.giveZeros(count);
     return all;
   }
