@@ -21,7 +21,8 @@ public interface PutSession {
 
   /**
    * Tells that the next rows have come and are about to be decoded; fails when so many would be
-   * refused afterwards for lack of a place.
+   * refused afterwards for lack of a place. Waits while an earlier try with the same token is being
+   * committed.
    *
    * @param bytes their length on the wire
    */

@@ -3,6 +3,7 @@ package org.mesohub.ingest;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -21,6 +22,15 @@ final class BatchDigest {
 
   private BatchDigest(MessageDigest digest) {
     this.digest = digest;
+  }
+
+  /** Of nothing so far. */
+  static MessageDigest begin() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
   }
 
   static void update(MessageDigest digest, ObservationBatch batch) {

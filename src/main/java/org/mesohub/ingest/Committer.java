@@ -106,9 +106,9 @@ public final class Committer implements AutoCloseable {
     return done;
   }
 
-  /** Whether a put needs no draft, as it gets the answer that its token had before. */
-  boolean isAnswered(PutInfo info) {
-    return commit.isAnswered(info);
+  /** The answer that a put's token had before for the same content, if any; without waiting. */
+  @Nullable PutOutcome answerOf(PutInfo info) {
+    return commit.answerOf(info);
   }
 
   /** Runs something between two commits, on the committer's thread; it may block. */

@@ -165,8 +165,11 @@ final class Drafter {
     int touchedMax = compared == null ? 0 : RECOUNTED_KEYS_MAX;
     Set<Long> touched =
         draft.keys().touched(engine, now, changed, basis.commit(), rowsMax, touchedMax);
-    if (touched == null || compared == null || touched.isEmpty()) {
-      return touched == null ? null : draft.at(now, deltas);
+    if (touched == null) {
+      return null;
+    }
+    if (compared == null || touched.isEmpty()) {
+      return draft.at(now, deltas);
     }
     ComparedPut.Recount recount = compared.recount(engine, now, touched);
     return recount == null ? null : draft.at(now, deltas).recounted(recount);

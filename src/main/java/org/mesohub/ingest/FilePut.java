@@ -1,9 +1,9 @@
 package org.mesohub.ingest;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -52,6 +52,7 @@ final class FilePut implements PutSession {
   private final PutOptions options;
   private final String putId;
   private final PutCollector collector;
+  private final LargePuts.Place place;
   private final @Nullable MessageDigest digest;
   private final ReaderOptions readerOptions;
   private @Nullable KnownStations stations;
@@ -62,7 +63,6 @@ final class FilePut implements PutSession {
   private int gatheredBytes;
   private Future<Void> running = Future.succeededFuture();
   private long bytes;
-  private boolean large;
   private boolean over;
 
   /** Whether all pieces so far were small batches. */
@@ -73,7 +73,8 @@ final class FilePut implements PutSession {
     this.options = options;
     this.putId = putId;
     this.collector = collector;
-    this.digest = options.token() == null ? null : sha256();
+    this.place = ingest.largePuts().place(options.token());
+    this.digest = options.token() == null ? null : BatchDigest.begin();
     this.readerOptions =
         new ReaderOptions(BATCH_ROWS, ingest.defaultNetwork(options), ingest.putBytesMax())
             .withTemporary(ingest.spillFolder())
@@ -99,15 +100,18 @@ final class FilePut implements PutSession {
 
   @Override
   public Future<Void> announce(int more) {
-    if (!over && !large && bytes + more >= PIECE_BYTES) {
-      try {
-        ingest.enterLargePut();
-      } catch (ApiException e) {
-        return broken(e);
-      }
-      large = true;
+    return over || bytes + more < PIECE_BYTES
+        ? Future.succeededFuture()
+        : place.turn(context()).compose(turn -> enter());
+  }
+
+  private Future<Void> enter() {
+    try {
+      place.take();
+      return Future.succeededFuture();
+    } catch (ApiException e) {
+      return broken(e);
     }
-    return Future.succeededFuture();
   }
 
   @Override
@@ -125,6 +129,10 @@ final class FilePut implements PutSession {
         && rows.columns().stream().noneMatch(ColumnVector.Texts.class::isInstance);
   }
 
+  static ApiException ended() {
+    return new ApiException(ApiException.Reason.INVALID, "the put has ended already");
+  }
+
   /** Fails the put for good: {@link #finish} stores nothing. */
   private Future<Void> broken(ApiException failure) {
     running = running.compose(ignored -> Future.failedFuture(failure));
@@ -137,8 +145,7 @@ final class FilePut implements PutSession {
    */
   private Future<Void> gather(Piece piece, int bytes, long size) {
     if (over) {
-      return Future.failedFuture(
-          new ApiException(ApiException.Reason.INVALID, "the put has ended already"));
+      return Future.failedFuture(ended());
     }
     this.bytes += size;
     if (this.bytes > ingest.putBytesMax()) {
@@ -149,9 +156,9 @@ final class FilePut implements PutSession {
                   + ingest.putBytesMax()
                   + " bytes (limits.putBytesMax); nothing was stored, put it in parts"));
     }
-    Future<Void> admitted = announce(0);
-    if (admitted.failed()) {
-      return admitted;
+    Future<Void> entered = this.bytes < PIECE_BYTES ? Future.succeededFuture() : enter();
+    if (entered.failed()) {
+      return entered;
     }
     gathered.add(piece);
     gatheredBytes += bytes;
@@ -197,10 +204,10 @@ final class FilePut implements PutSession {
   @Override
   public Future<PutOutcome> finish() {
     if (over) {
-      return Future.failedFuture(
-          new ApiException(ApiException.Reason.INVALID, "the put has ended already"));
+      return Future.failedFuture(ended());
     }
     over = true;
+    place.received();
     List<Piece> rest = gathered;
     gathered = new ArrayList<>();
     boolean small = plain && bytes <= SMALL_BYTES && running.succeeded();
@@ -210,7 +217,7 @@ final class FilePut implements PutSession {
         .onComplete(
             ignored -> {
               collector.releaseMemory();
-              leave();
+              place.leave();
             });
   }
 
@@ -228,11 +235,12 @@ final class FilePut implements PutSession {
   }
 
   private Future<PutOutcome> here(Prepared prepared) {
-    return Future.fromCompletionStage(
-        commit(prepared),
-        Vertx.currentContext() == null
-            ? ingest.vertx().getOrCreateContext()
-            : Vertx.currentContext());
+    return Future.fromCompletionStage(commit(prepared), context());
+  }
+
+  private Context context() {
+    Context current = Vertx.currentContext();
+    return current == null ? ingest.vertx().getOrCreateContext() : current;
   }
 
   /** Elsewhere only if there is no room here: what is known by its token is answered here. */
@@ -268,13 +276,6 @@ final class FilePut implements PutSession {
         : ingest.putStations(prepared.info, described);
   }
 
-  private void leave() {
-    if (large) {
-      large = false;
-      ingest.leaveLargePut();
-    }
-  }
-
   @Override
   public void cancel() {
     if (!over) {
@@ -283,7 +284,7 @@ final class FilePut implements PutSession {
       running.onComplete(
           ignored -> {
             collector.discard();
-            leave();
+            place.leave();
           });
     }
   }
@@ -365,7 +366,7 @@ final class FilePut implements PutSession {
 
   /** Of a large put: small ones know their few stations sooner than they could look them up. */
   private ReaderOptions readerOptions() {
-    if (!large) {
+    if (!place.isTaken()) {
       return readerOptions;
     }
     KnownStations known = ingest.stations().take(readerOptions.defaultNetwork());
@@ -384,14 +385,6 @@ final class FilePut implements PutSession {
   private void digest(byte[] data, int from, int length) {
     if (digest != null) {
       digest.update(data, from, length);
-    }
-  }
-
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
     }
   }
 }

@@ -69,7 +69,7 @@ public final class Ingest implements AutoCloseable {
   private final PutIds putIds;
   private final LentStations stations;
   private final AtomicLong rowsInMemory = new AtomicLong();
-  private final AtomicInteger largePuts = new AtomicInteger();
+  private final LargePuts largePuts;
   private final SurplusPut surplus;
   private final WorkerExecutor passing;
   private final AtomicInteger passed = new AtomicInteger();
@@ -108,6 +108,7 @@ public final class Ingest implements AutoCloseable {
             encoders,
             settings.networks.licences(),
             clockMicros);
+    this.largePuts = new LargePuts(settings.limits.largePutsMax());
     this.surplus = new SurplusPut(catalogue, rejects);
     this.passing =
         vertx.createSharedWorkerExecutor(
@@ -162,7 +163,8 @@ public final class Ingest implements AutoCloseable {
    */
   public CompletableFuture<PutOutcome> take(VersionBatch rows, String principal) {
     needRoom();
-    enterLargePut();
+    LargePuts.Place place = largePuts.place(null);
+    place.take();
     try {
       ObservationBatch named = settings.networks.canonical(rows.rows());
       Sorter.Sorted sorted = Sorter.sort(named, Origin.local("", ""));
@@ -184,9 +186,9 @@ public final class Ingest implements AutoCloseable {
               0,
               null);
       return puts.put(info, new PutRows.Stamped(new VersionBatch(ready, rows.origins(), origin)))
-          .whenComplete((outcome, failure) -> leaveLargePut());
+          .whenComplete((outcome, failure) -> place.leave());
     } catch (RuntimeException | Error e) {
-      leaveLargePut();
+      place.leave();
       throw e;
     }
   }
@@ -231,7 +233,7 @@ public final class Ingest implements AutoCloseable {
 
   /** Whether clients wait for puts of any size. */
   public boolean isBusy() {
-    return largePuts.get() > 0
+    return !largePuts.isEmpty()
         || rowsInMemory.get() > 0
         || puts.waiting() > 0
         || committer.waiting() > 0;
@@ -303,20 +305,8 @@ public final class Ingest implements AutoCloseable {
     }
   }
 
-  /** Takes one of the places for large puts; OVERLOADED when there is none. */
-  void enterLargePut() {
-    if (largePuts.incrementAndGet() > settings.limits.largePutsMax()) {
-      largePuts.decrementAndGet();
-      throw new ApiException(
-          ApiException.Reason.OVERLOADED,
-          settings.limits.largePutsMax()
-              + " large puts are in progress (limits.putsMax); nothing was stored, try again when"
-              + " one has ended");
-    }
-  }
-
-  void leaveLargePut() {
-    largePuts.decrementAndGet();
+  LargePuts largePuts() {
+    return largePuts;
   }
 
   /**
@@ -326,7 +316,7 @@ public final class Ingest implements AutoCloseable {
   private @Nullable Draft draftEarly(PutInfo info, PutRows rows) {
     PutOptions options = info.options();
     boolean isFull = !options.dryRun() && space.shortage().isPresent();
-    if (isFull || PutCommit.isAnswered(catalogue.state(), info)) {
+    if (isFull || committer.answerOf(info) != null) {
       return null;
     }
     try {

@@ -277,17 +277,14 @@ final class PutCommit {
     return fresh;
   }
 
-  /** Whether a put gets the answer that its token had before. */
-  static boolean isAnswered(CatalogueState state, PutInfo info) {
+  /** The answer that a put's token had before for the same content, if any; for any thread. */
+  @Nullable PutOutcome answerOf(PutInfo info) {
     PutOptions.Token token = info.options().token();
     return token != null
-        && state.tokens().check(token.client(), token.sequence(), content(info))
-            instanceof TokenWindow.Verdict.Replay;
-  }
-
-  /** The same by the state of now; for any thread. */
-  boolean isAnswered(PutInfo info) {
-    return isAnswered(catalogue.state(), info);
+            && catalogue.state().tokens().check(token.client(), token.sequence(), content(info))
+                instanceof TokenWindow.Verdict.Replay replay
+        ? Outcomes.replayed(replay.record())
+        : null;
   }
 
   private static ChunkId content(PutInfo info) {

@@ -60,15 +60,18 @@ final class PutQueue implements AutoCloseable {
 
   /** Commits a put; the future completes when it is visible, or has failed. Closes the rows. */
   CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows) {
-    if (PutCommit.isSmall(info, rows) || committer.isAnswered(info)) {
+    if (PutCommit.isSmall(info, rows)) {
       return committer.put(info, rows, null);
+    }
+    var done = new CompletableFuture<PutOutcome>();
+    if (replay(info, rows, done)) {
+      return done;
     }
     if (waiting.incrementAndGet() > waitingMax) {
       waiting.decrementAndGet();
       rows.close();
       return CompletableFuture.failedFuture(Committer.tooMany());
     }
-    var done = new CompletableFuture<PutOutcome>();
     inTurn(info, rows, done);
     return done.whenComplete((outcome, failure) -> waiting.decrementAndGet());
   }
@@ -96,12 +99,25 @@ final class PutQueue implements AutoCloseable {
     // On another thread: thousands that are turned away one by the other would fill a stack.
     before.whenCompleteAsync(
         (outcome, failure) -> {
-          if (committer.isAnswered(info)) {
-            commit(info, rows, null, 0, done);
-          } else {
+          if (!replay(info, rows, done)) {
             draft(info, rows, 0, done);
           }
         });
+  }
+
+  /**
+   * Answers a put that is committed already, and tells so. Not in the committer's turn: clients
+   * repeat when that is long, and each would part the small puts before it from those behind.
+   */
+  private boolean replay(PutInfo info, PutRows rows, CompletableFuture<PutOutcome> done) {
+    PutOutcome before = committer.answerOf(info);
+    // Rows on disk are left to threads that may delete files.
+    if (before == null || rows instanceof PutRows.Spilled) {
+      return false;
+    }
+    rows.close();
+    done.complete(before);
+    return true;
   }
 
   private void draft(PutInfo info, PutRows rows, int drafted, CompletableFuture<PutOutcome> done) {

@@ -64,6 +64,9 @@ final class FakeNode implements NodeApi {
   /** What the putting of one part waits for. */
   volatile @Nullable Future<Void> gate;
 
+  /** Refuses rows that are announced. */
+  volatile @Nullable RuntimeException noPlace;
+
   /** What any answer waits for. */
   volatile @Nullable Future<Void> answerGate;
 
@@ -139,7 +142,8 @@ final class FakeNode implements NodeApi {
 
     @Override
     public Future<Void> announce(int length) {
-      return Future.succeededFuture();
+      RuntimeException refusal = noPlace;
+      return refusal == null ? Future.succeededFuture() : Future.failedFuture(refusal);
     }
 
     @Override

@@ -168,6 +168,18 @@ class ObservationApiIT {
     assertThat(BatchText.of(rows.get(1))).isEqualTo(BatchText.of(small));
   }
 
+  @Test
+  void aLongBatchWithoutAPlaceIsRefusedBeforeItIsDecoded() throws Exception {
+    PutRequest withoutColumns = header(PutHeader.newBuilder());
+    PutRequest large = batch(RandomBatches.mesowest(new Random(1), 20_000, 0));
+    assertThat(port.call(ObservationServiceGrpcClient.Put, withoutColumns, large).status())
+        .isEqualTo(GrpcStatus.INVALID_ARGUMENT);
+
+    port.node.noPlace = new ApiException(ApiException.Reason.OVERLOADED, "no place");
+    assertThat(port.call(ObservationServiceGrpcClient.Put, withoutColumns, large).status())
+        .isEqualTo(GrpcStatus.RESOURCE_EXHAUSTED);
+  }
+
   private void refused(String part, PutRequest... messages) throws Exception {
     var outcome = port.call(ObservationServiceGrpcClient.Put, messages);
     assertThat(outcome.status()).as(part).isEqualTo(GrpcStatus.INVALID_ARGUMENT);

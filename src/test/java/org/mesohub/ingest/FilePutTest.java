@@ -6,9 +6,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -27,6 +29,16 @@ import org.mesohub.retrieval.Pins;
 /** What a put takes in while nobody reads it: every worker is kept busy with something else. */
 class FilePutTest {
   private static final int SMALL_BATCHES = 100;
+  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final PutOptions WITH_TOKEN =
+      new PutOptions(new PutOptions.Token("client", 1), "s", "", "", "", false, "somebody");
+
+  /** Too many to be read without a worker. */
+  private static final ObservationBatch ROWS =
+      IngestWorld.batch(
+          IntStream.range(0, 3_000)
+              .mapToObj(i -> new IngestWorld.Row("S" + i, 0, i))
+              .toArray(IngestWorld.Row[]::new));
 
   @TempDir Path spill;
 
@@ -109,6 +121,54 @@ class FilePutTest {
     first.cancel();
     assertThat(first.announce(1 << 20).succeeded()).as("it takes no place again").isTrue();
     assertThat(put().announce(1 << 20).succeeded()).isTrue();
+  }
+
+  @Test
+  void a_long_repetition_waits_unread_for_the_try_before_and_then_finds_its_place_free() {
+    Future<PutOutcome> first = longWithToken().finish();
+    PutSession again = ingest.open(WITH_TOKEN);
+    Future<Void> announced = again.announce(1 << 20);
+    assertThat(announced.isComplete()).isFalse();
+
+    busy.countDown();
+    assertThat(announced.toCompletionStage()).succeedsWithin(LONG);
+    again.batch(ROWS);
+    assertThat(first.toCompletionStage())
+        .succeedsWithin(LONG)
+        .extracting(PutOutcome::commit)
+        .isEqualTo(outcome(again).commit());
+  }
+
+  @Test
+  void a_repetition_does_not_wait_for_a_try_whose_input_may_never_end() {
+    longWithToken();
+    assertThat(ingest.open(WITH_TOKEN).announce(1 << 20).cause())
+        .hasMessageContaining("limits.putsMax");
+  }
+
+  @Test
+  void no_more_repetitions_wait_than_there_are_places_and_one_that_is_given_up_makes_room() {
+    Future<PutOutcome> first = longWithToken().finish();
+    PutSession second = ingest.open(WITH_TOKEN);
+    Future<Void> waiting = second.announce(1 << 20);
+    assertThat(ingest.open(WITH_TOKEN).announce(1 << 20).cause())
+        .hasMessageContaining("limits.putsMax");
+
+    second.cancel();
+    assertThat(waiting.toCompletionStage()).failsWithin(LONG);
+    Future<Void> next = ingest.open(WITH_TOKEN).announce(1 << 20);
+    assertThat(next.isComplete()).isFalse();
+
+    busy.countDown();
+    assertThat(Future.all(first, next).toCompletionStage()).succeedsWithin(LONG);
+  }
+
+  /** It has the only place. */
+  private PutSession longWithToken() {
+    PutSession put = ingest.open(WITH_TOKEN);
+    assertThat(put.announce(1 << 20).succeeded()).isTrue();
+    put.batch(ROWS);
+    return put;
   }
 
   private void expectToWait(ObservationBatch batch) {

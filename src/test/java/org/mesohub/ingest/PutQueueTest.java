@@ -172,6 +172,27 @@ class PutQueueTest {
   }
 
   @Test
+  void a_put_that_is_repeated_after_its_commit_is_answered_while_the_committer_is_busy()
+      throws Exception {
+    var go = new CountDownLatch(1);
+    PutInfo info = IngestWorld.info(new PutOptions.Token("client", 1), "s", "?");
+    try (var world = new IngestWorld();
+        var puts =
+            new PutQueue(world.committer, (same, rows) -> draft(world, rows), Runnable::run, 1)) {
+      PutOutcome first = puts.put(info, sorted(new Row("A", 0, 1))).get(60, TimeUnit.SECONDS);
+      world.committer.exclusively(() -> go.await(60, TimeUnit.SECONDS));
+
+      var again = puts.put(info, sorted(new Row("A", 0, 1)));
+      assertThat(again).isCompleted();
+      assertThat(again.join().commit()).isEqualTo(first.commit());
+      var other =
+          puts.put(IngestWorld.info(info.options().token(), "s", "!"), sorted(new Row("A", 0, 2)));
+      go.countDown();
+      assertThat(other).failsWithin(60, TimeUnit.SECONDS);
+    }
+  }
+
+  @Test
   void a_put_that_is_drafted_again_gets_what_a_first_draft_would() {
     for (int seed = 0; seed < SEEDS; seed++) {
       var random = new Random(seed);
