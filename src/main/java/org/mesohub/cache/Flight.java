@@ -39,7 +39,7 @@ final class Flight {
   private final Consumer<Flight> onGone;
   private final Runnable onDone;
   private final long deadlineNanos;
-  private final long startedNanos = System.nanoTime();
+  private final long startedNanos;
 
   // Guarded by this.
   private final List<Page> pages = new ArrayList<>();
@@ -68,11 +68,13 @@ final class Flight {
       Context context,
       Supplier<Future<Pages>> start,
       long bytesMax,
+      long startedNanos,
       long deadlineNanos,
       Consumer<Flight> onGone,
       Runnable onDone) {
     this.onDone = onDone;
     this.context = (ContextInternal) context;
+    this.startedNanos = startedNanos;
     this.deadlineNanos = deadlineNanos;
     this.start = start;
     this.bytesMax = bytesMax;
@@ -85,8 +87,8 @@ final class Flight {
    *
    * @param deadline until when that one waits for others: not much longer than this answer does
    */
-  boolean isOfNow(long deadline) {
-    return System.nanoTime() - startedNanos < MOMENT_NANOS
+  boolean isOfNow(long now, long deadline) {
+    return now - startedNanos < MOMENT_NANOS
         && deadline >= deadlineNanos
         && deadline - deadlineNanos < MOMENT_NANOS;
   }

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -58,6 +59,7 @@ public final class ResultCache {
   private final Vertx vertx;
   private final Settings settings;
   private final @Nullable PartStore store;
+  private final LongSupplier clockNanos;
   private final CacheCounts counts = new CacheCounts();
   private final ConcurrentHashMap<String, Flight> flights = new ConcurrentHashMap<>();
 
@@ -100,6 +102,11 @@ public final class ResultCache {
    * @param store null: nothing is kept
    */
   public ResultCache(Vertx vertx, Settings settings, @Nullable PartStore store) {
+    this(vertx, settings, store, System::nanoTime);
+  }
+
+  ResultCache(Vertx vertx, Settings settings, @Nullable PartStore store, LongSupplier clockNanos) {
+    this.clockNanos = clockNanos;
     this.vertx = vertx;
     this.settings = settings;
     this.store = store;
@@ -160,11 +167,12 @@ public final class ResultCache {
     String key = key(name, form);
     asked.asMap().merge(key, 1, Integer::sum);
     var place = new AtomicReference<@Nullable Pages>();
-    String flight = name.lasting() ? key : key + patienceSeconds(name.deadlineNanos());
+    long now = clockNanos.getAsLong();
+    String flight = name.lasting() ? key : key + patienceSeconds(now, name.deadlineNanos());
     flights.compute(
         flight,
         (same, flying) -> {
-          if (flying != null && (name.lasting() || flying.isOfNow(name.deadlineNanos()))) {
+          if (flying != null && (name.lasting() || flying.isOfNow(now, name.deadlineNanos()))) {
             place.set(flying.join(held, resumable));
           }
           if (place.get() != null) {
@@ -178,6 +186,7 @@ public final class ResultCache {
                   vertx.getOrCreateContext(),
                   name.lasting() ? () -> find(key, own, taken) : () -> make(own),
                   settings.sharedBytesMax(),
+                  now,
                   name.deadlineNanos(),
                   gone -> flights.remove(flight, gone),
                   () -> {
@@ -191,8 +200,10 @@ public final class ResultCache {
   }
 
   /** Who waits longer for other clusters than somebody else may get more of them. */
-  private static long patienceSeconds(long deadlineNanos) {
-    return Math.round((deadlineNanos - System.nanoTime()) / 1e9);
+  private static long patienceSeconds(long now, long deadlineNanos) {
+    return deadlineNanos == Long.MAX_VALUE
+        ? Long.MAX_VALUE
+        : Math.round((deadlineNanos - now) / 1e9);
   }
 
   /** The answer of a read for nobody else, neither found nor kept; the read is closed with it. */
@@ -200,7 +211,13 @@ public final class ResultCache {
     var held = new HeldRead(read, form);
     var flight =
         new Flight(
-            vertx.getOrCreateContext(), () -> make(held), 0, Long.MAX_VALUE, gone -> {}, () -> {});
+            vertx.getOrCreateContext(),
+            () -> make(held),
+            0,
+            0,
+            Long.MAX_VALUE,
+            gone -> {},
+            () -> {});
     return Objects.requireNonNull(flight.join(held, false), "an answer that begins can be joined");
   }
 

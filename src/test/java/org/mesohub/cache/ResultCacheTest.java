@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ class ResultCacheTest {
   private final Vertx vertx = Vertx.vertx();
   private final Context context = vertx.getOrCreateContext();
   private final HeapParts parts = new HeapParts(ANSWER_MAX);
+  private final AtomicLong clock = new AtomicLong();
   private final ResultCache cache = cache(parts, 1 << 20);
 
   @AfterEach
@@ -35,7 +37,10 @@ class ResultCacheTest {
 
   private ResultCache cache(@Nullable PartStore store, long sharedBytesMax) {
     return new ResultCache(
-        vertx, new ResultCache.Settings("1", ANSWER_MAX, sharedBytesMax, ANSWER_MAX), store);
+        vertx,
+        new ResultCache.Settings("1", ANSWER_MAX, sharedBytesMax, ANSWER_MAX),
+        store,
+        clock::get);
   }
 
   @Test
@@ -272,7 +277,7 @@ class ResultCacheTest {
     question.gate = gate.future();
     List<Future<List<String>>> answers = new ArrayList<>();
     for (int i = 0; i < 10; i++) {
-      long deadline = System.nanoTime() + (i % 2 == 0 ? 10_200_000_000L : 30_200_000_000L);
+      long deadline = clock.get() + (i % 2 == 0 ? 10_200_000_000L : 30_200_000_000L);
       var name = new AnswerName("of others, too", false, deadline);
       answers.add(drain(cache.open(question.read(name), question.form())));
     }
@@ -281,6 +286,25 @@ class ResultCacheTest {
       assertThat(await(answer)).isEqualTo(question.expected());
     }
     assertThat(question.begun).hasValue(2);
+  }
+
+  @Test
+  void thoseWithoutADeadlineShareAnAnswerForASecondWheneverItBegins() throws Exception {
+    for (int round = 0; round < 10; round++) {
+      var question = new NumberedRead(50, 100);
+      Promise<Void> gate = Promise.promise();
+      question.gate = gate.future();
+      List<Future<List<String>>> answers = new ArrayList<>();
+      for (int i = 0; i < 3; i++) {
+        answers.add(drain(cache.open(question.read(MOMENT), question.form())));
+        clock.addAndGet(700_000_000L);
+      }
+      gate.complete();
+      await(Future.all(answers));
+      assertThat(question.begun).hasValue(2);
+      clock.addAndGet(1_000_000_000L);
+    }
+    assertThat(cache.counts().shared()).isEqualTo(10);
   }
 
   @Test
