@@ -22,6 +22,8 @@ final class LargePuts {
   private final Map<PutOptions.Token, CompletableFuture<Void>> committing =
       new ConcurrentHashMap<>();
 
+  private final WaitingLine line = new WaitingLine(System::nanoTime);
+
   LargePuts(int placesMax) {
     this.placesMax = placesMax;
     this.places = new Semaphore(placesMax);
@@ -35,6 +37,11 @@ final class LargePuts {
   /** For one put, which has none yet. */
   Place place(PutOptions.@Nullable Token token) {
     return new Place(token);
+  }
+
+  /** Without a token a put is not known again, and takes any place that is free. */
+  private synchronized boolean acquire(PutOptions.@Nullable Token token) {
+    return (token == null || line.admits(token, places.availablePermits())) && places.tryAcquire();
   }
 
   /** What one put has of the places. One thread at a time. */
@@ -60,12 +67,12 @@ final class LargePuts {
       if (left.isDone()) {
         throw FilePut.ended();
       }
-      if (!taken && !places.tryAcquire()) {
+      if (!taken && !acquire(token)) {
         throw new ApiException(
             ApiException.Reason.OVERLOADED,
             placesMax
-                + " large puts are in progress (limits.putsMax); nothing was stored, try again when"
-                + " one has ended");
+                + " large puts are in progress or next in line (limits.putsMax); nothing was"
+                + " stored, try again when one has ended");
       }
       taken = true;
     }
