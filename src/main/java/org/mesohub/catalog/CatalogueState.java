@@ -3,6 +3,7 @@ package org.mesohub.catalog;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.mesohub.observation.Day;
 import org.mesohub.placement.Roster;
 import org.mesohub.segment.ChunkId;
@@ -106,6 +107,16 @@ public record CatalogueState(
   public long dayVersion(Day day) {
     DayEntry entry = days.get(day);
     return entry == null ? 0 : entry.version();
+  }
+
+  /** Whether rows of some days may have been deleted after a commit. */
+  public boolean mayHaveDeleted(long after, Stream<Day> days) {
+    List<Tombstone> later = tombstones.stream().filter(t -> t.commit() > after).toList();
+    // Deletions up to the floor are forgotten once their rows are gone.
+    return days.anyMatch(
+        day ->
+            floor() > after
+                || later.stream().anyMatch(t -> !t.range().intersect(day.range()).isEmpty()));
   }
 
   /** Oldest commit whose state can be read; 0 while every one can. */

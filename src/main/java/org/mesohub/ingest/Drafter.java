@@ -18,6 +18,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.proto.internal.v1.DayDelta;
 import org.mesohub.query.ComparedPut;
 import org.mesohub.query.FoundRows;
+import org.mesohub.query.HotKeys;
 import org.mesohub.query.KeyFilter;
 import org.mesohub.query.KnownKeys;
 import org.mesohub.query.PutKeys;
@@ -71,6 +72,8 @@ final class Drafter {
   /** Of the days that small puts go to; for the committer's thread. */
   private final KnownKeys known;
 
+  private final HotKeys hot;
+
   private final Learner learner = new Learner(this::learn, System::nanoTime);
 
   /**
@@ -100,6 +103,7 @@ final class Drafter {
             Math.min(KNOWN_KEYS_MAX, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_KNOWN_KEY),
             LEARNED_ROWS_MAX,
             learner::want);
+    this.hot = new HotKeys(engine);
   }
 
   /** Whether a large day is being learned. */
@@ -158,7 +162,7 @@ final class Drafter {
       deltas.add(delta.toBuilder().setBasis(version).build());
     }
     if (!leases.keptBetween(basis.condemnEpoch(), now.condemnEpoch())
-        || mayHaveDeleted(basis.commit(), now, changed)) {
+        || now.mayHaveDeleted(basis.commit(), changed.stream())) {
       return null;
     }
     ComparedPut compared = draft.compared();
@@ -173,17 +177,6 @@ final class Drafter {
     }
     ComparedPut.Recount recount = compared.recount(engine, now, touched);
     return recount == null ? null : draft.at(now, deltas).recounted(recount);
-  }
-
-  /** Whether rows of some days may have been deleted after a commit. */
-  private static boolean mayHaveDeleted(long commit, CatalogueState now, List<Day> days) {
-    // Deletions up to the floor are forgotten once their rows are gone.
-    return !days.isEmpty()
-        && (now.floor() > commit
-            || now.tombstones().stream()
-                .filter(t -> t.commit() > commit)
-                .anyMatch(
-                    t -> days.stream().anyMatch(d -> !t.range().intersect(d.range()).isEmpty())));
   }
 
   /** Drafts several small puts of one origin as one commit; for the committer's thread. */
@@ -236,6 +229,10 @@ final class Drafter {
     return new VersionBatch(rows.rows(), List.copyOf(origins), of);
   }
 
+  private static List<Column> columns(ObservationBatch rows) {
+    return rows.columns().stream().map(ColumnVector::column).toList();
+  }
+
   /** One draft in the making. */
   private final class Run {
     private final CatalogueState basis;
@@ -257,7 +254,8 @@ final class Drafter {
       try {
         for (VersionBatch w = windows.next(); w != null; w = windows.next()) {
           keys.add(w.rows());
-          window(w, w.rows(), new int[w.rows().rows()]);
+          int[] putOf = new int[w.rows().rows()];
+          take(w.rows(), diff(w, putOf, stored(w.rows())), putOf);
         }
         return finish();
       } catch (RuntimeException | Error e) {
@@ -270,7 +268,7 @@ final class Drafter {
       try {
         keys.add(incoming.rows());
         days.incoming(incoming.rows());
-        if (mayHaveDeleted(found.commit(), basis, days.days())) {
+        if (basis.mayHaveDeleted(found.commit(), days.days().stream())) {
           found.forget();
         }
         take(incoming.rows(), found.diff(engine, basis, incoming), new int[incoming.rows().rows()]);
@@ -284,7 +282,10 @@ final class Drafter {
 
     Draft draftSmall(VersionBatch only, int[] putOf) {
       try {
-        ObservationBatch changed = window(only, known.maybeStored(basis, only.rows()), putOf);
+        ObservationBatch asked = known.maybeStored(basis, only.rows());
+        PutDiff.Result diff = diff(only, putOf, hot.stored(basis, asked, this::stored));
+        hot.count(diff);
+        ObservationBatch changed = take(only.rows(), diff, putOf);
         if (changed != null) {
           keys.add(changed);
         }
@@ -323,30 +324,23 @@ final class Drafter {
       }
     }
 
-    /**
-     * @param asked those of the rows whose keys may be stored
-     * @return what changes; null for nothing
-     */
-    private @Nullable ObservationBatch window(
-        VersionBatch incoming, ObservationBatch asked, int[] putOf) {
-      ObservationBatch rows = incoming.rows();
-      days.incoming(rows);
-      List<Column> columns = rows.columns().stream().map(ColumnVector::column).toList();
-      var filter = new KeyFilter(asked);
-      PutDiff.Result diff;
-      try (FoldedCursor parts =
-          asked.rows() <= MERGED_KEYS_MAX
-              ? engine.stored(basis, filter, columns)
-              : engine.storedParts(basis, filter, columns)) {
-        diff =
-            PutDiff.diff(
-                incoming,
-                putOf,
-                tallies.length,
-                parts,
-                keys -> engine.stored(basis, new KeyFilter(keys), columns));
+    /** What is stored of some rows, whole or in parts. */
+    private FoldedCursor stored(ObservationBatch asked) {
+      return asked.rows() <= MERGED_KEYS_MAX
+          ? engine.stored(basis, new KeyFilter(asked), columns(asked))
+          : engine.storedParts(basis, new KeyFilter(asked), columns(asked));
+    }
+
+    private PutDiff.Result diff(VersionBatch incoming, int[] putOf, FoldedCursor parts) {
+      try (parts) {
+        days.incoming(incoming.rows());
+        return PutDiff.diff(
+            incoming,
+            putOf,
+            tallies.length,
+            parts,
+            keys -> engine.stored(basis, new KeyFilter(keys), columns(keys)));
       }
-      return take(rows, diff, putOf);
     }
 
     /** Counts the outcome of a comparison and writes what changes; gives that, null for nothing. */

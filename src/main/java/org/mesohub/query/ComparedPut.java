@@ -1,7 +1,6 @@
 package org.mesohub.query;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -55,7 +54,8 @@ public final class ComparedPut {
                 row -> touched.contains(KeyPrints.hash(all.stationAt(row), all.timeMicros()[row])))
             .toArray();
     VersionBatch some = Batches.gather(put, picks, picks.length);
-    PutDiff.Result before = PutDiff.diff(some, new int[picks.length], 1, cursor(stored));
+    PutDiff.Result before =
+        PutDiff.diff(some, new int[picks.length], 1, FoldedCursor.of(stored, () -> null));
     var found = new FoundRows();
     PutDiff.Result after = found.diff(engine, now, some);
     ComparedPut ofSome = found.with(some);
@@ -65,18 +65,5 @@ public final class ComparedPut {
     var current = new ArrayList<>(FoundRows.without(stored, some.rows()));
     current.addAll(ofSome.stored);
     return new Recount(before, after, new ComparedPut(put, current));
-  }
-
-  private static FoldedCursor cursor(List<FoldedBatch> batches) {
-    Iterator<FoldedBatch> left = batches.iterator();
-    return new FoldedCursor() {
-      @Override
-      public @Nullable FoldedBatch next() {
-        return left.hasNext() ? left.next() : null;
-      }
-
-      @Override
-      public void close() {}
-    };
   }
 }

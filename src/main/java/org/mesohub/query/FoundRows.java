@@ -2,7 +2,6 @@ package org.mesohub.query;
 
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -114,7 +113,7 @@ public final class FoundRows {
                   return true;
                 });
       }
-      ObservationBatch touched = those(put, row -> !untouched.contains(key(put, row)));
+      ObservationBatch touched = those(put, row -> !untouched.contains(RowKey.of(put, row)));
       return keeping(
           without(before, touched), engine.storedParts(at, new KeyFilter(touched), columns));
     }
@@ -129,11 +128,11 @@ public final class FoundRows {
     }
 
     private FoldedCursor keeping(List<FoldedBatch> first, FoldedCursor then) {
-      Iterator<FoldedBatch> left = first.iterator();
+      FoldedCursor all = FoldedCursor.of(first, then);
       return new FoldedCursor() {
         @Override
         public @Nullable FoldedBatch next() {
-          FoldedBatch batch = left.hasNext() ? left.next() : then.next();
+          FoldedBatch batch = all.next();
           if (batch != null && kept != null) {
             kept.add(batch);
             keptRows += batch.rows().rows();
@@ -144,7 +143,7 @@ public final class FoundRows {
 
         @Override
         public void close() {
-          then.close();
+          all.close();
         }
       };
     }
@@ -155,7 +154,8 @@ public final class FoundRows {
     Set<RowKey> gone = keys(keys);
     var left = new ArrayList<FoldedBatch>();
     for (FoldedBatch batch : batches) {
-      ObservationBatch rows = those(batch.rows(), row -> !gone.contains(key(batch.rows(), row)));
+      ObservationBatch rows =
+          those(batch.rows(), row -> !gone.contains(RowKey.of(batch.rows(), row)));
       if (rows.rows() > 0) {
         left.add(new FoldedBatch(rows, null));
       }
@@ -171,12 +171,8 @@ public final class FoundRows {
   private static Set<RowKey> keys(ObservationBatch rows) {
     var keys = new HashSet<RowKey>();
     for (int row = 0; row < rows.rows(); row++) {
-      keys.add(key(rows, row));
+      keys.add(RowKey.of(rows, row));
     }
     return keys;
-  }
-
-  private static RowKey key(ObservationBatch rows, int row) {
-    return new RowKey(rows.stationAt(row), rows.timeMicros()[row]);
   }
 }

@@ -18,6 +18,11 @@ record Plan(List<Unit> units, List<Column> columns) {
 
   /** What some columns are compared with: those of them that exist, and what supersedes them. */
   List<Column> counterparts(Collection<Column> some) {
+    return counterparts(columns, some);
+  }
+
+  /** The same among any columns. */
+  static List<Column> counterparts(List<Column> columns, Collection<Column> some) {
     return columns.stream()
         .filter(column -> some.contains(column) || some.stream().anyMatch(column::supersedes))
         .toList();

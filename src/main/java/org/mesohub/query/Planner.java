@@ -37,6 +37,11 @@ final class Planner {
 
   /** The plan for some keys at a catalogue. */
   Plan plan(CatalogueState at, KeyScope scope) {
+    return plan(at, scope, Long.MIN_VALUE);
+  }
+
+  /** The same of the runs that have versions of commits after one. */
+  Plan plan(CatalogueState at, KeyScope scope, long after) {
     if (scope.range().isEmpty()) {
       return new Plan(List.of(), List.of());
     }
@@ -48,7 +53,9 @@ final class Planner {
         int index = days.size();
         days.add(day.getKey().epochDay());
         for (RunRef ref : day.getValue().runs()) {
-          listedBy.computeIfAbsent(ref, r -> new BitSet()).set(index);
+          if (ref.commit() > after) {
+            listedBy.computeIfAbsent(ref, r -> new BitSet()).set(index);
+          }
         }
       }
     }

@@ -22,6 +22,7 @@ import org.mesohub.segment.Fold;
 import org.mesohub.segment.FoldedBatch;
 import org.mesohub.segment.FoldedCursor;
 import org.mesohub.segment.HistoryTrim;
+import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
@@ -280,6 +281,17 @@ public final class QueryEngine {
             new Plan(plan.units(), plan.counterparts(columns)),
             slice -> new OpenSlice(slice, chunks, scope, false));
     return new VersionDiff(incoming, existing(at, stored), rank);
+  }
+
+  /** The versions of some keys that came after a commit and exist; perhaps earlier ones, too. */
+  VersionCursor versions(CatalogueState at, Set<RowKey> keys, long after) {
+    KeyScope scope = KeyScope.of(SortedKeys.of(keys));
+    Plan plan = planner.plan(at, scope, after);
+    return existing(at, new PlanCursor(plan, slice -> new OpenSlice(slice, chunks, scope, false)));
+  }
+
+  VersionRank rank() {
+    return rank;
   }
 
   /** Versions without those that are deleted. */

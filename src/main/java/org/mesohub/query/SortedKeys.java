@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
@@ -56,6 +57,19 @@ final class SortedKeys {
     ObservationBatch own =
         sorted.stations().size() > sorted.rows() ? Batches.withOwnStations(sorted) : sorted;
     return new SortedKeys(own.rows(), own.stations(), own.station(), own.timeMicros());
+  }
+
+  /** Keys in any order. */
+  static SortedKeys of(Set<RowKey> keys) {
+    List<RowKey> sorted = keys.stream().sorted().toList();
+    List<StationKey> stations = keys.stream().map(RowKey::station).distinct().sorted().toList();
+    return new SortedKeys(
+        sorted.size(),
+        stations,
+        sorted.stream()
+            .mapToInt(key -> Collections.binarySearch(stations, key.station()))
+            .toArray(),
+        sorted.stream().mapToLong(RowKey::timeMicros).toArray());
   }
 
   /** One time per station. */

@@ -1,5 +1,7 @@
 package org.mesohub.segment;
 
+import java.util.Iterator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -7,6 +9,22 @@ import org.jspecify.annotations.Nullable;
  * block on storage.
  */
 public interface FoldedCursor extends AutoCloseable {
+  /** Some batches, and then those of another cursor, which is closed with this one. */
+  static FoldedCursor of(List<FoldedBatch> first, FoldedCursor then) {
+    Iterator<FoldedBatch> left = first.iterator();
+    return new FoldedCursor() {
+      @Override
+      public @Nullable FoldedBatch next() {
+        return left.hasNext() ? left.next() : then.next();
+      }
+
+      @Override
+      public void close() {
+        then.close();
+      }
+    };
+  }
+
   /** The next batch of 1 to 8,192 rows, null at the end. */
   @Nullable FoldedBatch next();
 

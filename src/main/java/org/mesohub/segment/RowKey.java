@@ -1,6 +1,7 @@
 package org.mesohub.segment;
 
 import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 
 /**
@@ -10,6 +11,11 @@ import org.mesohub.observation.StationKey;
  * @param timeMicros microseconds since 1970-01-01T00:00Z
  */
 public record RowKey(StationKey station, long timeMicros) implements Comparable<RowKey> {
+  /** The key of a row of a batch. */
+  public static RowKey of(ObservationBatch rows, int row) {
+    return new RowKey(rows.stationAt(row), rows.timeMicros()[row]);
+  }
+
   @Override
   public int compareTo(RowKey other) {
     int byDay = Integer.compare(Day.epochDayOf(timeMicros), Day.epochDayOf(other.timeMicros));

@@ -285,7 +285,7 @@ class QueryEngineTest {
     return org.mesohub.segment.Origin.local("", "");
   }
 
-  private static OracleRow only(OracleRow row, List<Column> columns) {
+  static OracleRow only(OracleRow row, List<Column> columns) {
     var cells = new TreeMap<>(row.cells());
     cells
         .keySet()

@@ -101,6 +101,25 @@ final class World implements ChunkSource {
     return world;
   }
 
+  /** One more commit, as a node makes them: rows go by deletions alone. */
+  void change(int rowsMax) {
+    commit++;
+    int kind = random.nextInt(12);
+    if (kind == 0) {
+      delete();
+    } else if (kind <= 2 && !days.isEmpty()) {
+      compact();
+    } else {
+      put(1 + random.nextInt(rowsMax));
+    }
+  }
+
+  /** One more commit, of one row. */
+  void put(RowKey key) {
+    commit++;
+    add(List.of(new Version(key, cells(6), Origin.local("", ""))), false, 1, null);
+  }
+
   /** One put. */
   static World of(List<Version> versions) {
     var world = new World(0, 0, 0, World.MINUTE);

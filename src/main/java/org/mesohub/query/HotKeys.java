@@ -1,0 +1,179 @@
+package org.mesohub.query;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.segment.Batches;
+import org.mesohub.segment.Fold;
+import org.mesohub.segment.FoldedBatch;
+import org.mesohub.segment.FoldedCursor;
+import org.mesohub.segment.HistoryTrim;
+import org.mesohub.segment.Merge;
+import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.RowKey;
+import org.mesohub.segment.VersionBatch;
+import org.mesohub.segment.VersionCursor;
+
+/**
+ * The stored rows of keys that small puts correct again and again. Reading such a key means folding
+ * all its versions, so that each put would take longer than the one before. Here those versions are
+ * kept that still show, with their origins, and only runs of later commits are read, whoever has
+ * made them. For one thread.
+ */
+public final class HotKeys {
+  private static final int HOT_FROM = 8;
+  private static final int KEYS_MAX = 1_024;
+  private static final int CELLS_MAX = 1 << 18;
+
+  private final QueryEngine engine;
+  private final int hotFrom;
+  private final int cellsMax;
+  private final int keysMax;
+
+  /** Corrections so far of keys that are not hot. */
+  private final Map<RowKey, Integer> corrections = new HashMap<>();
+
+  private final Set<RowKey> hot = new HashSet<>();
+
+  /** What shows of the hot keys at {@link #commit}; in key order, complete keys per batch. */
+  private List<VersionBatch> versions = List.of();
+
+  private long commit;
+
+  /** Keeps some 2 MB at most. */
+  public HotKeys(QueryEngine engine) {
+    this(engine, HOT_FROM, KEYS_MAX, CELLS_MAX);
+  }
+
+  /**
+   * Beyond either limit all is forgotten, and keys become hot anew.
+   *
+   * @param hotFrom corrections that make a key hot
+   * @param keysMax keys that are hot, and keys whose corrections are counted
+   * @param cellsMax cells that are kept, 9 bytes each
+   */
+  HotKeys(QueryEngine engine, int hotFrom, int keysMax, int cellsMax) {
+    this.engine = engine;
+    this.hotFrom = hotFrom;
+    this.keysMax = keysMax;
+    this.cellsMax = cellsMax;
+  }
+
+  /** Counts the corrections that a comparison has found. */
+  public void count(PutDiff.Result diff) {
+    VersionBatch changed = diff.changed();
+    for (int row = 0; changed != null && row < changed.rows().rows(); row++) {
+      if (diff.created()[row]) {
+        continue;
+      }
+      if (corrections.size() > keysMax) {
+        corrections.clear();
+      }
+      RowKey key = RowKey.of(changed.rows(), row);
+      if (!hot.contains(key)) {
+        corrections.merge(key, 1, Integer::sum);
+      }
+    }
+  }
+
+  /**
+   * {@link QueryEngine#stored} of a pinned state, perhaps with rows of other keys. Blocks.
+   *
+   * @param asked in key order, with the columns that are wanted
+   * @param cold reads those of the keys that are not hot
+   */
+  public FoldedCursor stored(
+      CatalogueState at, ObservationBatch asked, Function<ObservationBatch, FoldedCursor> cold) {
+    if (hot.isEmpty() && corrections.isEmpty()) {
+      return cold.apply(asked);
+    }
+    if (!hot.isEmpty() && !isContinuedBy(at)) {
+      forget();
+    }
+    var heated = new HashSet<RowKey>();
+    var others = new int[asked.rows()];
+    int count = 0;
+    for (int row = 0; row < others.length; row++) {
+      RowKey key = RowKey.of(asked, row);
+      if (corrections.getOrDefault(key, 0) >= hotFrom) {
+        heated.add(key);
+      } else if (!hot.contains(key)) {
+        others[count++] = row;
+      }
+    }
+    if (count == others.length) {
+      return cold.apply(asked);
+    }
+    try {
+      catchUp(at, heated);
+    } catch (RuntimeException e) {
+      // What cannot be read may be of other keys; if it is of these, this fails as well.
+      forget();
+      corrections.clear();
+      return cold.apply(asked);
+    }
+    List<FoldedBatch> rows = versions.stream().map(batch -> folded(batch, asked)).toList();
+    if (hot.size() > keysMax || cells() > cellsMax) {
+      forget();
+    }
+    return FoldedCursor.of(rows, cold.apply(Batches.gather(asked, others, count)));
+  }
+
+  /** Whether a state has all that is kept here, and besides only what later runs have. */
+  private boolean isContinuedBy(CatalogueState at) {
+    return at.commit() >= commit
+        && !at.mayHaveDeleted(commit, hot.stream().map(key -> Day.of(key.timeMicros())));
+  }
+
+  private void catchUp(CatalogueState at, Set<RowKey> heated) {
+    Iterator<VersionBatch> before = versions.iterator();
+    VersionCursor kept = () -> before.hasNext() ? before.next() : null;
+    var showing = new HistoryTrim(Long.MAX_VALUE, engine.rank());
+    var after = new ArrayList<VersionBatch>();
+    // A run that compaction has made may bring some of them once more, which changes no fold.
+    try (var all =
+        new Merge(
+            List.of(kept, engine.versions(at, hot, commit), engine.versions(at, heated, 0)))) {
+      for (VersionBatch batch = all.next(); batch != null; batch = all.next()) {
+        VersionBatch left = showing.apply(batch);
+        after.add(
+            new VersionBatch(Batches.withOwnStations(left.rows()), left.origins(), left.origin()));
+      }
+    }
+    versions = after;
+    commit = at.commit();
+    hot.addAll(heated);
+    corrections.keySet().removeAll(heated);
+  }
+
+  private FoldedBatch folded(VersionBatch batch, ObservationBatch asked) {
+    ObservationBatch rows = new Fold(Long.MAX_VALUE, List.of(), engine.rank()).fold(batch).rows();
+    return new FoldedBatch(
+        Batches.select(rows, Plan.counterparts(columns(rows), columns(asked))), null);
+  }
+
+  private static List<Column> columns(ObservationBatch rows) {
+    return rows.columns().stream().map(ColumnVector::column).toList();
+  }
+
+  private long cells() {
+    return versions.stream()
+        .mapToLong(batch -> (long) batch.rows().rows() * batch.rows().columns().size())
+        .sum();
+  }
+
+  private void forget() {
+    hot.clear();
+    versions = List.of();
+  }
+}
