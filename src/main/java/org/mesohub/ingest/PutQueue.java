@@ -28,10 +28,13 @@ final class PutQueue implements AutoCloseable {
   private final Committer committer;
   private final BiFunction<PutInfo, PutRows, @Nullable Draft> drafter;
 
-  /** For puts in memory: few at a time, as each reads what is stored of its days. */
+  /**
+   * For puts in memory: few at a time, as each reads what is stored of its days; two at least, as
+   * each waits for replicas.
+   */
   private final ExecutorService drafts =
       IdleThreads.pool(
-          Math.max(1, Runtime.getRuntime().availableProcessors() / 2), "mesohub-draft");
+          Math.max(2, Runtime.getRuntime().availableProcessors() / 2), "mesohub-draft");
 
   private final int waitingMax;
   private final AtomicInteger waiting = new AtomicInteger();

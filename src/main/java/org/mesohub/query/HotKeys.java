@@ -2,11 +2,11 @@ package org.mesohub.query;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
@@ -43,7 +43,7 @@ public final class HotKeys {
   /** Corrections so far of keys that are not hot. */
   private final Map<RowKey, Integer> corrections = new HashMap<>();
 
-  private final Set<RowKey> hot = new HashSet<>();
+  private final SortedSet<RowKey> hot = new TreeSet<>();
 
   /** What shows of the hot keys at {@link #commit}; in key order, complete keys per batch. */
   private List<VersionBatch> versions = List.of();
@@ -100,7 +100,7 @@ public final class HotKeys {
     if (!hot.isEmpty() && !isContinuedBy(at)) {
       forget();
     }
-    var heated = new HashSet<RowKey>();
+    var heated = new TreeSet<RowKey>();
     var others = new int[asked.rows()];
     int count = 0;
     for (int row = 0; row < others.length; row++) {
@@ -135,7 +135,7 @@ public final class HotKeys {
         && !at.mayHaveDeleted(commit, hot.stream().map(key -> Day.of(key.timeMicros())));
   }
 
-  private void catchUp(CatalogueState at, Set<RowKey> heated) {
+  private void catchUp(CatalogueState at, SortedSet<RowKey> heated) {
     Iterator<VersionBatch> before = versions.iterator();
     VersionCursor kept = () -> before.hasNext() ? before.next() : null;
     var showing = new HistoryTrim(Long.MAX_VALUE, engine.rank());

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -284,7 +285,7 @@ public final class QueryEngine {
   }
 
   /** The versions of some keys that came after a commit and exist; perhaps earlier ones, too. */
-  VersionCursor versions(CatalogueState at, Set<RowKey> keys, long after) {
+  VersionCursor versions(CatalogueState at, SortedSet<RowKey> keys, long after) {
     KeyScope scope = KeyScope.of(SortedKeys.of(keys));
     Plan plan = planner.plan(at, scope, after);
     return existing(at, new PlanCursor(plan, slice -> new OpenSlice(slice, chunks, scope, false)));

@@ -7,7 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
+import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
@@ -27,6 +27,9 @@ final class SortedKeys {
    * the rows of small puts that share a commit.
    */
   private static final int FEW_MAX = 16_384;
+
+  /** Beyond it a block is sooner decoded: that of a small put, amid the keys of a large one. */
+  private static final int PROBES_PER_ROW_MAX = 4;
 
   private static final int NOT_ASKED = -2;
 
@@ -59,10 +62,9 @@ final class SortedKeys {
     return new SortedKeys(own.rows(), own.stations(), own.station(), own.timeMicros());
   }
 
-  /** Keys in any order. */
-  static SortedKeys of(Set<RowKey> keys) {
-    List<RowKey> sorted = keys.stream().sorted().toList();
-    List<StationKey> stations = keys.stream().map(RowKey::station).distinct().sorted().toList();
+  /** Keys one by one. */
+  static SortedKeys of(SortedSet<RowKey> sorted) {
+    List<StationKey> stations = sorted.stream().map(RowKey::station).distinct().sorted().toList();
     return new SortedKeys(
         sorted.size(),
         stations,
@@ -109,9 +111,13 @@ final class SortedKeys {
 
   /** Whether some key within a block's bounds may be among its rows. */
   boolean mayOccur(Chunk.Block block, KeyPrints prints) {
-    long[] wanted = hashes();
+    int from = position(block.first(), false);
     int end = position(block.last(), true);
-    for (int i = position(block.first(), false); i < end; i++) {
+    if (end - from > PROBES_PER_ROW_MAX * block.rows()) {
+      return true;
+    }
+    long[] wanted = hashes();
+    for (int i = from; i < end; i++) {
       if (prints.mayHave(wanted[i])) {
         return true;
       }

@@ -67,6 +67,7 @@ class WaitingLineTest {
   }
 
   private void refuseTwice(Token token) {
-    assertThat(line.admits(token, 0) || line.admits(token, 0)).isFalse();
+    assertThat(line.admits(token, 0)).isFalse();
+    assertThat(line.admits(token, 0)).isFalse();
   }
 }
