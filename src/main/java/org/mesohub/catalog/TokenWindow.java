@@ -94,6 +94,18 @@ public final class TokenWindow {
     return size() >= tokensMax ? new Verdict.Full() : new Verdict.New();
   }
 
+  /** Whether a token has its answer here, whatever the content. */
+  public boolean has(String client, long sequence) {
+    TokenKey key = TokenKey.of(client, sequence);
+    for (TokenRun run : runs) {
+      int at = run.find(key);
+      if (at >= 0 && run.timeMicros(at) > cut) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Whether a token of the client that has left has this sequence or a higher one. */
   private boolean isMarked(TokenRun run, int from, TokenKey key) {
     for (int at = from; at < run.size() && run.key(at).isSameClient(key); at++) {

@@ -64,6 +64,7 @@ final class FilePut implements PutSession {
   private Future<Void> running = Future.succeededFuture();
   private long bytes;
   private boolean over;
+  private volatile boolean cancelled;
 
   /** Whether all pieces so far were small batches. */
   private boolean plain = true;
@@ -278,6 +279,7 @@ final class FilePut implements PutSession {
 
   @Override
   public void cancel() {
+    cancelled = true;
     if (!over) {
       over = true;
       gathered = new ArrayList<>();
@@ -331,6 +333,9 @@ final class FilePut implements PutSession {
   }
 
   private void read(List<Piece> pieces) {
+    if (cancelled && ingest.hasAnswered(options.token())) {
+      throw ended(); // a repetition, which is read for its answer alone
+    }
     for (Piece piece : pieces) {
       if (piece instanceof Piece.Bytes bytes) {
         digest(bytes.data(), bytes.from(), bytes.length());

@@ -305,6 +305,10 @@ public final class Ingest implements AutoCloseable {
     }
   }
 
+  boolean hasAnswered(PutOptions.@Nullable Token token) {
+    return token != null && catalogue.state().tokens().has(token.client(), token.sequence());
+  }
+
   LargePuts largePuts() {
     return largePuts;
   }

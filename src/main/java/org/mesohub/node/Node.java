@@ -222,7 +222,8 @@ public final class Node {
     ingest =
         new Ingest(
             vertx,
-            workers,
+            // Their own: behind queries a put waits twice, and its client repeats it meanwhile.
+            vertx.createSharedWorkerExecutor("mesohub-put", 2 * Ports.cores()),
             catalogue,
             queries,
             stored,

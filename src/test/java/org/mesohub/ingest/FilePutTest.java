@@ -163,6 +163,27 @@ class FilePutTest {
     assertThat(Future.all(first, next).toCompletionStage()).succeedsWithin(LONG);
   }
 
+  @Test
+  void a_whole_put_goes_on_without_its_client_and_a_repetition_of_it_does_not() {
+    PutSession first = longWithToken();
+    Future<PutOutcome> stored = first.finish();
+    first.cancel();
+    busy.countDown();
+    assertThat(stored.toCompletionStage()).succeedsWithin(LONG);
+
+    var busyAgain = new CountDownLatch(1);
+    workers.executeBlocking(() -> busyAgain.await(1, TimeUnit.MINUTES), false);
+    PutSession again = longWithToken();
+    Future<PutOutcome> given = again.finish();
+    again.cancel();
+    busyAgain.countDown();
+    assertThat(given.toCompletionStage())
+        .failsWithin(LONG)
+        .withThrowableThat()
+        .withMessageContaining("has ended");
+    assertThat(outcome(longWithToken()).replayed()).isTrue();
+  }
+
   /** It has the only place. */
   private PutSession longWithToken() {
     PutSession put = ingest.open(WITH_TOKEN);
