@@ -32,12 +32,15 @@ import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionDiff;
 import org.mesohub.store.ChunkStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes drafts: compares sorted rows with the store and writes what changes. Blocks; for worker
  * threads.
  */
 final class Drafter {
+  private static final Logger LOG = LoggerFactory.getLogger(Drafter.class);
 
   /** Keys of stored rows that are known without a look at the store. */
   private static final long KNOWN_KEYS_MAX = 1 << 23;
@@ -103,7 +106,7 @@ final class Drafter {
             Math.min(KNOWN_KEYS_MAX, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_KNOWN_KEY),
             LEARNED_ROWS_MAX,
             learner::want);
-    this.hot = new HotKeys(engine);
+    this.hot = new HotKeys(engine, e -> LOG.warn("hot keys are unreadable and are let go", e));
   }
 
   /** Whether a large day is being learned. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
@@ -36,6 +37,7 @@ public final class HotKeys {
   private static final int CELLS_MAX = 1 << 18;
 
   private final QueryEngine engine;
+  private final Consumer<RuntimeException> unreadable;
   private final int hotFrom;
   private final int cellsMax;
   private final int keysMax;
@@ -50,9 +52,13 @@ public final class HotKeys {
 
   private long commit;
 
-  /** Keeps some 2 MB at most. */
-  public HotKeys(QueryEngine engine) {
-    this(engine, HOT_FROM, KEYS_MAX, CELLS_MAX);
+  /**
+   * Keeps some 2 MB at most, and the texts in these cells.
+   *
+   * @param unreadable told why hot keys could not be read; they are forgotten then
+   */
+  public HotKeys(QueryEngine engine, Consumer<RuntimeException> unreadable) {
+    this(engine, unreadable, HOT_FROM, KEYS_MAX, CELLS_MAX);
   }
 
   /**
@@ -62,7 +68,13 @@ public final class HotKeys {
    * @param keysMax keys that are hot, and keys whose corrections are counted
    * @param cellsMax cells that are kept, 9 bytes each
    */
-  HotKeys(QueryEngine engine, int hotFrom, int keysMax, int cellsMax) {
+  HotKeys(
+      QueryEngine engine,
+      Consumer<RuntimeException> unreadable,
+      int hotFrom,
+      int keysMax,
+      int cellsMax) {
+    this.unreadable = unreadable;
     this.engine = engine;
     this.hotFrom = hotFrom;
     this.keysMax = keysMax;
@@ -118,6 +130,7 @@ public final class HotKeys {
       catchUp(at, heated);
     } catch (RuntimeException e) {
       // What cannot be read may be of other keys; if it is of these, this fails as well.
+      unreadable.accept(e);
       forget();
       corrections.clear();
       return cold.apply(asked);

@@ -38,7 +38,13 @@ class HotKeysTest {
       var world = new World(seed, 0, 0, Day.MICROS);
       Set<String> owned = seed % 2 == 0 ? OWNED : Set.of();
       var engine = new QueryEngine(world, new VersionRank(owned), ListedStations.NONE, null, 0);
-      var hot = new HotKeys(engine, 1, seed % 5 == 0 ? 12 : 1_000, seed % 7 == 0 ? 200 : 1 << 18);
+      var hot =
+          new HotKeys(
+              engine,
+              HotKeysTest::unexpected,
+              1,
+              seed % 5 == 0 ? 12 : 1_000,
+              seed % 7 == 0 ? 200 : 1 << 18);
       var pool = new ArrayList<RowKey>();
       while (pool.size() < 20) {
         pool.add(new RowKey(world.pick(World.STATIONS.subList(0, 15)), world.time()));
@@ -100,7 +106,7 @@ class HotKeysTest {
     List<RowKey> keys =
         world.rows.values().iterator().next().stream().map(Version::key).limit(3).toList();
     VersionBatch asked = batch(keys, World.COLUMNS);
-    var hot = new HotKeys(engine, 2, 100, 1 << 18);
+    var hot = new HotKeys(engine, HotKeysTest::unexpected, 2, 100, 1 << 18);
     var reads = new ArrayList<Boolean>();
     for (int put = 0; put < 5; put++) {
       read.clear();
@@ -121,7 +127,8 @@ class HotKeysTest {
   void an_unreadable_run_of_other_hot_keys_fails_no_put() {
     var world = new World(3, 0, 0, Day.MICROS);
     var engine = new QueryEngine(world);
-    var hot = new HotKeys(engine, 1, 100, 1 << 18);
+    var told = new ArrayList<RuntimeException>();
+    var hot = new HotKeys(engine, told::add, 1, 100, 1 << 18);
     var healthy = new RowKey(World.STATIONS.get(0), World.DAYS.get(0) * Day.MICROS);
     var damaged = new RowKey(World.STATIONS.get(0), World.DAYS.get(1) * Day.MICROS);
     Function<ObservationBatch, FoldedCursor> cold =
@@ -137,6 +144,11 @@ class HotKeysTest {
 
     ObservationBatch one = batch(List.of(healthy), World.COLUMNS).rows();
     assertThat(rows(hot.stored(world.state(), one, cold))).hasSize(1);
+    assertThat(told).hasSize(1);
+  }
+
+  private static void unexpected(RuntimeException failure) {
+    throw failure;
   }
 
   private static VersionBatch batch(Collection<RowKey> keys, List<Column> columns) {
