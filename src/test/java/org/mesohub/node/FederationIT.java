@@ -52,6 +52,7 @@ import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.proto.v1.Ticket;
+import org.mesohub.routing.PeerView;
 
 /** Clusters that ask each other, each a node in this process. */
 class FederationIT {
@@ -133,11 +134,19 @@ class FederationIT {
         + row.replaceAll(".*TMPF=([^},]*).*", "$1");
   }
 
-  /** What a peer has got is known here soon after, within two seconds. */
+  /**
+   * Waits until a query gives these rows, and later ones will. What a peer has got is known here
+   * within two seconds. Before that, rows that were found only because nothing was known of a peer
+   * can be hidden again by a filter from before their put.
+   */
   static void awaitRows(NodeFixture node, QueryRequest query, List<String> rows) throws Exception {
+    long began = System.nanoTime();
     NodeFixture.eventually(
         "rows",
         () -> {
+          if (System.nanoTime() - began <= PeerView.CONFIRMED_NANOS) {
+            assertThat(statuses(node)).allMatch(PeerStatus::getCurrent);
+          }
           assertThat(rows(node, query)).containsExactlyElementsOf(rows);
           return 0;
         });
@@ -156,13 +165,16 @@ class FederationIT {
         .collect(Collectors.joining(", "));
   }
 
-  static PeerStatus status(NodeFixture node, String peer) {
+  private static List<PeerStatus> statuses(NodeFixture node) {
     return NodeFixture.await(
             node.call(
                 FederationServiceGrpcClient.Peers, List.of(PeersRequest.getDefaultInstance())))
         .get(0)
-        .getPeersList()
-        .stream()
+        .getPeersList();
+  }
+
+  static PeerStatus status(NodeFixture node, String peer) {
+    return statuses(node).stream()
         .filter(p -> p.getCluster().equals(peer))
         .findFirst()
         .orElseThrow();
