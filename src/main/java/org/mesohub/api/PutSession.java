@@ -34,6 +34,9 @@ public interface PutSession {
   /** Commits; succeeds when every accepted row is durable and visible. */
   Future<PutOutcome> finish();
 
-  /** Forgets everything; nothing was stored. Idempotent; without effect after {@link #finish}. */
+  /**
+   * Forgets everything; nothing was stored. Idempotent. After {@link #finish} a put goes on, unless
+   * it repeats one that is committed: that may fail, as nobody waits for its answer.
+   */
   void cancel();
 }

@@ -34,6 +34,9 @@ final class KeptSource implements PutSession {
 
   private @Nullable Future<ObjectApi.Upload> upload;
 
+  /** Whether the client has gone, which may be repeating the put by now. */
+  private boolean cancelled;
+
   /**
    * @param open opens the put of the rows
    */
@@ -150,11 +153,14 @@ final class KeptSource implements PutSession {
     // A repetition under the same token has the same file, and may be under way already.
     return why == ApiException.Reason.INDETERMINATE
         || (options.token() != null
-            && (why == ApiException.Reason.UNAVAILABLE || why == ApiException.Reason.OVERLOADED));
+            && (cancelled
+                || why == ApiException.Reason.UNAVAILABLE
+                || why == ApiException.Reason.OVERLOADED));
   }
 
   @Override
   public void cancel() {
+    cancelled = true;
     if (rows != null) {
       rows.cancel();
     }

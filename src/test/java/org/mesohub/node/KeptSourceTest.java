@@ -3,13 +3,19 @@ package org.mesohub.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.PutOptions;
+import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
 import org.mesohub.observation.ObservationBatch;
 
@@ -35,15 +41,47 @@ class KeptSourceTest {
     put.finish();
   }
 
+  /** Whether the file goes when the rows of a put that has stored it are refused. */
+  private static boolean isDeleted(PutOptions.@Nullable Token token, boolean clientGoes) {
+    Promise<PutOutcome> outcome = Promise.promise();
+    var deleted = new AtomicBoolean();
+    Future<?> stored = Future.succeededFuture(new ObjectApi.Stored(null, false));
+    var upload = answering(ObjectApi.Upload.class, (method, arguments) -> stored);
+    var objects =
+        answering(
+            ObjectApi.class,
+            (method, arguments) -> {
+              deleted.set(method.equals("delete"));
+              return Future.succeededFuture(upload);
+            });
+    var rows = answering(PutSession.class, (method, arguments) -> outcome.future());
+    var put =
+        new KeptSource(objects, new PutOptions(token, "s", "", "", "", false, "me"), named -> rows);
+    put.bytes(new byte[1], 0, 1);
+    Future<PutOutcome> told = put.finish();
+    if (clientGoes) {
+      put.cancel();
+    }
+    outcome.fail(new ApiException(ApiException.Reason.INVALID, "the put has ended"));
+    assertThat(told.failed()).isTrue();
+    return deleted.get();
+  }
+
   private static <T> T fake(Class<T> type, Consumer<Object[]> called) {
+    return answering(
+        type,
+        (method, arguments) -> {
+          called.accept(arguments);
+          return Future.future(never -> {});
+        });
+  }
+
+  private static <T> T answering(Class<T> type, BiFunction<String, Object[], Future<?>> answer) {
     Object fake =
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
-            (self, method, arguments) -> {
-              called.accept(arguments);
-              return Future.future(never -> {});
-            });
+            (self, method, arguments) -> answer.apply(method.getName(), arguments));
     return type.cast(fake);
   }
 
@@ -54,6 +92,15 @@ class KeptSourceTest {
 
     assertThat(sources).containsExactly("evening feed", "evening feed");
     assertThat(kept).isEmpty();
+  }
+
+  @Test
+  void a_try_that_was_given_up_leaves_its_file_to_the_repetition() {
+    var token = new PutOptions.Token("client", 1);
+
+    assertThat(isDeleted(token, true)).isFalse();
+    assertThat(isDeleted(token, false)).isTrue();
+    assertThat(isDeleted(null, true)).isTrue();
   }
 
   @Test
