@@ -57,6 +57,11 @@ public final class Ingest implements AutoCloseable {
   private final WorkerExecutor workers;
   private final CatalogueLog catalogue;
   private final ExecutorService encoders = IdleThreads.pool(encoders(), "mesohub-encode");
+
+  /** For puts on disk: on the workers, a few of them would keep all others from being read. */
+  private final ExecutorService longDrafts =
+      IdleThreads.pool(2 * Runtime.getRuntime().availableProcessors(), "mesohub-long-draft");
+
   private final Drafter drafter;
   private final StationPut stationPut;
   private final Committer committer;
@@ -120,7 +125,7 @@ public final class Ingest implements AutoCloseable {
             settings.limits.waitingPutsMax());
     this.understudy = new Understudy(committer, drafter, engine, pins, catalogue::state);
     this.puts =
-        new PutQueue(committer, this::draftEarly, this::onWorker, settings.limits.waitingPutsMax());
+        new PutQueue(committer, this::draftEarly, longDrafts, settings.limits.waitingPutsMax());
   }
 
   /**
@@ -354,17 +359,9 @@ public final class Ingest implements AutoCloseable {
   @Override
   public void close() {
     puts.close();
+    longDrafts.shutdown();
     committer.close();
     encoders.shutdownNow();
-  }
-
-  private void onWorker(Runnable task) {
-    workers.executeBlocking(
-        () -> {
-          task.run();
-          return null;
-        },
-        false);
   }
 
   /** The thread that drafts encodes as well. */

@@ -3,11 +3,13 @@ package org.mesohub.ingest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -29,6 +31,7 @@ import org.mesohub.retrieval.Pins;
 /** What a put takes in while nobody reads it: every worker is kept busy with something else. */
 class FilePutTest {
   private static final int SMALL_BATCHES = 100;
+  private static final int SPILLED_ROWS = 100_000;
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final PutOptions WITH_TOKEN =
       new PutOptions(new PutOptions.Token("client", 1), "s", "", "", "", false, "somebody");
@@ -50,7 +53,7 @@ class FilePutTest {
 
   @BeforeEach
   void start() {
-    var limits = new IngestLimits(1_000_000, 1_000_000, 10, Long.MAX_VALUE, 1);
+    var limits = new IngestLimits(1_000_000, SPILLED_ROWS, 10, Long.MAX_VALUE, 1);
     ingest =
         new Ingest(
             vertx,
@@ -182,6 +185,34 @@ class FilePutTest {
         .withThrowableThat()
         .withMessageContaining("has ended");
     assertThat(outcome(longWithToken()).replayed()).isTrue();
+  }
+
+  @Test
+  void a_put_on_disk_leaves_the_workers_to_others_while_it_is_drafted() throws Exception {
+    var reached = new CountDownLatch(1);
+    Promise<Void> stored = Promise.promise();
+    world.storing =
+        () -> {
+          reached.countDown();
+          return stored.future();
+        };
+    var random = new Random(1);
+    busy.countDown();
+    PutSession put = put();
+    put.batch(
+        IngestWorld.batch(
+            IntStream.range(0, SPILLED_ROWS)
+                .mapToObj(i -> new IngestWorld.Row("S" + i % 200, i / 200, random.nextInt(1 << 20)))
+                .toArray(IngestWorld.Row[]::new)));
+    Future<PutOutcome> outcome = put.finish();
+
+    assertThat(reached.await(1, TimeUnit.MINUTES)).isTrue();
+    assertThat(workers.executeBlocking(() -> true, false).toCompletionStage()).succeedsWithin(LONG);
+    assertThat(outcome.isComplete()).isFalse();
+    stored.complete();
+    assertThat(outcome.map(PutOutcome::stored).toCompletionStage())
+        .succeedsWithin(LONG)
+        .isEqualTo((long) SPILLED_ROWS);
   }
 
   /** It has the only place. */

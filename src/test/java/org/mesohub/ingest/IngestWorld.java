@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
@@ -57,6 +58,9 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
 
   /** Fails whatever is stored next, until taken away. */
   volatile @Nullable RuntimeException failure;
+
+  /** Is asked whenever chunks are stored, and tells when that is over. */
+  volatile Supplier<Future<Void>> storing = Future::succeededFuture;
 
   /** Why there is no room; empty while there is. */
   volatile Optional<String> shortage = Optional.empty();
@@ -142,7 +146,7 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
       return Future.failedFuture(broken);
     }
     chunks.forEach(chunk -> stored.put(chunk.id(), chunk.bytes()));
-    return Future.succeededFuture();
+    return storing.get();
   }
 
   @Override
