@@ -55,8 +55,10 @@ final class Chaos {
     Path file = run.resolve("history.ndjson");
     String token = System.getenv("MESOHUB_TOKEN");
     say("seed " + seed + ", history in " + file);
+    int count;
     try (var members = new Members(run.resolve("nodes.tsv"), token);
         var watch = new Watch(members)) {
+      count = members.all().size();
       if (!watch.awaitWell(RECOVERY_MILLIS_MAX)) {
         throw new IllegalStateException("not well before any fault: " + watch.text());
       }
@@ -66,7 +68,7 @@ final class Chaos {
         var load = new Load(plan(), nodes, history);
         load.start();
         Watch.pause(QUIET_MILLIS);
-        faults(members.all().size(), watch, load, history);
+        faults(count, watch, load, history);
         Watch.pause(QUIET_MILLIS);
         load.stop();
         if (!load.readAll(LAST_READ_MILLIS_MAX)) {
@@ -82,7 +84,7 @@ final class Chaos {
       }
     }
     Files.writeString(run.resolve("faults.tsv"), Fault.table(faults));
-    return judge(HistoryFile.read(file));
+    return judge(HistoryFile.read(file), count);
   }
 
   private Load.Plan plan() {
@@ -183,11 +185,14 @@ final class Chaos {
     return byMissing.getOrDefault("", List.of());
   }
 
-  private boolean judge(List<Op> history) {
+  private boolean judge(List<Op> history, int nodes) {
     System.out.print(Fault.report(faults, history));
     Verdict verdict = HistoryChecker.check(history);
     say(verdict.toString());
     wrong.addAll(Fault.tooLong(faults, history));
+    if (nodes >= 3) { // of fewer, no majority is left to take over
+      wrong.addAll(Fault.slowFailovers(faults, history));
+    }
     if (verdict.failed() > 0) {
       wrong.add(verdict.failed() + " puts failed for good");
     }

@@ -22,6 +22,14 @@ record Fault(
     long termBefore,
     long termAfter) {
 
+  /** From a kill of the leader to the next put: at the median, and 99 times of 100. */
+  private static final long FAILOVER_P50_MILLIS_MAX = 700;
+
+  private static final long FAILOVER_P99_MILLIS_MAX = 1_500;
+
+  /** Fewer kills tell nothing of those. */
+  private static final int FAILOVERS_MIN = 5;
+
   String text() {
     return String.format(
         Locale.ROOT,
@@ -106,6 +114,27 @@ record Fault(
     return text;
   }
 
+  /** A line when others took too long to take over from leaders that were killed; else none. */
+  static List<String> slowFailovers(List<Fault> faults, List<Op> history) {
+    List<Op.Put> acknowledged = acknowledged(history);
+    List<Double> millis =
+        faults.stream()
+            .filter(fault -> fault.scenario == Scenario.KILL_LEADER)
+            .map(fault -> (fault.nextNanos(acknowledged) - fault.beginNanos) / 1e6)
+            .toList();
+    if (millis.size() < FAILOVERS_MIN) {
+      return List.of();
+    }
+    long p50 = (long) quantile(millis, 0.5);
+    long p99 = (long) quantile(millis, 0.99);
+    return p50 <= FAILOVER_P50_MILLIS_MAX && p99 <= FAILOVER_P99_MILLIS_MAX
+        ? List.of()
+        : List.of(
+            "after %d kills of the leader the next put took %d ms at p50 and %d at p99, at most %d and %d are allowed"
+                .formatted(
+                    millis.size(), p50, p99, FAILOVER_P50_MILLIS_MAX, FAILOVER_P99_MILLIS_MAX));
+  }
+
   private static List<Op.Put> acknowledged(List<Op> history) {
     return history.stream()
         .filter(op -> op instanceof Op.Put && op.outcome() == Op.Outcome.OK)
@@ -153,8 +182,12 @@ record Fault(
   }
 
   private static String at(List<Double> values, double quantile) {
+    return String.format(Locale.ROOT, "%.2f", quantile(values, quantile));
+  }
+
+  private static double quantile(List<Double> values, double quantile) {
     List<Double> sorted = values.stream().sorted().toList();
     int index = (int) Math.ceil(quantile * sorted.size()) - 1;
-    return String.format(Locale.ROOT, "%.2f", sorted.get(Math.max(0, index)));
+    return sorted.get(Math.max(0, index));
   }
 }

@@ -2,6 +2,7 @@ package org.mesohub.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,32 @@ final class FaultTest {
         .singleElement()
         .asString()
         .contains("well only 11000 ms after its end");
+  }
+
+  @Test
+  void slow_failovers_are_told_by_their_median_and_by_their_tail() {
+    assertThat(slowFailovers(200, 300, 700, 900, 1_500)).isEmpty();
+    assertThat(slowFailovers(200, 300, 701, 900, 1_500))
+        .singleElement()
+        .asString()
+        .contains("701 ms at p50");
+    assertThat(slowFailovers(200, 300, 400, 500, 1_501))
+        .singleElement()
+        .asString()
+        .contains("1501 at p99");
+    assertThat(slowFailovers(900, 900)).isEmpty();
+  }
+
+  /** Of kills that come so many milliseconds before the next put is acknowledged. */
+  private static List<String> slowFailovers(long... millis) {
+    long[] seconds = LongStream.rangeClosed(1, millis.length).map(i -> 10 * i).toArray();
+    var kills = new ArrayList<Fault>();
+    for (int i = 0; i < millis.length; i++) {
+      long end = seconds[i] * SECOND;
+      long begin = end - millis[i] * 1_000_000;
+      kills.add(new Fault(Scenario.KILL_LEADER, List.of(), begin, end, end, 1, 2));
+    }
+    return Fault.slowFailovers(kills, history(seconds));
   }
 
   private static Fault fault(Scenario scenario, long begin, long over, long well) {

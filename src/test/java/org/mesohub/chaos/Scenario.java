@@ -55,7 +55,7 @@ enum Scenario {
   DISK_READ_ONLY(1, Needs.ROOT, field -> field.disk("readonly", "writable", true)),
   FSYNC_FAILS(1, Needs.ROOT, field -> field.disk("failfsync", "okfsync", true)),
   CHUNK_BIT_FLIPPED(3, Needs.NOTHING, field -> field.damageChunks()),
-  LOG_BIT_FLIPPED(3, Needs.NOTHING, field -> field.damage("flip-log", "unflip")),
+  LOG_BIT_FLIPPED(3, Needs.NOTHING, field -> field.damageLog()),
   FOLDER_LOST(3, Needs.NOTHING, field -> field.loseFolder()),
   ROLLING_RESTART(
       1,
@@ -255,21 +255,20 @@ enum Scenario {
       }
     }
 
-    /** Damages what a node that is down has stored; when it cannot live with that, undoes it. */
-    private void damage(String fault, String cure) {
+    /** The node must mend that by itself; if not, it is undone for the sake of later faults. */
+    private void damageLog() {
       int victim = follower();
       scripts.run("kill.sh", victim);
-      told.add("node " + victim + ": " + scripts.run("disk.sh", fault, victim));
+      told.add("node " + victim + ": " + scripts.run("disk.sh", "flip-log", victim));
       scripts.run("up.sh", "--wait", 1, "--quiet");
-      if (watch.awaitWell(60_000)) {
-        told.add("it lived with that");
-        scripts.run("disk.sh", "keep", victim);
-      } else {
-        told.add("it did not work with that: " + watch.text());
+      if (!watch.awaitWell(REPAIR_MILLIS_MAX)) {
+        String seen = watch.text();
         scripts.run("kill.sh", victim);
-        scripts.run("disk.sh", cure, victim);
+        scripts.run("disk.sh", "unflip", victim);
         scripts.run("up.sh");
+        throw new IllegalStateException("the node has not mended its log: " + seen);
       }
+      scripts.run("disk.sh", "keep", victim);
     }
   }
 
