@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The slow suite: real kills, huge inputs, five minutes of faults in a test cluster, five clusters
-# that ask each other in every topology, and every fuzz target for 15 s. About half an hour;
+# The slow suite: real kills, huge inputs, five minutes of faults in a test cluster, members that
+# come and go, five clusters that ask each other in every topology, and every fuzz target for 15 s. About an hour;
 # deploy/test.sh does not include it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -12,5 +12,6 @@ install_windninja
 install_breakers
 mvn -B -ntp verify -Pslow "$@"
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/chaos.sh --minutes 5
+MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/members.sh
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/federation.sh
 exec mvn -B -ntp test -Pfuzz
