@@ -20,7 +20,7 @@ while [ $# -gt 0 ]; do
 done
 [ ! -f "$run/cluster.env" ] || fail "a cluster is there already; down.sh --delete first"
 
-mesohub() { java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -jar "$run/mesohub.jar" "$@"; }
+mesohub() { timeout 600 java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -jar "$run/mesohub.jar" "$@"; }
 at() { awk '$1 == "listen:" { print $2 }' "$run/node$1/node.yaml"; }
 all_rows() { mesohub get -q --node "$(at "$1")" --from 1970-01-02 --to 2100-01-01 | cksum; }
 start_up_to() {
