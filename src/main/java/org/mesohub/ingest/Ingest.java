@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -67,6 +68,7 @@ public final class Ingest implements AutoCloseable {
   private final Committer committer;
   private final PutQueue puts;
   private final Understudy understudy;
+  private final Standby standby;
   private final Pins pins;
   private final Settings settings;
   private final LongSupplier clockMicros;
@@ -124,6 +126,8 @@ public final class Ingest implements AutoCloseable {
             new PutCommit(catalogue, drafter, pins, rejects, space),
             settings.limits.waitingPutsMax());
     this.understudy = new Understudy(committer, drafter, engine, pins, catalogue::state);
+    this.standby =
+        new Standby(understudy::keepUp, () -> catalogue.state().commit(), System::nanoTime);
     this.puts =
         new PutQueue(committer, this::draftEarly, longDrafts, settings.limits.waitingPutsMax());
   }
@@ -220,6 +224,11 @@ public final class Ingest implements AutoCloseable {
           return null;
         },
         false);
+  }
+
+  /** From now on keeps this node ready for puts whenever another one leads. */
+  public void standBy(BooleanSupplier follows) {
+    standby.start(follows);
   }
 
   /** Where finished puts go. */
@@ -358,6 +367,7 @@ public final class Ingest implements AutoCloseable {
 
   @Override
   public void close() {
+    standby.close();
     puts.close();
     longDrafts.shutdown();
     committer.close();

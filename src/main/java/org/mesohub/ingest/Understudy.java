@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
@@ -60,18 +61,29 @@ final class Understudy {
    */
   void play(int rounds, long millis) {
     long end = System.nanoTime() + millis * 1_000_000;
-    List<ObservationBatch> puts = latest();
+    List<ObservationBatch> puts = latest(run -> true);
     for (int round = 0; round < rounds && !puts.isEmpty() && System.nanoTime() - end < 0; round++) {
-      ObservationBatch rows = puts.get(round % puts.size());
-      // Each in a turn of its own: once this node leads, puts wait for one at most.
-      Blocking.await(
-          Future.fromCompletionStage(committer.exclusively(() -> compare(rows))),
-          TURN_MS,
-          "the committer");
+      inTurn(puts.get(round % puts.size()));
       if (drafter.isLearning()) { // a large day, on another thread
         Blocking.pause(LEARNING_MS);
       }
     }
+  }
+
+  /**
+   * One comparison for each of the days that small puts went to last; blocks. Large puts are left
+   * out: they are compared beside the committer, and nobody else waits for their chunks.
+   */
+  void keepUp() {
+    latest(run -> run.body() instanceof RunRef.Body.Inline).forEach(this::inTurn);
+  }
+
+  /** Each in a turn of its own: once this node leads, puts wait for one at most. */
+  private void inTurn(ObservationBatch rows) {
+    Blocking.await(
+        Future.fromCompletionStage(committer.exclusively(() -> compare(rows))),
+        TURN_MS,
+        "the committer");
   }
 
   private long compare(ObservationBatch rows) {
@@ -80,18 +92,18 @@ final class Understudy {
     }
   }
 
-  /** Some rows of the newest run of each day. */
-  private List<ObservationBatch> latest() {
+  /** Some rows of the newest run of each day, of the runs that count. */
+  private List<ObservationBatch> latest(Predicate<RunRef> counts) {
     var all = new ArrayList<ObservationBatch>();
     try (Pins.Pinned pinned = pins.pin(catalogue)) {
       List<Map.Entry<Day, DayEntry>> days =
           pinned.state().days().entrySet().stream()
-              .filter(day -> !day.getValue().runs().isEmpty())
+              .filter(day -> day.getValue().runs().stream().anyMatch(counts))
               .sorted(Comparator.comparingLong(day -> -day.getValue().version()))
               .limit(DAYS_MAX)
               .toList();
       for (Map.Entry<Day, DayEntry> day : days) {
-        List<RunRef> runs = day.getValue().runs();
+        List<RunRef> runs = day.getValue().runs().stream().filter(counts).toList();
         RunRef newest = runs.get(runs.size() - 1);
         try (VersionCursor rows = engine.versions(List.of(newest), day.getKey().range())) {
           VersionBatch first = rows.next();

@@ -1,0 +1,61 @@
+package org.mesohub.ingest;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class StandbyTest {
+  private static final long ROUND_NANOS = 100;
+
+  private long now;
+  private long commit = 1;
+  private int rounds;
+  private boolean fails;
+  private final Standby standby = new Standby(this::round, () -> commit, () -> now);
+
+  private void round() {
+    rounds++;
+    now += ROUND_NANOS;
+    if (fails) {
+      throw new IllegalStateException("no chunk");
+    }
+  }
+
+  @AfterEach
+  void close() {
+    standby.close();
+  }
+
+  @Test
+  void playsOnlyWhileAnotherLeads() {
+    standby.look(false);
+    assertThat(rounds).isZero();
+    standby.look(true);
+    assertThat(rounds).isOne();
+  }
+
+  @Test
+  void leavesAnIdleNodeAlone() {
+    standby.look(true);
+    now += 1_000 * ROUND_NANOS;
+    standby.look(true);
+    assertThat(rounds).isOne();
+    commit++;
+    standby.look(true);
+    assertThat(rounds).isEqualTo(2);
+  }
+
+  @Test
+  void worksATwentiethOfTheTimeAlsoWhenRoundsFail() {
+    fails = true;
+    standby.look(true);
+    commit++;
+    now = 20 * ROUND_NANOS - 1;
+    standby.look(true);
+    assertThat(rounds).isOne();
+    now++;
+    standby.look(true);
+    assertThat(rounds).isEqualTo(2);
+  }
+}
