@@ -14,6 +14,24 @@ import org.mesohub.store.StoreException;
 final class Failures {
   private Failures() {}
 
+  /**
+   * Of a look at this node's own state. One that lags, as after a start, names chunks that were
+   * compacted and collected since: that they are gone is no loss.
+   *
+   * @param current whether the state was up to date
+   */
+  static ApiException ofOwnState(Throwable failure, boolean current) {
+    if (!current
+        && failure instanceof StoreException store
+        && store.reason() == StoreException.Reason.NOT_FOUND) {
+      return new ApiException(
+          Reason.UNAVAILABLE,
+          "this node is behind the log and cannot count its chunks yet; ask again later",
+          failure);
+    }
+    return toApi(failure);
+  }
+
   static ApiException toApi(Throwable failure) {
     if (failure instanceof ApiException api) {
       return api;

@@ -318,8 +318,10 @@ final class LocalNode implements NodeApi {
 
   @Override
   public Future<NodeStatus> status() {
-    return told(
-        parts.retrieval.here(
+    boolean current = parts.place.leads() || parts.place.follows(Duration.ofSeconds(5));
+    return parts
+        .retrieval
+        .here(
             state -> {
               ReplicatedLog.LogStatus log = parts.catalogue.status();
               Inventory inventory = Inventory.ofRows(state, parts.chunks);
@@ -346,7 +348,8 @@ final class LocalNode implements NodeApi {
                   (System.nanoTime() - startedNanos) / 1_000_000_000,
                   self.listening.get(),
                   networks);
-            }));
+            })
+        .recover(failure -> Future.failedFuture(Failures.ofOwnState(failure, current)));
   }
 
   @Override

@@ -1,0 +1,22 @@
+package org.mesohub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.store.StoreException;
+
+class FailuresTest {
+  @Test
+  void a_missing_chunk_is_lost_only_if_a_current_state_names_it() {
+    var missing = new StoreException(StoreException.Reason.NOT_FOUND, "no such chunk", null);
+    assertThat(Failures.ofOwnState(missing, true).reason()).isEqualTo(Reason.CORRUPT);
+    assertThat(Failures.ofOwnState(missing, false).reason()).isEqualTo(Reason.UNAVAILABLE);
+  }
+
+  @Test
+  void a_corrupt_chunk_is_so_in_any_state() {
+    var corrupt = new StoreException(StoreException.Reason.CORRUPT, "other bytes", null);
+    assertThat(Failures.ofOwnState(corrupt, false).reason()).isEqualTo(Reason.CORRUPT);
+  }
+}
