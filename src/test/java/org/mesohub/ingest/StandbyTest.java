@@ -28,7 +28,7 @@ class StandbyTest {
   }
 
   @Test
-  void playsOnlyWhileAnotherLeads() {
+  void plays_only_while_another_leads() {
     standby.look(false);
     assertThat(rounds).isZero();
     standby.look(true);
@@ -36,7 +36,7 @@ class StandbyTest {
   }
 
   @Test
-  void leavesAnIdleNodeAlone() {
+  void leaves_an_idle_node_alone() {
     standby.look(true);
     now += 1_000 * ROUND_NANOS;
     standby.look(true);
@@ -47,7 +47,7 @@ class StandbyTest {
   }
 
   @Test
-  void worksATwentiethOfTheTimeAlsoWhenRoundsFail() {
+  void works_a_twentieth_of_the_time_also_when_rounds_fail() {
     fails = true;
     standby.look(true);
     commit++;

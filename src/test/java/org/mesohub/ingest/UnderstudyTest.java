@@ -1,11 +1,13 @@
 package org.mesohub.ingest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.PutOutcome;
@@ -24,15 +26,7 @@ class UnderstudyTest {
   @Test
   void first_puts_of_a_prepared_node_need_no_chunk() throws Exception {
     try (var world = new IngestWorld()) {
-      var random = new Random(5);
-      for (int day = 0; day < DAYS; day++) { // more than travels within the log
-        int first = -day * DAY_MINUTES;
-        var rows = new Row[40_000];
-        Arrays.setAll(
-            rows, i -> new Row("S" + i % 100, first + i / 100, random.nextInt(1_000_000)));
-        var sorted = new PutRows.Sorted(Sorter.sort(IngestWorld.batch(rows), ORIGIN).batch());
-        put(world, sorted).get(60, TimeUnit.SECONDS);
-      }
+      fill(world);
       assertThat(world.stored).hasSizeGreaterThanOrEqualTo(2 * DAYS);
       int entries = world.entries.size();
       var chunks = Map.copyOf(world.stored);
@@ -49,11 +43,43 @@ class UnderstudyTest {
   }
 
   @Test
+  void keeping_up_reads_the_days_of_small_puts_and_no_others() throws Exception {
+    try (var world = new IngestWorld()) {
+      fill(world);
+      // Within the log, but past the keys that are kept for small puts: as another leader's.
+      ObservationBatch late = IngestWorld.batch(new Row("LATE", 500, 1));
+      put(world, new PutRows.Sorted(Sorter.sort(late, ORIGIN).batch())).get(60, TimeUnit.SECONDS);
+      understudy(world).keepUp();
+
+      world.stored.clear();
+      assertThat(put(world, few("NEW", 0)).get(60, TimeUnit.SECONDS).stored()).isOne();
+      assertThatThrownBy(() -> put(world, few("NEW", -DAY_MINUTES)).get(60, TimeUnit.SECONDS))
+          .isInstanceOf(ExecutionException.class);
+    }
+  }
+
+  @Test
   void nothing_stored_is_no_trouble() {
     try (var world = new IngestWorld()) {
       understudy(world).play(DAYS, PLAY_MS);
       assertThat(world.entries).isEmpty();
     }
+  }
+
+  /** A put for each day, of more than travels within the log. */
+  private static void fill(IngestWorld world) throws Exception {
+    var random = new Random(5);
+    for (int day = 0; day < DAYS; day++) {
+      int first = -day * DAY_MINUTES;
+      var rows = new Row[40_000];
+      Arrays.setAll(rows, i -> new Row("S" + i % 100, first + i / 100, random.nextInt(1_000_000)));
+      var sorted = new PutRows.Sorted(Sorter.sort(IngestWorld.batch(rows), ORIGIN).batch());
+      put(world, sorted).get(60, TimeUnit.SECONDS);
+    }
+  }
+
+  private static PutRows few(String station, int minute) {
+    return new PutRows.Few(IngestWorld.batch(new Row(station, minute, 1)));
   }
 
   private static CompletableFuture<PutOutcome> put(IngestWorld world, PutRows rows) {
