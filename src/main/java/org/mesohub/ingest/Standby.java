@@ -51,7 +51,16 @@ final class Standby implements AutoCloseable {
    */
   void start(BooleanSupplier follows) {
     thread.scheduleWithFixedDelay(
-        () -> look(follows.getAsBoolean()), PAUSE_SECONDS, PAUSE_SECONDS, TimeUnit.SECONDS);
+        () -> {
+          try {
+            look(follows.getAsBoolean());
+          } catch (Throwable e) { // a task that throws is never run again
+            LOG.warn("keeping ready for leading failed and is tried again: {}", e.toString());
+          }
+        },
+        PAUSE_SECONDS,
+        PAUSE_SECONDS,
+        TimeUnit.SECONDS);
   }
 
   /** Plays a round if one is due; for one thread. */
