@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.Rosters;
+import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.RaftConfig.Voter;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
@@ -62,6 +63,7 @@ final class GreetingAnswers {
     long metLife = 0;
     try {
       Greeting greeting = Greeting.parseFrom(message);
+      membership.levels().told(greeting.getNode(), greeting.getFeatureLevel());
       verdict = verdict(greeting);
       metLife = metLife(greeting, verdict);
     } catch (IOException e) {
@@ -76,6 +78,7 @@ final class GreetingAnswers {
         .setStanding(me.standing())
         .setLife(me.life())
         .setMetLife(metLife)
+        .setFeatureLevel(Snapshots.FEATURE_LEVEL)
         .setCurrent(open != null && isCurrent(open))
         .setMembersEpoch(membership.epoch())
         .addAllVoters(open == null ? configured() : voters(open))

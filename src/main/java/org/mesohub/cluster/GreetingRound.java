@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.Rosters;
+import org.mesohub.catalog.Snapshots;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Membership;
 import org.mesohub.proto.internal.v1.Greeting;
@@ -53,7 +54,8 @@ final class GreetingRound {
             .setIncarnation(Greetings.bytes(me.id()))
             .setStep(step)
             .setStanding(me.standing())
-            .setLife(me.life());
+            .setLife(me.life())
+            .setFeatureLevel(Snapshots.FEATURE_LEVEL);
     if (me.standing() == Standing.NEW) {
       config.voters().forEach(voter -> greeting.addVoters(voter.id()));
     }
@@ -105,6 +107,7 @@ final class GreetingRound {
   private GreetingCount note(Map<String, GreetingAnswer> told, Incarnation me) throws IOException {
     for (Map.Entry<String, GreetingAnswer> one : told.entrySet()) {
       GreetingAnswer answer = one.getValue();
+      membership.levels().told(one.getKey(), answer.getFeatureLevel());
       boolean reliable =
           answer.getStanding() == Standing.MEMBER
               || answer.getStanding() == Standing.ADDED

@@ -132,6 +132,7 @@ final class ClusterInfo implements ClusterApi, PeerNode, AutoCloseable {
         .onSuccess(
             info -> {
               answers.put(id, new Answer(info, System.nanoTime()));
+              membership.levels().told(id, info.featureLevel());
               clocks.answered(id, asked, clockMicros.getAsLong(), info.timeMicros());
             });
   }
@@ -166,21 +167,15 @@ final class ClusterInfo implements ClusterApi, PeerNode, AutoCloseable {
   }
 
   /**
-   * Lowest feature level of some nodes; 0 while one has not answered lately. One that has not done
-   * so for long counts no more: should it come back with an older release, it says what it needs.
+   * Lowest feature level of some nodes; 0 while one has not told its own. One that has been silent
+   * for long counts no more: should it come back with an older release, it says what it needs.
    */
   int featureLevel(List<String> nodes) {
-    return nodes.stream()
-        .filter(id -> !id.equals(identity.nodeId()) && silentMs(id) < DEAD_MS)
-        .mapToInt(
-            id -> {
-              Answer answer = answers.get(id);
-              return answer == null || answer.ageMs() > SILENCE_MS_MAX
-                  ? 0
-                  : answer.info.featureLevel();
-            })
-        .min()
-        .orElse(Snapshots.FEATURE_LEVEL);
+    List<String> others =
+        nodes.stream()
+            .filter(id -> !id.equals(identity.nodeId()) && silentMs(id) < DEAD_MS)
+            .toList();
+    return membership.levels().lowest(Snapshots.FEATURE_LEVEL, others);
   }
 
   /** Id of the leader that other members know; empty when none does. */

@@ -16,6 +16,7 @@ public final class Membership {
 
   private final Member self;
   private final List<Consumer<Members>> listeners = new ArrayList<>();
+  private final FeatureLevels levels = new FeatureLevels();
   private volatile Members now;
   private volatile long epoch;
 
@@ -30,6 +31,11 @@ public final class Membership {
   /** Who the members are now. */
   public Members now() {
     return now;
+  }
+
+  /** What the releases of the others can read. */
+  public FeatureLevels levels() {
+    return levels;
   }
 
   /** Epoch of the roster that they are from; 0: the configuration. */

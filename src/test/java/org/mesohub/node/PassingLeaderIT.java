@@ -106,10 +106,24 @@ class PassingLeaderIT {
     for (int sequence = 6; sequence <= 10; sequence++) {
       put(running.get(0), sequence);
     }
+    arrive(idaho, 10);
+  }
+
+  /** A new cluster has noted nothing yet that tells what all its nodes can read. */
+  @Test
+  void rows_are_passed_on_when_a_node_has_gone_right_at_the_beginning() throws Exception {
+    start();
+    NodeFixture idaho = running.get(3);
+    running.remove(2).stop();
+    put(running.get(0), 1);
+    arrive(idaho, 1);
+  }
+
+  private void arrive(NodeFixture idaho, int rows) throws InterruptedException {
     QueryRequest versions =
         QueryRequest.newBuilder().setHistory(true).setScope(Scope.SCOPE_LOCAL).build();
     List<String> all = eventually("rows", () -> running.get(0).rows(versions));
-    assertThat(all).hasSize(10);
+    assertThat(all).hasSize(rows);
     eventually(
         "the same rows there",
         () -> {
