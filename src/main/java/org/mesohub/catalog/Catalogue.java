@@ -196,14 +196,38 @@ public final class Catalogue {
     return all;
   }
 
+  /**
+   * The runs of a day without some of them.
+   *
+   * @param place where the first of those was; 0 without any
+   */
+  private record Rest(PVector<RunRef> runs, int place) {
+    /** Null when one is not there. In one pass: a busy day has thousands. */
+    static @Nullable Rest of(List<RunRef> runs, List<RunRef> taken) {
+      var missing = new HashSet<>(taken);
+      Map<RunRef, Integer> times = new HashMap<>();
+      taken.forEach(run -> times.merge(run, 1, Integer::sum));
+      List<RunRef> left = new ArrayList<>();
+      int place = -1;
+      for (RunRef run : runs) {
+        missing.remove(run);
+        if (times.merge(run, -1, Integer::sum) < 0) {
+          left.add(run);
+        } else if (place < 0) {
+          place = left.size();
+        }
+      }
+      return missing.isEmpty() ? new Rest(TreePVector.from(left), Math.max(0, place)) : null;
+    }
+  }
+
   private static Transition replaceRuns(CatalogueState state, ReplaceRuns command) {
     if (command.getCondemnEpoch() != state.condemnEpoch()) {
       return conflict(state, "chunks were condemned meanwhile");
     }
     List<RunRef> inputs =
         new ArrayList<>(command.getInputsList().stream().map(RunBodies::nameFromProto).toList());
-    Map<Day, PVector<RunRef>> replaced = new HashMap<>();
-    Map<Day, Integer> places = new HashMap<>();
+    Map<Day, Rest> replaced = new HashMap<>();
     Set<Day> trimmed = new HashSet<>();
     Set<Day> emptied = new HashSet<>();
     long newest = 0;
@@ -216,14 +240,14 @@ public final class Catalogue {
       var day = new Day(dayInputs.getEpochDay());
       DayEntry entry = state.days().get(day);
       List<RunRef> wanted = dayInputs.getInputsList().stream().map(inputs::get).toList();
-      if (entry == null || !entry.runs().containsAll(wanted)) {
+      Rest rest = entry == null ? null : Rest.of(entry.runs(), wanted);
+      if (entry == null || rest == null) {
         return conflict(state, "runs of " + day + " were replaced meanwhile");
       }
       if (dayInputs.getBasis() != 0 && dayInputs.getBasis() != entry.version()) {
         return conflict(state, "day " + day + " changed meanwhile");
       }
-      replaced.put(day, entry.runs().minusAll(wanted));
-      places.put(day, wanted.stream().mapToInt(entry.runs()::indexOf).min().orElse(0));
+      replaced.put(day, rest);
       if (dayInputs.getWhole() && command.getTrimmedTo() > 0) {
         trimmed.add(day);
       }
@@ -233,14 +257,14 @@ public final class Catalogue {
     }
     TreePMap<Day, DayEntry> days = state.days();
     var references = new InlineChunks.Change();
-    for (Map.Entry<Day, PVector<RunRef>> e : replaced.entrySet()) {
+    for (Map.Entry<Day, Rest> e : replaced.entrySet()) {
       DayEntry old = java.util.Objects.requireNonNull(days.get(e.getKey()));
       old.runs().forEach(run -> references.add(run, -1));
-      PVector<RunRef> runs = e.getValue();
+      PVector<RunRef> runs = e.getValue().runs();
       if (command.hasOutput() && !emptied.contains(e.getKey())) {
         runs =
             runs.plus(
-                places.getOrDefault(e.getKey(), 0),
+                e.getValue().place(),
                 new RunRef(newest, newestTime, RunBodies.fromProto(command.getOutput())));
       }
       Superseded superseded =
