@@ -231,7 +231,7 @@ final class ClusterSide implements AutoCloseable {
     log.admin().settleBy(ingest::settled);
     log.admin().prepareBy(this::prepare);
     info.prepareBy(() -> ingest.prepare(PREPARE_MS));
-    ingest.standBy(() -> !leadership.isSelf() && leadership.leader().isPresent());
+    ingest.standBy(leadership::keepsUp);
     keeper.start();
     rounds.start(state, chunks, leases);
   }

@@ -5,6 +5,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.cluster.LogException;
+import org.mesohub.cluster.ReplicatedLog;
 import org.mesohub.query.HistoryExpiredException;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.segment.CorruptChunkException;
@@ -12,6 +13,9 @@ import org.mesohub.store.StoreException;
 
 /** Failures of the parts of a node, as its clients are told of them. Total. */
 final class Failures {
+  /** More committed entries than this wait to be applied only while a log is replayed. */
+  private static final long BACKLOG_MAX = 1_000;
+
   private Failures() {}
 
   /**
@@ -30,6 +34,16 @@ final class Failures {
           failure);
     }
     return toApi(failure);
+  }
+
+  /** Refuses a look at a state so far behind the log that it would tell of chunks long gone. */
+  static void checkReplayed(ReplicatedLog.LogStatus log) {
+    if (log.commitIndex() - log.appliedIndex() > BACKLOG_MAX) {
+      throw new ApiException(
+          Reason.UNAVAILABLE,
+          "this node has applied %d of the %d entries of its log; ask again when it has caught up"
+              .formatted(log.appliedIndex(), log.commitIndex()));
+    }
   }
 
   static ApiException toApi(Throwable failure) {

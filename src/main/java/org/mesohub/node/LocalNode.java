@@ -324,6 +324,7 @@ final class LocalNode implements NodeApi {
         .here(
             state -> {
               ReplicatedLog.LogStatus log = parts.catalogue.status();
+              Failures.checkReplayed(log);
               Inventory inventory = Inventory.ofRows(state, parts.chunks);
               var networks = new TreeSet<String>();
               state.days().values().forEach(day -> networks.addAll(day.networks()));

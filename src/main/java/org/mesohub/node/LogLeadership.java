@@ -159,6 +159,28 @@ final class LogLeadership implements Leadership, StaleBound, AutoCloseable {
     return nanos.isPresent() && nanos.getAsLong() + UNCERTAINTY.toNanos() <= bound.toNanos();
   }
 
+  /** Whether another node leads, and this one has applied all that leaders before it committed. */
+  boolean keepsUp() {
+    return log.progress().leaderCommit() >= 0;
+  }
+
+  /**
+   * Completes when this node leads or {@link #keepsUp}: what its log had at the start is applied.
+   */
+  Future<Void> replayed() {
+    Promise<Void> done = Promise.promise();
+    long looking =
+        vertx.setPeriodic(
+            0,
+            LOOK_MS,
+            id -> {
+              if (isSelf() || keepsUp()) {
+                done.tryComplete();
+              }
+            });
+    return done.future().onComplete(ended -> vertx.cancelTimer(looking));
+  }
+
   /**
    * Completes when this node, which does not lead, has applied all that was committed before the
    * call; that takes about three seconds, and it fails when it takes longer.

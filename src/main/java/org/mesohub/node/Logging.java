@@ -23,6 +23,10 @@ public final class Logging extends ContextAwareBase implements Configurator {
   private static final String PATTERN =
       "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg%n";
 
+  /** Held, or its level would be collected with it. */
+  private static final java.util.logging.Logger CACHE_LOADS =
+      java.util.logging.Logger.getLogger("com.github.benmanes.caffeine.cache.LocalAsyncCache");
+
   @Override
   public ExecutionStatus configure(LoggerContext context) {
     if (System.getProperty("logback.configurationFile") != null) {
@@ -53,6 +57,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
     // A memcached that is down: the client tells at every try to connect, its user once.
     context.getLogger("net.rubyeye.xmemcached").setLevel(Level.OFF);
     context.getLogger("com.google.code.yanf4j").setLevel(Level.OFF);
+    // A chunk that cannot be had: the cache prints the stack of every try, its reader tells why.
+    CACHE_LOADS.setLevel(java.util.logging.Level.OFF);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.config.History;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
@@ -69,28 +68,11 @@ final class Rehearsal {
     this.node = SocketAddress.inetSocketAddress(port, "127.0.0.1");
   }
 
-  /** A rehearsal that takes place once, however often it is asked for. */
-  static final class Once {
-    private final Path data;
-    private @Nullable CompletableFuture<Boolean> over;
-
-    Once(Path data) {
-      this.data = data;
-    }
-
-    /** Completes when it is over. */
-    synchronized Future<?> play() {
-      CompletableFuture<Boolean> known = over;
-      if (known == null) {
-        var begun = new CompletableFuture<Boolean>();
-        over = begun;
-        known = begun;
-        // Threads of its own: a node makes its event loops from none of another's.
-        new Thread(() -> Rehearsal.play(data).onSuccess(begun::complete), "mesohub-rehearsal")
-            .start();
-      }
-      return Future.fromCompletionStage(known);
-    }
+  /** {@link #play} on a thread of its own: a node makes its event loops from none of another's. */
+  static Future<Boolean> begin(Path data) {
+    var over = new CompletableFuture<Boolean>();
+    new Thread(() -> play(data).onSuccess(over::complete), "mesohub-rehearsal").start();
+    return Future.fromCompletionStage(over);
   }
 
   /**

@@ -58,16 +58,10 @@ public final class Supervisor {
     if (config.cluster().members() == null) {
       return Node.start(config).map(this::runs);
     }
-    var rehearsal = new Rehearsal.Once(config.data());
-    return start(rehearsal::play)
-        .map(
-            started -> {
-              rehearsal.play();
-              return started;
-            });
+    return start(() -> Rehearsal.begin(config.data()));
   }
 
-  /** Starts the first node of a member, which practises so before it lets clients in. */
+  /** Starts the first node of a member, which practises so, once. */
   Future<Node> start(Supplier<Future<?>> practice) {
     return Node.start(config, surroundings().practising(practice))
         .map(this::runs)

@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * @param steadyNanos a clock that nobody sets, nanoseconds since whenever
  * @param chunks the store as the node uses it, given the one it opened
  * @param log the log as the node uses it, given the one it opened
- * @param practice done before clients are let in, where others serve them meanwhile
+ * @param practice done before clients are let in, where others serve them meanwhile; else beside
+ *     them, when the log is replayed
  * @param entering told before the node takes part in a cluster, and can come to lead it
  */
 record Surroundings(
@@ -91,10 +92,16 @@ record Surroundings(
             .awaitKnown(UNLED_MAX)
             .otherwiseEmpty()
             .compose(known -> among.isServed())
-            .compose(served -> served ? practise(vertx, among) : Future.succeededFuture());
+            .compose(served -> served ? practise(vertx, among) : practiseLater(among));
   }
 
-  private Future<?> practise(Vertx vertx, ClusterSide among) {
+  /** Clients wait for the replay of the log, which is not to share the processors with practice. */
+  private Future<Void> practiseLater(ClusterSide among) {
+    among.leadership().replayed().onSuccess(replayed -> practice.get());
+    return Future.succeededFuture();
+  }
+
+  private Future<Void> practise(Vertx vertx, ClusterSide among) {
     Promise<Void> over = Promise.promise();
     long timer =
         vertx.setPeriodic(

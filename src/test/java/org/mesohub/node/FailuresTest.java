@@ -1,9 +1,13 @@
 package org.mesohub.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException.Reason;
+import org.mesohub.cluster.ReplicatedLog.LogStatus;
 import org.mesohub.store.StoreException;
 
 class FailuresTest {
@@ -12,6 +16,17 @@ class FailuresTest {
     var missing = new StoreException(StoreException.Reason.NOT_FOUND, "no such chunk", null);
     assertThat(Failures.ofOwnState(missing, true).reason()).isEqualTo(Reason.CORRUPT);
     assertThat(Failures.ofOwnState(missing, false).reason()).isEqualTo(Reason.UNAVAILABLE);
+  }
+
+  @Test
+  void a_node_that_replays_its_log_tells_how_far_it_is() {
+    assertThatNoException().isThrownBy(() -> Failures.checkReplayed(log(70_000, 69_990)));
+    assertThatThrownBy(() -> Failures.checkReplayed(log(70_000, 54_000)))
+        .hasMessageContaining("applied 54000 of the 70000 entries");
+  }
+
+  private static LogStatus log(long committed, long applied) {
+    return new LogStatus("a", "b", "FOLLOWER", 2, committed, applied, List.of("a", "b", "c"));
   }
 
   @Test
