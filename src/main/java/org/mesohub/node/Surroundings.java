@@ -97,7 +97,7 @@ record Surroundings(
 
   /** Clients wait for the replay of the log, which is not to share the processors with practice. */
   private Future<Void> practiseLater(ClusterSide among) {
-    among.leadership().replayed().onSuccess(replayed -> practice.get());
+    among.leadership().replayed().compose(replayed -> practice.get());
     return Future.succeededFuture();
   }
 
