@@ -134,13 +134,18 @@ public final class LocalChunks implements Replica {
     return store.replace(chunk).onSuccess(done -> removals.replaced(chunk.id()));
   }
 
+  /** Whether a chunk is condemned, or being removed here. */
+  boolean isToGo(ChunkId id) {
+    return catalogue.get().condemned().contains(id) || removals.isRunning(id);
+  }
+
   /**
    * Stores a chunk that this node has lost, unless it is to go anyway; gives whether it did.
    *
    * @param corrupt whether there is one in its place
    */
   Future<Boolean> restore(Blob chunk, boolean corrupt) {
-    if (catalogue.get().condemned().contains(chunk.id()) || removals.isRunning(chunk.id())) {
+    if (isToGo(chunk.id())) {
       return Future.succeededFuture(false);
     }
     return (corrupt ? replace(chunk) : write(List.of(chunk))).map(true);

@@ -27,8 +27,6 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.StoreException;
 import org.mesohub.store.StoreException.Reason;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Chunks of a cluster: each on several members, chosen by {@link Placement}.
@@ -44,7 +42,6 @@ import org.slf4j.LoggerFactory;
  * </ul>
  */
 public final class ReplicatedChunkStore implements ChunkStore {
-  private static final Logger LOG = LoggerFactory.getLogger(ReplicatedChunkStore.class);
 
   /** Chunks being stored here again at once; a read that finds more leaves them to repair. */
   private static final int RESTORES_MAX = 4;
@@ -55,7 +52,7 @@ public final class ReplicatedChunkStore implements ChunkStore {
   private final Holders holders;
   private final ReplicationLimits limits;
   private final ReplicationCounters counters;
-  private final Set<ChunkId> healing = ConcurrentHashMap.newKeySet();
+  private final Healing healing;
   private final Semaphore restores = new Semaphore(RESTORES_MAX);
   private final Underway puts;
 
@@ -89,6 +86,7 @@ public final class ReplicatedChunkStore implements ChunkStore {
       Underway puts) {
     this.vertx = vertx;
     this.local = local;
+    this.healing = new Healing(local, counters);
     this.lanes = lanes;
     this.holders = holders;
     this.limits = limits;
@@ -215,7 +213,8 @@ public final class ReplicatedChunkStore implements ChunkStore {
     if (own != null
         && (own.reason() == Reason.CORRUPT || (own.reason() == Reason.NOT_FOUND && belongsHere(id)))
         && restores.tryAcquire()) {
-      restore(new Blob(id, found.bytes()), own.reason() == Reason.CORRUPT)
+      healing
+          .restore(new Blob(id, found.bytes()), own.reason() == Reason.CORRUPT)
           .onComplete(done -> restores.release());
     }
   }
@@ -226,34 +225,13 @@ public final class ReplicatedChunkStore implements ChunkStore {
   }
 
   /**
-   * Fetches a chunk that is corrupt here from another member; gives whether it is whole again. A
-   * chunk that no other member has stays as it is.
+   * Fetches a chunk that is corrupt here from another member; gives whether the damage is over: it
+   * is whole again, or is to go anyway. Fails for a chunk that no other member has, which stays as
+   * it is.
    */
   public Future<Boolean> heal(ChunkId id) {
-    if (!healing.add(id)) {
-      return Future.succeededFuture(false);
-    }
-    return new ChunkRead(vertx, id, others(id), true, limits.hedgeMs(), counters)
-        .start()
-        .compose(found -> restore(new Blob(id, found.bytes()), true))
-        .onFailure(
-            failure ->
-                LOG.warn("corrupt chunk {} could not be healed: {}", id, failure.getMessage()))
-        .onComplete(done -> healing.remove(id));
-  }
-
-  private Future<Boolean> restore(Blob chunk, boolean corrupt) {
-    return Lane.attempt(() -> local.restore(chunk, corrupt))
-        .onSuccess(
-            stored -> {
-              if (stored) {
-                counters.readRepairs().increment();
-                LOG.info(
-                    "chunk {} was {} here and is stored again",
-                    chunk.id(),
-                    corrupt ? "corrupt" : "missing");
-              }
-            });
+    return healing.heal(
+        id, () -> new ChunkRead(vertx, id, others(id), true, limits.hedgeMs(), counters).start());
   }
 
   /** Those of the ids that are known to be durable: a quorum of members has them. */

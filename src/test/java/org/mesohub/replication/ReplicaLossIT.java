@@ -110,6 +110,37 @@ class ReplicaLossIT {
   }
 
   @Test
+  void damage_is_over_for_all_who_ask_at_once_and_for_a_chunk_that_is_to_go() throws Exception {
+    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+      List<Blob> blobs = blobs(1, 3, 3_000);
+      Blob wanted = blobs.get(0);
+      Blob condemned = blobs.get(1);
+      Blob nowhere = blobs.get(2);
+      await(cluster.nodes.get(0).store.put(blobs));
+      Node wrong = cluster.nodes.get(1);
+      for (Node node : cluster.nodes) {
+        for (Blob blob : blobs) {
+          eventually("a copy", () -> node.has(blob.id()));
+        }
+        node.flipByte(nowhere);
+      }
+      wrong.flipByte(wanted);
+      wrong.flipByte(condemned);
+
+      var first = wrong.store.heal(wanted.id());
+      assertThat(await(wrong.store.heal(wanted.id()))).isTrue();
+      assertThat(await(first)).isTrue();
+      assertThat(wrong.isWhole(wanted)).isTrue();
+      assertThat(failure(wrong.store.heal(nowhere.id())).reason()).isEqualTo(Reason.CORRUPT);
+
+      wrong.catalogue.updateAndGet(ChunkCluster.condemn(List.of(condemned.id(), nowhere.id())));
+      assertThat(await(wrong.store.heal(condemned.id()))).isTrue();
+      assertThat(await(wrong.store.heal(nowhere.id()))).isTrue();
+      assertThat(wrong.isWhole(condemned)).as("stored again, though it is to go").isFalse();
+    }
+  }
+
+  @Test
   void aPeerThatIsAskedForWhatIsCorruptHealsItselfWithoutAskingInCircles() throws Exception {
     try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
       Blob blob = blobs(1, 1, 50_000).get(0);
