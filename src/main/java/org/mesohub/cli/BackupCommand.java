@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.config.Units;
 import org.mesohub.proto.v1.BackupHeader;
 import org.mesohub.proto.v1.RestoreResponse;
 import org.mesohub.segment.ChunkId;
@@ -33,6 +34,7 @@ final class BackupCommand implements Callable<Integer> {
   private static final Duration STILL_HERE = Duration.ofMinutes(1);
 
   private final Console console;
+  private long bytesPerSecond;
 
   @Mixin ConnectionOptions connection = new ConnectionOptions();
 
@@ -77,6 +79,12 @@ final class BackupCommand implements Callable<Integer> {
   boolean replace;
 
   @Option(
+      names = "--rate",
+      paramLabel = "SIZE",
+      description = "Fetch at most so much a second, such as 20MiB (default: as fast as it goes).")
+  @Nullable String rate;
+
+  @Option(
       names = {"--quiet", "-q"},
       description = "No progress.")
   boolean quiet;
@@ -97,6 +105,7 @@ final class BackupCommand implements Callable<Integer> {
     if (target != null && (toToken != null || toAuthority != null)) {
       throw CliException.usage("--to-token and --to-ca go with --to only");
     }
+    bytesPerSecond = rate == null ? Long.MAX_VALUE : bytesPerSecond(rate);
     try (NodeClient client = connection.connect(console)) {
       if (target == null) {
         pipe(client);
@@ -108,6 +117,16 @@ final class BackupCommand implements Callable<Integer> {
       throw new CliException(
           ExitCode.PARTIAL, target + ": cannot be written, this backup is not whole: " + e);
     }
+  }
+
+  private static long bytesPerSecond(String rate) {
+    return Units.size(rate)
+        .filter(bytes -> bytes >= BackupStream.RATE_MIN)
+        .orElseThrow(
+            () ->
+                CliException.usage(
+                    "--rate %s: expected a size of at least %s, such as 20MiB"
+                        .formatted(rate, Units.formatSize(BackupStream.RATE_MIN))));
   }
 
   private void save(NodeClient client, Path target) throws IOException {
@@ -217,7 +236,7 @@ final class BackupCommand implements Callable<Integer> {
     var done = new AtomicLong();
     try (var writer = new BackupWriter(files, done::addAndGet);
         var meter = meter(done, total)) {
-      copy.fetch(missing.iterator(), writer::write);
+      copy.fetch(missing.iterator(), bytesPerSecond, writer::write);
       return writer.finish();
     }
   }
@@ -259,7 +278,7 @@ final class BackupCommand implements Callable<Integer> {
         var restore = new RestoreStream(into, copy.header(), done::addAndGet);
         var meter = meter(done, copy.header().getBytes())) {
       copy.catalogue(restore::catalogue);
-      copy.fetch(copy.chunks().keySet().iterator(), restore::chunk);
+      copy.fetch(copy.chunks().keySet().iterator(), bytesPerSecond, restore::chunk);
       copy.end();
       RestoreResponse restored = RestoreCommand.finish(restore);
       meter.aside(() -> console.report(RestoreCommand.text(restored, String.valueOf(to))));

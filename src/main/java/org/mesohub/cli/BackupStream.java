@@ -8,8 +8,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.mesohub.placement.Throttle;
 import org.mesohub.proto.v1.BackupBegin;
 import org.mesohub.proto.v1.BackupHeader;
 import org.mesohub.proto.v1.BackupIds;
@@ -27,6 +29,12 @@ import org.mesohub.segment.ChunkId;
 final class BackupStream implements AutoCloseable {
   /** Format of copies that this release reads. */
   static final int FORMAT = 1;
+
+  /**
+   * Bytes a second at least: the last chunks asked for, of 2 MiB each, are taken before the node
+   * gives up a client that says nothing, after 600 s.
+   */
+  static final long RATE_MIN = 1 << 20;
 
   /** Ids of one message. */
   private static final int WANT_MAX = 64;
@@ -115,8 +123,12 @@ final class BackupStream implements AutoCloseable {
     request.write(BackupRequest.newBuilder().setWant(BackupWant.getDefaultInstance()).build());
   }
 
-  /** Takes chunks, each verified, in the order in which they are asked for. */
-  void fetch(Iterator<ChunkId> wanted, BiConsumer<ChunkId, byte[]> take) {
+  /**
+   * Takes chunks, each verified, in the order in which they are asked for. The node reads them
+   * hardly faster than they are taken.
+   */
+  void fetch(Iterator<ChunkId> wanted, long bytesPerSecond, BiConsumer<ChunkId, byte[]> take) {
+    var throttle = new Throttle(bytesPerSecond, System::nanoTime, LockSupport::parkNanos);
     int outstanding = 0;
     while (wanted.hasNext() || outstanding > 0) {
       while (wanted.hasNext() && outstanding <= OUTSTANDING_MAX - WANT_MAX) {
@@ -137,6 +149,7 @@ final class BackupStream implements AutoCloseable {
       }
       outstanding--;
       take.accept(id, bytes);
+      throttle.done(bytes.length);
     }
   }
 

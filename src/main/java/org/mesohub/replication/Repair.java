@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Placement;
+import org.mesohub.placement.Throttle;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.StoreException;
@@ -112,7 +113,7 @@ public final class Repair {
     this.store = store;
     this.settings = settings;
     this.clockNanos = clockNanos;
-    this.throttle = new Throttle(settings.bytesPerSecond);
+    this.throttle = new Throttle(settings.bytesPerSecond, System::nanoTime, Waiting::sleep);
   }
 
   /** Copies made since the node started. */

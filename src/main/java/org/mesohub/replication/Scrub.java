@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.placement.Throttle;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.StoreException;
@@ -110,7 +111,7 @@ public final class Scrub implements AutoCloseable {
     this.local = local;
     this.heal = heal;
     this.afterRound = afterRound;
-    this.throttle = new Throttle(bytesPerSecond);
+    this.throttle = new Throttle(bytesPerSecond, System::nanoTime, Waiting::sleep);
   }
 
   /** Scrubs by itself from now on, once a day. */

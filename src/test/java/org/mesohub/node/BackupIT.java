@@ -113,6 +113,19 @@ class BackupIT {
   }
 
   @Test
+  void a_backup_at_a_rate_is_whole_and_a_rate_that_cannot_be_kept_is_refused() {
+    fill();
+    for (String wrong : List.of("20", "512KiB")) {
+      assertThat(run(node, "backup", backup(), "--rate", wrong)).isEqualTo(2);
+      assertThat(err.toString()).contains("--rate " + wrong, "at least 1 MiB");
+    }
+
+    assertThat(run(node, "backup", backup(), "--rate", "1MiB")).as(err.toString()).isZero();
+    assertThat(run(other, "restore", backup())).as(err.toString()).isZero();
+    assertThat(answers(other)).isEqualTo(answers(node));
+  }
+
+  @Test
   void one_node_is_copied_into_another_without_a_folder() {
     fill();
     Map<String, String> answers = answers(node);

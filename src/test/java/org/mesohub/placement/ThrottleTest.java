@@ -1,4 +1,4 @@
-package org.mesohub.replication;
+package org.mesohub.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,20 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
-import org.mesohub.store.StoreException;
 
 class ThrottleTest {
   @Test
-  void bytesTakeTheirShareOfASecond() {
+  void bytes_take_their_share_of_a_second() {
     assertThat(Throttle.nanos(5_000_000, 10_000_000)).isEqualTo(500_000_000);
     assertThat(Throttle.nanos(0, 1)).isZero();
     // Terabytes do not overflow.
     assertThat(Throttle.nanos(1L << 42, 1L << 32)).isEqualTo(1_024_000_000_000L);
-    assertThatThrownBy(() -> new Throttle(0)).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> new Throttle(0, () -> 0, nanos -> {}))
+        .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
-  void workCountsTowardsItsShareAndPausesAreNotSavedUp() {
+  void work_counts_towards_its_share_and_pauses_are_not_saved_up() {
     var now = new AtomicLong();
     List<Long> waits = new ArrayList<>();
     var throttle =
@@ -38,12 +38,5 @@ class ThrottleTest {
     }
 
     assertThat(waits).containsExactly(70L, 100L);
-  }
-
-  @Test
-  void anInterruptEndsTheWait() {
-    Thread.currentThread().interrupt();
-    assertThatThrownBy(() -> new Throttle(1).done(1_000_000)).isInstanceOf(StoreException.class);
-    assertThat(Thread.interrupted()).isTrue();
   }
 }

@@ -1,20 +1,24 @@
-package org.mesohub.replication;
+package org.mesohub.placement;
 
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/** Keeps background work to a rate: whoever did some waits until that much was due. */
-final class Throttle {
+/**
+ * Keeps the reading or copying of chunks to a rate: whoever did some waits until that much was due.
+ * Used by one thread.
+ */
+public final class Throttle {
   private final long bytesPerSecond;
   private final LongSupplier clockNanos;
   private final LongConsumer sleepNanos;
   private long dueNanos;
 
-  Throttle(long bytesPerSecond) {
-    this(bytesPerSecond, System::nanoTime, Waiting::sleep);
-  }
-
-  Throttle(long bytesPerSecond, LongSupplier clockNanos, LongConsumer sleepNanos) {
+  /**
+   * @param bytesPerSecond at least 1
+   * @param clockNanos a clock that nobody sets
+   * @param sleepNanos waits so long
+   */
+  public Throttle(long bytesPerSecond, LongSupplier clockNanos, LongConsumer sleepNanos) {
     if (bytesPerSecond < 1) {
       throw new IllegalArgumentException("a rate is positive, got " + bytesPerSecond);
     }
@@ -28,7 +32,7 @@ final class Throttle {
    * Waits for what has been done to be due. The time that it took counts; what is left of a longer
    * pause before it is not saved up.
    */
-  void done(long bytes) {
+  public void done(long bytes) {
     long now = clockNanos.getAsLong();
     long wait = Math.max(0, dueNanos + nanos(bytes, bytesPerSecond) - now);
     dueNanos = now + wait;
