@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import org.mesohub.api.ApiException;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
@@ -171,6 +172,10 @@ final class Compaction {
           rests.after(System.nanoTime() - start);
         }
         between.run();
+        if (Thread.currentThread().isInterrupted()) { // without rests nothing else would notice
+          throw new ApiException(
+              ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one");
+        }
         start = System.nanoTime();
       }
     }

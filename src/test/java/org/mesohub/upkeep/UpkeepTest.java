@@ -151,6 +151,37 @@ class UpkeepTest {
   }
 
   @Test
+  void compaction_ends_after_the_batch_in_which_the_node_is_told_to() throws Exception {
+    var batches = new AtomicInteger();
+    var rests =
+        new Rests(
+            () -> {
+              if (batches.incrementAndGet() == 1) {
+                Thread.currentThread().interrupt();
+              }
+              return false;
+            });
+    try (var world = new IngestWorld();
+        var upkeep = upkeep(world, () -> false, rests)) {
+      var many = new Row[20_000];
+      for (int value = 0; value < 2; value++) {
+        int own = value;
+        Arrays.setAll(many, i -> new Row("S" + i / 100, i % 100, own));
+        world.commitElsewhere(many);
+      }
+      Day day = world.catalogue.state().days().firstKey();
+
+      upkeep.look();
+
+      assertThat(Thread.interrupted()).isTrue();
+      assertThat(batches).hasValue(1);
+      assertThat(runs(world, day)).hasSize(2);
+      upkeep.look();
+      assertThat(runs(world, day)).hasSize(1);
+    }
+  }
+
+  @Test
   void what_compaction_has_replaced_is_not_kept_for_readers() throws Exception {
     try (var world = new IngestWorld();
         var upkeep = upkeep(world, () -> false)) {
