@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # Starts a test cluster of N nodes (default 3; 1 is a single node without a cluster) in run/, or those nodes of it that do not run.
-#   up.sh [N] [--netns] [--disk SIZE] [--archive] [--wait SECONDS] [--quiet]
+#   up.sh [N] [--netns] [--disk SIZE] [--archive] [--wait SECONDS | --no-wait] [--quiet]
 # --netns: each node in a network namespace of its own (root), so that partition.sh and delay.sh work.
 # --disk: each node's data on a tmpfs of that size, such as 200m (root), so that disk.sh can fill it.
 # --archive: first makes an archive of the classes that nodes load, which takes half a minute; they then start in half of the time.
+# --no-wait: does not ask the nodes how they are, which takes a JVM of its own.
 # --quiet: not to see every node well in time is no failure.
 # Environment: MESOHUB_JAR (another jar), MESOHUB_TEST_JVM (options of the nodes), MESOHUB_TEST_CONFIG (lines to add to the configuration
 # of a new cluster), MESOHUB_TEST_RUN (another folder than run/).
@@ -20,9 +21,10 @@ while [ $# -gt 0 ]; do
     --disk) want_disk=${2:?--disk wants a size}; shift ;;
     --archive) want_archive=1 ;;
     --quiet) quiet=1 ;;
+    --no-wait) seconds='' ;;
     --wait) seconds=${2:?--wait wants seconds}; shift ;;
     [1-9]) wanted=$1 ;;
-    *) fail "'$1': expected a number of nodes from 1 to 9, --netns, --disk SIZE, --archive, --wait SECONDS or --quiet" ;;
+    *) fail "'$1': expected a number of nodes from 1 to 9, --netns, --disk SIZE, --archive, --wait SECONDS, --no-wait or --quiet" ;;
   esac
   shift
 done
@@ -53,6 +55,7 @@ for number in $(seq 1 "$count"); do
   sleep 0.1
   remember_pid "$folder/pid" $!
 done
+[ -n "$seconds" ] || exit 0
 java_tool org.mesohub.chaos.StatusTable "$run/nodes.tsv" "$seconds" || [ "$quiet" = 1 ] || {
   for number in $(seq 1 "$count"); do
     pid_of "$number" >/dev/null || echo "node$number ended: $(tail -n 1 "$run/node$number/node.log")" >&2

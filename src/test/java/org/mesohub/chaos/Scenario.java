@@ -62,18 +62,10 @@ enum Scenario {
       Needs.NOTHING,
       field -> {
         for (int number = 1; number <= field.count; number++) {
-          field.strike("kill.sh", "--gently", number);
-          field.scripts.run("up.sh");
-          field.watch.awaitWell(60_000);
+          field.restartGently(number);
         }
       }),
-  LEADER_ENDS_GENTLY(
-      1,
-      Needs.NOTHING,
-      field -> {
-        field.strike("kill.sh", "--gently", field.leader());
-        field.scripts.run("up.sh");
-      });
+  LEADER_ENDS_GENTLY(1, Needs.NOTHING, field -> field.restartGently(field.leader()));
 
   /** What the cluster must have been made with. */
   enum Needs {
@@ -223,6 +215,15 @@ enum Scenario {
 
     private static long at(List<Load.Failure> ascending, double quantile) {
       return ascending.get((int) Math.ceil(quantile * ascending.size()) - 1).millis();
+    }
+
+    /** Watched from here: the JVM of up.sh's own look would take a fifth of two cores. */
+    private void restartGently(int number) {
+      strike("kill.sh", "--gently", number);
+      scripts.run("up.sh", "--no-wait");
+      if (!watch.awaitWell(60_000)) {
+        throw new IllegalStateException("node " + number + " has not come back: " + watch.text());
+      }
     }
 
     /** A node comes back without all that it had; it must be taken in anew. */
