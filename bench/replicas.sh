@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Measures what replication costs: the same rows put to a node alone and to a cluster of three, in turns in one run, and how fast a node
-# that comes back with an empty disk gets its chunks again; writes bench/out/replicas.md. All on this machine.
+# that comes back with an empty disk gets its chunks again, beside a new member of etcd where that is installed; writes
+# bench/out/replicas.md. All on this machine.
 # Environment: ROUNDS (3; the one before them warms up), ROWS (1000000) of each put, JAR: another jar of the product, HEAP (1g) of each node.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -51,10 +52,15 @@ until [ "$(held || echo 0)" -ge $((bytes * 90 / 100)) ]; do
 done
 end=$(now) to=$(held)
 wait
+etcd=
+if command -v etcd >/dev/null && command -v etcdctl >/dev/null; then
+  etcd=$(for _ in $(seq "$rounds"); do bench/etcd-catch-up.sh "$bytes" "$work/etcd" || exit; done | median)
+fi
 {
   echo "| what | median of $rounds |"
   echo "|---|---|"
   awk "BEGIN { printf \"| %d rows to a node alone | %.2f s, %d rows/s |\n\", $rows, $one, $rows / $one }"
   awk "BEGIN { printf \"| the same to three nodes | %.2f s, %d rows/s: %.2f of the node alone |\n\", $three, $rows / $three, $one / $three }"
   awk "BEGIN { printf \"| a node with an empty disk, until it has 90 %% of %.1f MB again | %.1f s from its start; %.1f MB/s once it is taken in |\\n\", $bytes / 1e6, ($end - $start) / 1e9, ($to - $from) / 1e6 / (($end - $first) / 1e9) }"
+  [ -z "$etcd" ] || awk "BEGIN { printf \"| an empty member of etcd, until it has as many bytes | %.1f s from its start: %.1f MB/s |\\n\", $etcd, $bytes / 1e6 / $etcd }"
 } | tee "$out/replicas.md"
