@@ -7,7 +7,7 @@
 # --pause: mean milliseconds between two operations of a client (20). --big: one put in so many has 20,000 rows (100; 0: none).
 # --times random: those rows are of random minutes of one day, which is read whole for each such put (forward: each 5 min after the last).
 # --terms any: with no faults of its own, the leader may change all the same: somebody else breaks things (same).
-# MESOHUB_TEST_JVM: options of the nodes. Without it, on fewer than 4 cores, they run with -XX:TieredStopAtLevel=1.
+# MESOHUB_TEST_JVM: options of the nodes. Without it they have heaps of 1 GiB and, on fewer than 4 cores, -XX:TieredStopAtLevel=1.
 # MESOHUB_CHAOS_HEAP: memory of clients and checker (1g), for long runs of many clients.
 # Without a cluster it makes one of three nodes: as root with namespaces and small disks, and removes it when all was good.
 set -euo pipefail
@@ -24,10 +24,13 @@ while [ $# -gt 0 ]; do
   shift 2
 done
 tool_tier=4
-if [ -z "${MESOHUB_TEST_JVM:-}" ] && [ "$(getconf _NPROCESSORS_ONLN)" -lt 4 ]; then
-  echo "fewer than 4 cores: clients, and nodes that start from now on, run without the JVM's second compiler; see README.md"
-  export MESOHUB_TEST_JVM="${jvm[*]} -XX:TieredStopAtLevel=1"
-  tool_tier=1
+if [ -z "${MESOHUB_TEST_JVM:-}" ]; then
+  export MESOHUB_TEST_JVM="-Xmx1g -XX:MaxMetaspaceSize=160m"
+  if [ "$(getconf _NPROCESSORS_ONLN)" -lt 4 ]; then
+    echo "fewer than 4 cores: clients, and nodes that start from now on, run without the JVM's second compiler; see README.md"
+    MESOHUB_TEST_JVM+=" -XX:TieredStopAtLevel=1"
+    tool_tier=1
+  fi
 fi
 made=0
 if [ ! -f "$run/cluster.env" ]; then
