@@ -2,15 +2,16 @@ package org.mesohub.replication;
 
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.grpc.server.GrpcServerRequest;
 import io.vertx.grpc.server.Service;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.proto.internal.v1.ChunkServiceGrpcService;
-import org.mesohub.proto.internal.v1.ChunkServiceService;
 import org.mesohub.proto.internal.v1.DeleteChunksRequest;
 import org.mesohub.proto.internal.v1.DeleteChunksResponse;
 import org.mesohub.proto.internal.v1.GetChunkRequest;
@@ -21,7 +22,6 @@ import org.mesohub.proto.internal.v1.PresentRequest;
 import org.mesohub.proto.internal.v1.PresentResponse;
 import org.mesohub.proto.internal.v1.PutChunksRequest;
 import org.mesohub.proto.internal.v1.PutChunksResponse;
-import org.mesohub.proto.internal.v1.StatRequest;
 import org.mesohub.proto.internal.v1.StatResponse;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
@@ -32,7 +32,7 @@ import org.mesohub.store.StoreException.Reason;
  * {@code mesohub.internal.v1.ChunkService}: this node's chunks for its peers. For the internal port
  * only, on a server that takes messages of {@link ReplicationLimits#MESSAGE_BYTES_MAX}.
  */
-public final class ChunkService extends ChunkServiceService {
+public final class ChunkService {
   private final Vertx vertx;
   private final LocalChunks local;
   private final Consumer<ChunkId> corrupt;
@@ -49,21 +49,52 @@ public final class ChunkService extends ChunkServiceService {
    * @param corrupt hears of chunks that a peer asked for and that are corrupt here
    */
   public static Service of(Vertx vertx, LocalChunks local, Consumer<ChunkId> corrupt) {
-    return ChunkServiceGrpcService.of(new ChunkService(vertx, local, corrupt));
+    var chunks = new ChunkService(vertx, local, corrupt);
+    return Service.service(
+            ChunkServiceGrpcService.SERVICE_NAME, ChunkServiceGrpcService.SERVICE_DESCRIPTOR)
+        .bind(ChunkServiceGrpcService.Put, unary(chunks::put))
+        .bind(ChunkServiceGrpcService.Get, unary(chunks::get))
+        .bind(ChunkServiceGrpcService.Present, unary(chunks::present))
+        .bind(ChunkServiceGrpcService.Delete, unary(chunks::delete))
+        .bind(ChunkServiceGrpcService.List, unary(chunks::list))
+        .bind(ChunkServiceGrpcService.Stat, unary(request -> chunks.stat()))
+        .build();
   }
 
-  @Override
-  public Future<PutChunksResponse> put(PutChunksRequest request) {
+  /** Answers a peer unless it has given up: the generated service throws then. */
+  private static <Q, A> Handler<GrpcServerRequest<Q, A>> unary(Function<Q, Future<A>> work) {
+    return request -> {
+      Promise<Void> gone = Promise.promise();
+      request.errorHandler(error -> gone.tryComplete());
+      request.exceptionHandler(error -> gone.tryComplete());
+      request.response().exceptionHandler(error -> gone.tryComplete());
+      request.handler(
+          message ->
+              Lane.attempt(() -> work.apply(message))
+                  .onComplete(
+                      (answer, failure) -> {
+                        if (gone.future().isComplete()) {
+                          return;
+                        }
+                        if (failure == null) {
+                          request.response().end(answer);
+                        } else {
+                          request.response().fail(Failures.status(failure));
+                        }
+                      }));
+    };
+  }
+
+  private Future<PutChunksResponse> put(PutChunksRequest request) {
     // Hashing four megabytes takes too long for an event loop.
-    return answer(
-        () ->
-            worker(() -> Wire.chunks(request.getChunksList()))
-                .compose(
-                    chunks ->
-                        request.getReplace()
-                            ? replace(request.getCondemnEpoch(), chunks)
-                            : local.put(request.getCondemnEpoch(), chunks))
-                .map(PutChunksResponse.getDefaultInstance()));
+    return vertx
+        .executeBlocking(() -> Wire.chunks(request.getChunksList()), false)
+        .compose(
+            chunks ->
+                request.getReplace()
+                    ? replace(request.getCondemnEpoch(), chunks)
+                    : local.put(request.getCondemnEpoch(), chunks))
+        .map(PutChunksResponse.getDefaultInstance());
   }
 
   private Future<Void> replace(long condemnEpoch, List<Blob> chunks) {
@@ -74,20 +105,16 @@ public final class ChunkService extends ChunkServiceService {
     return done;
   }
 
-  @Override
-  public Future<GetChunkResponse> get(GetChunkRequest request) {
-    return answer(
-        () -> {
-          ChunkId id = Wire.id(request.getId());
-          return local
-              .get(id, request.getHealing())
-              .onFailure(failure -> noteCorrupt(id, request.getHealing(), failure))
-              .map(
-                  bytes ->
-                      GetChunkResponse.newBuilder()
-                          .setContent(UnsafeByteOperations.unsafeWrap(bytes))
-                          .build());
-        });
+  private Future<GetChunkResponse> get(GetChunkRequest request) {
+    ChunkId id = Wire.id(request.getId());
+    return local
+        .get(id, request.getHealing())
+        .onFailure(failure -> noteCorrupt(id, request.getHealing(), failure))
+        .map(
+            bytes ->
+                GetChunkResponse.newBuilder()
+                    .setContent(UnsafeByteOperations.unsafeWrap(bytes))
+                    .build());
   }
 
   private void noteCorrupt(ChunkId id, boolean healing, Throwable failure) {
@@ -96,65 +123,37 @@ public final class ChunkService extends ChunkServiceService {
     }
   }
 
-  @Override
-  public Future<PresentResponse> present(PresentRequest request) {
-    return answer(
-        () ->
-            local
-                .present(Wire.ids(request.getIdsList()))
-                .map(ids -> PresentResponse.newBuilder().addAllIds(Wire.ids(ids)).build()));
+  private Future<PresentResponse> present(PresentRequest request) {
+    return local
+        .present(Wire.ids(request.getIdsList()))
+        .map(ids -> PresentResponse.newBuilder().addAllIds(Wire.ids(ids)).build());
   }
 
-  @Override
-  public Future<DeleteChunksResponse> delete(DeleteChunksRequest request) {
-    return answer(
-        () ->
-            local
-                .delete(request.getCondemnEpoch(), Wire.ids(request.getIdsList()))
-                .map(DeleteChunksResponse.getDefaultInstance()));
+  private Future<DeleteChunksResponse> delete(DeleteChunksRequest request) {
+    return local
+        .delete(request.getCondemnEpoch(), Wire.ids(request.getIdsList()))
+        .map(DeleteChunksResponse.getDefaultInstance());
   }
 
-  @Override
-  public Future<ListChunksResponse> list(ListChunksRequest request) {
-    return answer(
-        () -> {
-          @Nullable ChunkId after =
-              request.getAfter().isEmpty() ? null : Wire.id(request.getAfter());
-          return local
-              .list(after, request.getLimit())
-              .map(ids -> ListChunksResponse.newBuilder().addAllIds(Wire.ids(ids)).build());
-        });
+  private Future<ListChunksResponse> list(ListChunksRequest request) {
+    @Nullable ChunkId after = request.getAfter().isEmpty() ? null : Wire.id(request.getAfter());
+    return local
+        .list(after, request.getLimit())
+        .map(ids -> ListChunksResponse.newBuilder().addAllIds(Wire.ids(ids)).build());
   }
 
-  @Override
-  public Future<StatResponse> stat(StatRequest request) {
-    return answer(
-        () ->
-            local
-                .stat()
-                .map(
-                    stat ->
-                        StatResponse.newBuilder()
-                            .setFreeBytes(stat.freeBytes())
-                            .setCapacityBytes(stat.capacityBytes())
-                            .setUsedBytes(stat.usedBytes())
-                            .setTakesChunks(stat.takesChunks())
-                            .setProblem(stat.problem())
-                            .setCondemnEpoch(local.condemnEpoch())
-                            .build()));
-  }
-
-  private <T> Future<T> worker(Callable<T> work) {
-    return vertx.executeBlocking(work, false);
-  }
-
-  private static <T> Future<T> answer(Supplier<Future<T>> work) {
-    Future<T> answer;
-    try {
-      answer = work.get();
-    } catch (RuntimeException e) {
-      answer = Future.failedFuture(e);
-    }
-    return answer.recover(failure -> Future.failedFuture(Failures.status(failure)));
+  private Future<StatResponse> stat() {
+    return local
+        .stat()
+        .map(
+            stat ->
+                StatResponse.newBuilder()
+                    .setFreeBytes(stat.freeBytes())
+                    .setCapacityBytes(stat.capacityBytes())
+                    .setUsedBytes(stat.usedBytes())
+                    .setTakesChunks(stat.takesChunks())
+                    .setProblem(stat.problem())
+                    .setCondemnEpoch(local.condemnEpoch())
+                    .build());
   }
 }
