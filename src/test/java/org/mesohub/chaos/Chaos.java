@@ -31,6 +31,7 @@ final class Chaos {
   private final long seed;
   private final List<Fault> faults = new ArrayList<>();
   private final List<String> wrong = new ArrayList<>();
+  private final Processors processors = new Processors();
 
   private Chaos(Map<String, String> options) {
     this.options = options;
@@ -55,6 +56,7 @@ final class Chaos {
     Path file = run.resolve("history.ndjson");
     String token = System.getenv("MESOHUB_TOKEN");
     say("seed " + seed + ", history in " + file);
+    processors.watch();
     int count;
     try (var members = new Members(run.resolve("nodes.tsv"), token);
         var watch = new Watch(members)) {
@@ -154,7 +156,7 @@ final class Chaos {
             termBefore,
             watch.term());
     faults.add(fault);
-    say(fault.text());
+    say(fault.text() + processors.between(begin, over));
   }
 
   private List<Scenario> scenarios(int count) {
@@ -189,7 +191,7 @@ final class Chaos {
     System.out.print(Fault.report(faults, history));
     Verdict verdict = HistoryChecker.check(history);
     say(verdict.toString());
-    wrong.addAll(Fault.tooLong(faults, history));
+    wrong.addAll(Fault.tooLong(faults, history, processors));
     if (nodes >= 3) { // of fewer, no majority is left to take over
       wrong.addAll(Fault.slowFailovers(faults, history));
     }

@@ -93,16 +93,19 @@ record Fault(
   }
 
   /** What lasted longer than it may, a line each. */
-  static List<String> tooLong(List<Fault> faults, List<Op> history) {
+  static List<String> tooLong(List<Fault> faults, List<Op> history, Processors processors) {
     List<Op.Put> acknowledged = acknowledged(history);
     long[] ends = ends(acknowledged);
     var text = new ArrayList<String>();
     for (Fault fault : faults) {
-      long pause = fault.pauseNanos(ends, fault.nextNanos(acknowledged)) / 1_000_000;
+      long next = fault.nextNanos(acknowledged);
+      long pause = fault.pauseNanos(ends, next) / 1_000_000;
       if (pause > fault.scenario.pauseMillisMax()) {
+        int after = afterLongestPause(ends, fault.beginNanos, Math.max(fault.overNanos, next));
         text.add(
             "%s %s: no put was acknowledged for %d ms, at most %d are allowed"
-                .formatted(fault.scenario, fault.told, pause, fault.scenario.pauseMillisMax()));
+                    .formatted(fault.scenario, fault.told, pause, fault.scenario.pauseMillisMax())
+                + (after == 0 ? "" : processors.between(ends[after - 1], ends[after])));
       }
       long well = (fault.wellNanos - fault.overNanos) / 1_000_000;
       if (well > fault.scenario.wellMillisMax()) {
@@ -168,13 +171,21 @@ record Fault(
    * @param ends when puts were acknowledged, ascending
    */
   static long longestPause(long[] ends, long from, long to) {
+    int after = afterLongestPause(ends, from, to);
+    return after == 0 ? 0 : ends[after] - ends[after - 1];
+  }
+
+  /** Index of the acknowledgement that ended it; 0 when there is none. */
+  private static int afterLongestPause(long[] ends, long from, long to) {
     long longest = 0;
+    int after = 0;
     for (int i = 1; i < ends.length; i++) {
-      if (ends[i] >= from && ends[i - 1] <= to) {
-        longest = Math.max(longest, ends[i] - ends[i - 1]);
+      if (ends[i] >= from && ends[i - 1] <= to && ends[i] - ends[i - 1] > longest) {
+        longest = ends[i] - ends[i - 1];
+        after = i;
       }
     }
-    return longest;
+    return after;
   }
 
   private static String row(Object... cells) {

@@ -26,17 +26,33 @@ final class FaultTest {
   @Test
   void a_majority_that_stops_is_told() {
     Fault cut = fault(Scenario.LEADER_ALONE, 10, 30, 31);
-    assertThat(Fault.tooLong(List.of(cut), history(5, 12, 20, 29, 31))).isEmpty();
-    assertThat(Fault.tooLong(List.of(cut), history(5, 12, 29, 31)))
+    assertThat(tooLong(List.of(cut), history(5, 12, 20, 29, 31))).isEmpty();
+    assertThat(tooLong(List.of(cut), history(5, 12, 29, 31)))
         .singleElement()
         .asString()
         .contains("no put was acknowledged for 17000 ms");
-    assertThat(Fault.tooLong(List.of(cut), history(5))).hasSize(1);
+    assertThat(tooLong(List.of(cut), history(5))).hasSize(1);
+  }
+
+  @Test
+  void a_long_pause_is_told_with_what_the_processors_did_in_it() {
+    var processors = new Processors();
+    processors.note(5 * SECOND, "cpu  0 0 0 0 0 0 0 0 0 0");
+    processors.note(12 * SECOND, "cpu  900 0 0 0 0 0 0 100 0 0");
+    processors.note(29 * SECOND, "cpu  1100 10 50 80 20 15 25 700 99 0");
+    processors.note(31 * SECOND, "cpu  5000 10 50 80 20 15 25 700 99 0");
+    List<Fault> cut = List.of(fault(Scenario.LEADER_ALONE, 10, 30, 31));
+
+    assertThat(Fault.tooLong(cut, history(5, 12, 29, 31), processors))
+        .singleElement()
+        .asString()
+        .endsWith("allowed (processors meanwhile: 10 % idle, 60 % stolen by the host)");
+    assertThat(tooLong(cut, history(5, 12, 29, 31))).singleElement().asString().endsWith("allowed");
   }
 
   @Test
   void a_late_recovery_is_told() {
-    assertThat(Fault.tooLong(List.of(fault(Scenario.BRIDGE, 10, 15, 26)), history(9, 14, 16, 20)))
+    assertThat(tooLong(List.of(fault(Scenario.BRIDGE, 10, 15, 26)), history(9, 14, 16, 20)))
         .singleElement()
         .asString()
         .contains("well only 11000 ms after its end");
@@ -54,6 +70,10 @@ final class FaultTest {
         .asString()
         .contains("1501 at p99");
     assertThat(slowFailovers(900, 900)).isEmpty();
+  }
+
+  private static List<String> tooLong(List<Fault> faults, List<Op> history) {
+    return Fault.tooLong(faults, history, new Processors());
   }
 
   /** Of kills that come so many milliseconds before the next put is acknowledged. */
