@@ -36,12 +36,16 @@ record Surroundings(
     Consumer<ClusterSide> entering) {
   private static final Logger LOG = LoggerFactory.getLogger(Surroundings.class);
 
-  /** Clients are not kept waiting longer by a node that starts, milliseconds. */
-  private static final long WARM_UP_MS = 10_000;
+  /**
+   * A node that starts leaves clients to the others for no longer, milliseconds. It takes more than
+   * ten seconds beside a load on two cores; and once the port is open, a rolling restart goes on,
+   * and every commit waits for this node.
+   */
+  private static final long WARM_UP_MS = 30_000;
 
   /**
-   * Nor does it keep them waiting longer for hearing who leads: there may be no majority. On a busy
-   * machine it took more than four seconds.
+   * Nor does it keep them waiting longer than this for hearing who leads: there may be no majority.
+   * On a busy machine it took more than four seconds.
    */
   private static final Duration UNLED_MAX = Duration.ofSeconds(10);
 
@@ -117,6 +121,7 @@ record Surroundings(
         .onComplete(done -> over.tryComplete());
     return over.future()
         .timeout(WARM_UP_MS, TimeUnit.MILLISECONDS)
+        .onFailure(late -> LOG.info("clients are let in while this node still practises"))
         .otherwiseEmpty()
         .onComplete(done -> vertx.cancelTimer(timer));
   }
