@@ -16,6 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
+import org.mesohub.http.Outflow;
 import org.mesohub.http.StallWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,6 +52,7 @@ final class Call {
   private final Vertx vertx;
   private final GrpcServerRequest<Buffer, Buffer> request;
   private final GrpcServerResponse<Buffer, Buffer> response;
+  private final Outflow outflow;
   private final GrpcMetrics metrics;
   private final String method;
   private final Principal principal;
@@ -79,6 +81,7 @@ final class Call {
     this.vertx = vertx;
     this.request = request;
     this.response = request.response();
+    this.outflow = new Outflow(response);
     this.metrics = metrics;
     this.method = method;
     this.principal = principal;
@@ -215,12 +218,12 @@ final class Call {
    * Whether the client reads more slowly than is written; {@link #onDrain} tells when it caught up.
    */
   boolean isFull() {
-    return response.writeQueueFull();
+    return outflow.isFull();
   }
 
   void onDrain(Runnable action) {
-    response.drainHandler(
-        drained -> {
+    outflow.onDrain(
+        () -> {
           stalls.end();
           action.run();
         });
@@ -251,7 +254,7 @@ final class Call {
   /** Sends one message; without effect once the call is done. */
   void write(Buffer message) {
     if (!done) {
-      response.write(message);
+      outflow.write(message);
     }
   }
 

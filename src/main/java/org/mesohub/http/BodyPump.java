@@ -22,6 +22,7 @@ final class BodyPump {
 
   private final HttpServerRequest request;
   private final HttpServerResponse response;
+  private final Outflow outflow;
   private final Pieces pieces;
   private final Runnable head;
   private final Consumer<Throwable> refuse;
@@ -47,6 +48,7 @@ final class BodyPump {
     this.stalls = new StallWatch(vertx, allowedMillis, this::cut);
     this.request = request;
     this.response = request.response();
+    this.outflow = new Outflow(response);
     this.pieces = pieces;
     this.head = head;
     this.refuse = refuse;
@@ -79,7 +81,7 @@ final class BodyPump {
     running = true;
     while (again && !done) {
       again = false;
-      if (begun && response.writeQueueFull()) {
+      if (begun && outflow.isFull()) {
         await();
       } else {
         pending = true;
@@ -99,8 +101,8 @@ final class BodyPump {
 
   private void await() {
     stalls.begin();
-    response.drainHandler(
-        drained -> {
+    outflow.onDrain(
+        () -> {
           stalls.end();
           run();
         });
@@ -126,7 +128,7 @@ final class BodyPump {
     }
     if (piece.length() > 0) {
       begin();
-      response.write(piece);
+      outflow.write(piece);
     }
     run();
   }
@@ -158,7 +160,7 @@ final class BodyPump {
   }
 
   private void breakOff() {
-    boolean unread = response.writeQueueFull();
+    boolean unread = outflow.isFull();
     response.reset();
     if (unread) {
       StallWatch.letGo(request.connection());

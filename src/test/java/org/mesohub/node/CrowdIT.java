@@ -120,11 +120,12 @@ class CrowdIT {
     }
   }
 
-  /** All would hold twice the heap if each had its few blocks. */
+  /** All would hold several times the heap if each had its few blocks. */
   @Test
   void objects_that_are_left_unread_hold_little_and_make_room_for_others() throws Exception {
     List<NodeFixture> clients = new ArrayList<>();
-    try (var process = new NodeProcess(folder.resolve("data"), "", "-XX:+ExitOnOutOfMemoryError")) {
+    try (var process =
+        new NodeProcess(folder.resolve("data"), "", "-Xmx256m", "-XX:+ExitOnOutOfMemoryError")) {
       var reader = new ObjectClient(new NodeFixture(process.port()));
       clients.add(reader.node());
       var bytes = new byte[OBJECT_BYTES];
