@@ -52,7 +52,8 @@ final class Processors {
   /** Words in brackets, to follow others, on the looks around a span of time; empty without any. */
   String between(long fromNanos, long toNanos) {
     Map.Entry<Long, Ticks> first = byNanos.floorEntry(fromNanos);
-    Map.Entry<Long, Ticks> last = byNanos.ceilingEntry(toNanos);
+    Map.Entry<Long, Ticks> later = byNanos.ceilingEntry(toNanos);
+    Map.Entry<Long, Ticks> last = later == null ? byNanos.lastEntry() : later;
     if (first == null || last == null || last.getValue().all == first.getValue().all) {
       return "";
     }
