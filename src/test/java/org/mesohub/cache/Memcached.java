@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,12 +78,44 @@ public final class Memcached implements AutoCloseable {
     }
   }
 
-  /** Stops or continues it, without ending it. */
-  public void signal(String name) throws Exception {
-    Process running = process;
-    if (running != null) {
-      new ProcessBuilder("kill", "-" + name, "" + running.pid()).start().waitFor();
+  /** Stops it without ending it; it answers nothing once this has returned. */
+  public void freeze() throws Exception {
+    signal("STOP");
+    // On Linux the thread that takes the signal stops the others, and they go on until it has run.
+    for (int i = 0; anyThreadRuns(); i++) {
+      if (i == 2_000) {
+        throw new IllegalStateException("memcached does not stop");
+      }
+      Thread.sleep(10);
     }
+  }
+
+  /** Lets it go on after {@link #freeze}. */
+  public void thaw() throws Exception {
+    signal("CONT");
+  }
+
+  private void signal(String name) throws Exception {
+    new ProcessBuilder("kill", "-" + name, "" + pid()).start().waitFor();
+  }
+
+  private boolean anyThreadRuns() throws IOException {
+    Path threads = Path.of("/proc", "" + pid(), "task");
+    if (!Files.isDirectory(threads)) {
+      return false;
+    }
+    try (DirectoryStream<Path> all = Files.newDirectoryStream(threads)) {
+      for (Path thread : all) {
+        if (!Files.readString(thread.resolve("status")).contains("State:\tT")) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  private long pid() {
+    return Objects.requireNonNull(process, "memcached is not started").pid();
   }
 
   @Override

@@ -85,7 +85,7 @@ class MemcachedPartsIT extends PartStoreContract {
       assertThat(kept(store, "a", new byte[] {1})).containsExactly(1);
       for (boolean hangs : new boolean[] {false, true}) {
         if (hangs) {
-          fragile.signal("STOP");
+          fragile.freeze();
         } else {
           fragile.kill();
         }
@@ -93,7 +93,7 @@ class MemcachedPartsIT extends PartStoreContract {
           assertThat(await(store.get("a"))).isNull();
         }
         if (hangs) {
-          fragile.signal("CONT");
+          fragile.thaw();
         } else {
           fragile.start();
         }
@@ -107,13 +107,13 @@ class MemcachedPartsIT extends PartStoreContract {
     try (Memcached hanging = Memcached.start(64)) {
       PartStore store = store(hanging.port());
       assertThat(kept(store, "a", new byte[] {1})).containsExactly(1);
-      hanging.signal("STOP");
+      hanging.freeze();
       List<Future<Void>> puts = new ArrayList<>();
       for (int i = 0; i < 100; i++) {
         puts.add(store.put("big." + i, new byte[PartStore.PART_BYTES_MAX]));
       }
       long givenUp = puts.stream().filter(Future::isComplete).count();
-      hanging.signal("CONT");
+      hanging.thaw();
       assertThat(givenUp).isGreaterThan(80);
       assertThat(kept(store, "b", new byte[] {2})).containsExactly(2);
     }

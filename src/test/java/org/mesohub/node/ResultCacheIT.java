@@ -131,8 +131,8 @@ class ResultCacheIT {
     switch (step) {
       case 80 -> memcached.kill();
       case 110 -> memcached.start();
-      case 150 -> memcached.signal("STOP");
-      case 170 -> memcached.signal("CONT");
+      case 150 -> memcached.freeze();
+      case 170 -> memcached.thaw();
       default -> {}
     }
   }
