@@ -22,17 +22,14 @@ import org.mesohub.segment.Batches;
  */
 public final class KnownKeys {
   /**
-   * Hashes of a day, never 0, in an open hash table at most half full. They have 32 bits: in a day
-   * of a million keys one new key in 4,000 is taken for a known one, and looked for in vain.
+   * Hashes of a day. They have 32 bits: in a day of a million keys one new key in 4,000 is taken
+   * for a known one, and looked for in vain.
    */
   private static final class OfDay {
-    static final int TABLE_MIN = 32;
-
     long version;
-    int count;
-    int[] table = new int[TABLE_MIN];
+    KeyHashes hashes = new KeyHashes();
 
-    /** Keys up to this time need not be in the table; Long.MIN_VALUE when all are. */
+    /** Keys up to this time need no hash; Long.MIN_VALUE when all have one. */
     long horizonMicros;
 
     /** No key is later. */
@@ -46,45 +43,8 @@ public final class KnownKeys {
 
     /** Makes room: all that is known so far goes behind the horizon. */
     void shed() {
-      table = new int[TABLE_MIN];
-      count = 0;
+      hashes = new KeyHashes();
       horizonMicros = latestMicros;
-    }
-
-    /** Keys there is room for: what counts, as many days may have a key or two. */
-    int room() {
-      return table.length / 2;
-    }
-
-    boolean has(int hash) {
-      for (int at = hash & (table.length - 1); table[at] != 0; at = (at + 1) & (table.length - 1)) {
-        if (table[at] == hash) {
-          return true;
-        }
-      }
-      return false;
-    }
-
-    void add(int hash) {
-      if (2 * count >= table.length) {
-        int[] old = table;
-        table = new int[2 * old.length];
-        count = 0;
-        for (int known : old) {
-          if (known != 0) {
-            add(known);
-          }
-        }
-      }
-      int at = hash & (table.length - 1);
-      while (table[at] != 0) {
-        if (table[at] == hash) {
-          return;
-        }
-        at = (at + 1) & (table.length - 1);
-      }
-      table[at] = hash;
-      count++;
     }
   }
 
@@ -137,7 +97,7 @@ public final class KnownKeys {
       for (; row < end; row++) {
         if (time[row] <= known.horizonMicros
             || (time[row] <= known.latestMicros
-                && known.has(hash(rows.stationAt(row), time[row])))) {
+                && known.hashes.has(hash(rows.stationAt(row), time[row])))) {
           picks[picked++] = row;
         }
       }
@@ -156,13 +116,13 @@ public final class KnownKeys {
               if (known != null
                   && known.version == basis.dayVersion(day)
                   && after.dayVersion(day) == commit) {
-                int before = known.room();
+                int before = known.hashes.room();
                 for (int i = 0; i < added.count(); i++) {
-                  known.add(fold(added.hash(i)));
+                  known.hashes.add(fold(added.hash(i)));
                 }
                 known.latestMicros = Math.max(known.latestMicros, added.latestMicros());
                 known.version = commit;
-                keys += known.room() - before;
+                keys += known.hashes.room() - before;
               }
             });
     trim();
@@ -191,14 +151,14 @@ public final class KnownKeys {
       known = whole == null ? known : whole;
     }
     days.put(day.epochDay(), known);
-    keys += known.room();
+    keys += known.hashes.room();
     return known;
   }
 
   /** Takes out what is known of a day, or what was learned of it if that is worth more. */
   private @Nullable OfDay best(Day day) {
     OfDay known = days.remove(day.epochDay());
-    keys -= known == null ? 0 : known.room();
+    keys -= known == null ? 0 : known.hashes.room();
     Learned news = learned.get();
     if (news == null || news.epochDay != day.epochDay()) {
       return known;
@@ -243,7 +203,7 @@ public final class KnownKeys {
             day,
             known.version,
             (station, time) -> {
-              known.add(hash(station, time));
+              known.hashes.add(hash(station, time));
               known.latestMicros = Math.max(known.latestMicros, time);
               return --left[0] >= 0;
             });
@@ -260,15 +220,15 @@ public final class KnownKeys {
     var oldest = days.values().iterator();
     while (keys > keysMax && oldest.hasNext()) {
       OfDay day = oldest.next();
-      if (day.table.length > OfDay.TABLE_MIN) {
-        keys -= day.room();
+      if (day.hashes.hasGrown()) {
+        keys -= day.hashes.room();
         day.shed();
-        keys += day.room();
+        keys += day.hashes.room();
       }
     }
     oldest = days.values().iterator();
     while (keys > keysMax && oldest.hasNext()) {
-      keys -= oldest.next().room();
+      keys -= oldest.next().hashes.room();
       oldest.remove();
     }
   }
