@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -36,6 +37,7 @@ final class LocalBackups implements Backups {
 
   private final Parts parts;
   private final AtomicInteger copies = new AtomicInteger();
+  private final LongAdder givenBytes = new LongAdder();
   private final AtomicBoolean restoring = new AtomicBoolean();
 
   LocalBackups(
@@ -51,6 +53,20 @@ final class LocalBackups implements Backups {
     this.parts =
         new Parts(
             vertx, catalogue, chunks, store, leases, pins, ingest.committer(), space, featureLevel);
+  }
+
+  /** Copies that are being made. */
+  int copies() {
+    return copies.get();
+  }
+
+  /** Bytes of chunks that were read for copies so far. */
+  long givenBytes() {
+    return givenBytes.sum();
+  }
+
+  boolean isRestoring() {
+    return restoring.get();
   }
 
   @Override
@@ -80,6 +96,7 @@ final class LocalBackups implements Backups {
                     pinned.state(),
                     parts.chunks,
                     parts.store,
+                    givenBytes::add,
                     () -> {
                       pinned.pin().close();
                       copies.decrementAndGet();

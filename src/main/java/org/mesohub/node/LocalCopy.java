@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Backups;
@@ -24,6 +25,7 @@ final class LocalCopy implements Backups.Copy {
   private final byte[] catalogue;
   private final Map<ChunkId, Integer> chunks;
   private final ChunkStore store;
+  private final IntConsumer given;
   private final Runnable unpin;
   private final AtomicBoolean open = new AtomicBoolean(true);
 
@@ -32,11 +34,13 @@ final class LocalCopy implements Backups.Copy {
       byte[] catalogue,
       Map<ChunkId, Integer> chunks,
       ChunkStore store,
+      IntConsumer given,
       Runnable unpin) {
     this.header = header;
     this.catalogue = catalogue;
     this.chunks = chunks;
     this.store = store;
+    this.given = given;
     this.unpin = unpin;
   }
 
@@ -51,10 +55,15 @@ final class LocalCopy implements Backups.Copy {
   /**
    * Reads every manifest; blocks.
    *
+   * @param given told the bytes of each chunk that is read
    * @param unpin run once when the copy is closed
    */
   static LocalCopy of(
-      CatalogueState state, ChunkSource manifests, ChunkStore store, Runnable unpin) {
+      CatalogueState state,
+      ChunkSource manifests,
+      ChunkStore store,
+      IntConsumer given,
+      Runnable unpin) {
     byte[] catalogue = Snapshots.encode(state.withRegisters(state.registers().only(OF_ROWS)));
     if (catalogue.length > Restores.BYTES_MAX) {
       throw new ApiException(
@@ -78,7 +87,7 @@ final class LocalCopy implements Backups.Copy {
             chunks.size(),
             chunks.values().stream().mapToLong(Integer::longValue).sum(),
             ChunkId.of(catalogue));
-    return new LocalCopy(header, catalogue, Map.copyOf(chunks), store, unpin);
+    return new LocalCopy(header, catalogue, Map.copyOf(chunks), store, given, unpin);
   }
 
   @Override
@@ -99,9 +108,14 @@ final class LocalCopy implements Backups.Copy {
   @Override
   public Future<byte[]> chunk(ChunkId id) {
     return chunks.containsKey(id)
-        ? LocalNode.told(store.get(id))
+        ? LocalNode.told(store.get(id)).map(this::counted)
         : Future.failedFuture(
             new ApiException(Reason.INVALID, "chunk " + id + " is none of this copy"));
+  }
+
+  private byte[] counted(byte[] chunk) {
+    given.accept(chunk.length);
+    return chunk;
   }
 
   @Override

@@ -262,8 +262,10 @@ public final class Node {
             ? new Scrub(own, id -> Future.succeededFuture(false), () -> {})
             : new Scrub(own, among::heal, among::removeSurplus);
     scrub.start();
+    var backups =
+        new LocalBackups(vertx, catalogue, chunks, stored, leases, pins, ingest, space, level);
     var metrics = new NodeMetrics(registry);
-    metrics.node(started(raft).log(), room, upkeep, scrub);
+    metrics.node(started(raft).log(), room, upkeep, scrub, backups);
     if (among != null) {
       among.measure(metrics, started(bus).watchdog());
       among.nameCluster(catalogue, identity.clusterId());
@@ -286,8 +288,7 @@ public final class Node {
                 among == null
                     ? LocalNode.Place.alone(identity.nodeId(), config.nodeNumber())
                     : among.place(),
-                new LocalBackups(
-                    vertx, catalogue, chunks, stored, leases, pins, ingest, space, level),
+                backups,
                 objects,
                 networks,
                 room::usedBytes),

@@ -49,11 +49,12 @@ final class NodeMetrics {
   }
 
   /** Every node's own. */
-  void node(RatisLog log, LocalRoom room, Upkeep upkeep, Scrub scrub) {
+  void node(RatisLog log, LocalRoom room, Upkeep upkeep, Scrub scrub, LocalBackups backups) {
     log(log);
     room(room);
     upkeep(upkeep);
     scrub(scrub);
+    backups(backups);
   }
 
   private void log(RatisLog log) {
@@ -85,6 +86,12 @@ final class NodeMetrics {
     counter("mesohub.scrub.bytes", scrub, s -> s.total().bytes());
     counter("mesohub.scrub.corrupt", scrub, s -> s.total().corrupt());
     counter("mesohub.scrub.healed", scrub, s -> s.total().healed());
+  }
+
+  private void backups(LocalBackups backups) {
+    gauge("mesohub.backup.running", backups, LocalBackups::copies);
+    counter("mesohub.backup.bytes", backups, LocalBackups::givenBytes);
+    gauge("mesohub.restore.running", backups, b -> b.isRestoring() ? 1 : 0);
   }
 
   /** Answers that are shared and kept. */

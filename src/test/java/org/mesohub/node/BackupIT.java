@@ -370,6 +370,38 @@ class BackupIT {
   }
 
   @Test
+  void metrics_tell_of_a_backup_while_it_is_made() throws Exception {
+    fill();
+    var copy = node.talk(BackupServiceGrpcClient.Backup);
+    copy.send(begin());
+    assertThat(copy.next().hasHeader()).isTrue();
+    assertThat(copy.next().hasCatalogue()).isTrue();
+    ByteString id = copy.next().getIds().getIds(0);
+    copy.send(BackupRequest.newBuilder().setWant(BackupWant.newBuilder().addIds(id)).build());
+    int bytes = copy.next().getChunk().getData().size();
+
+    assertThat(node.page("/metrics"))
+        .contains("mesohub_backup_running 1.0", "mesohub_backup_bytes_total " + bytes + ".0");
+    copy.end();
+    awaitMetric(node, "mesohub_backup_running 0.0");
+  }
+
+  @Test
+  void metrics_tell_of_a_restore_while_it_is_made() throws Exception {
+    fill();
+    var restore = other.talk(BackupServiceGrpcClient.Restore);
+    restore.send(messages().get(0));
+
+    awaitMetric(other, "mesohub_restore_running 1.0");
+    restore.cancel();
+    awaitMetric(other, "mesohub_restore_running 0.0");
+  }
+
+  private static void awaitMetric(NodeFixture at, String line) throws InterruptedException {
+    NodeFixture.eventually(line, () -> assertThat(at.page("/metrics")).contains(line));
+  }
+
+  @Test
   void an_empty_cluster_is_copied_too() {
     assertThat(run(node, "backup", backup())).as(err.toString()).isZero();
     assertThat(run(other, "restore", backup())).as(err.toString()).isZero();

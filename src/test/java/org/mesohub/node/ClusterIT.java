@@ -9,10 +9,6 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -171,12 +167,12 @@ class ClusterIT {
         });
     for (NodeFixture node : nodes) {
       assertThat(run(node, "get", "--rejects")).contains(bad.getPutId()).contains("wrong");
-      var page = new JsonObject(page(node, "/pages/cluster"));
+      var page = new JsonObject(node.page("/pages/cluster"));
       assertThat(page.getString("leader")).isEqualTo(leader().status().getNode());
       assertThat(page.getJsonArray("members"))
           .hasSize(3)
           .allMatch(member -> ((JsonObject) member).getBoolean("reachable"));
-      assertThat(page(node, "/pages/holdings")).contains("wrong");
+      assertThat(node.page("/pages/holdings")).contains("wrong");
     }
     for (NodeFixture node : nodes) { // the last copy may be left to repair
       eventually(
@@ -198,7 +194,7 @@ class ClusterIT {
           assertThat(run(before, "status")).contains("node3").doesNotContain("?");
           return true;
         });
-    String metrics = page(before, "/metrics");
+    String metrics = before.page("/metrics");
     assertThat(metrics)
         .contains("mesohub_raft_voters 3.0")
         .contains("mesohub_scrub_rounds_total 1.0")
@@ -209,18 +205,9 @@ class ClusterIT {
     eventually(
         "every chunk where it belongs",
         () -> {
-          assertThat(page(leader, "/metrics")).contains("mesohub_repair_whole 1.0");
+          assertThat(leader.page("/metrics")).contains("mesohub_repair_whole 1.0");
           return true;
         });
-  }
-
-  private static String page(NodeFixture node, String path) {
-    HttpRequest ask =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.port() + path)).build();
-    return HttpClient.newHttpClient()
-        .sendAsync(ask, HttpResponse.BodyHandlers.ofString())
-        .join()
-        .body();
   }
 
   @Test
@@ -277,7 +264,7 @@ class ClusterIT {
     assertThat(leader().rows(everything())).isNotEqualTo(rows);
     for (NodeFixture node : running) {
       assertThat(node.status().getLeader()).isEqualTo(leader().status().getNode());
-      assertThat(page(node, "/erddap/tabledap/observations.csv0?station,time").lines())
+      assertThat(node.page("/erddap/tabledap/observations.csv0?station,time").lines())
           .hasSize(1_500);
     }
   }

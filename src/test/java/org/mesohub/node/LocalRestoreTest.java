@@ -63,7 +63,8 @@ class LocalRestoreTest {
           IntStream.range(0, 30_000)
               .mapToObj(i -> new Row("S" + i % 100, i / 100, random.nextInt()))
               .toArray(Row[]::new));
-      LocalCopy copy = LocalCopy.of(from.catalogue.state(), from.chunks, from, () -> {});
+      LocalCopy copy =
+          LocalCopy.of(from.catalogue.state(), from.chunks, from, bytes -> {}, () -> {});
       assertThat(copy.chunks()).isNotEmpty();
       var parts =
           new LocalBackups.Parts(

@@ -14,7 +14,11 @@ import io.vertx.grpc.common.GrpcHeaderNames;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URLDecoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -328,6 +332,16 @@ final class NodeFixture implements AutoCloseable {
 
   int port() {
     return port;
+  }
+
+  /** The body of the answer to a GET over plain HTTP. */
+  String page(String path) {
+    HttpRequest ask =
+        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + path)).build();
+    return HttpClient.newHttpClient()
+        .sendAsync(ask, HttpResponse.BodyHandlers.ofString())
+        .join()
+        .body();
   }
 
   static <T> T await(Future<T> future) {

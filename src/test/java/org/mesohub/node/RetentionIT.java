@@ -3,10 +3,6 @@ package org.mesohub.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.node.NodeFixture.eventually;
 
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,13 +66,13 @@ class RetentionIT {
     String stations = "/v2/stations/metadata";
     try (var node = new NodeFixture(config(), clock::get)) {
       node.put(file(TEN_OCLOCK, 1));
-      assertThat(get(node, stations)).contains("\"S0\"");
+      assertThat(node.page(stations)).contains("\"S0\"");
       clock.addAndGet(3 * DAY);
       eventually(
           "the old day's end",
           () -> {
-            get(node, "/health/ready"); // writes the time into the log
-            assertThat(get(node, stations)).doesNotContain("\"S0\"");
+            node.page("/health/ready"); // writes the time into the log
+            assertThat(node.page(stations)).doesNotContain("\"S0\"");
             return true;
           });
     }
@@ -118,18 +114,9 @@ class RetentionIT {
     return OracleWorld.file(List.of("TMPF"), rows);
   }
 
-  private static String get(NodeFixture node, String path) {
-    var request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.port() + path)).build();
-    return HttpClient.newHttpClient()
-        .sendAsync(request, HttpResponse.BodyHandlers.ofString())
-        .join()
-        .body();
-  }
-
   /** A counter of the node's background work. */
   private static double counted(NodeFixture node, String what) {
-    return get(node, "/metrics")
+    return node.page("/metrics")
         .lines()
         .filter(line -> line.startsWith("mesohub_upkeep_" + what + "_total"))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
