@@ -79,6 +79,7 @@ final class ClusterInfo implements ClusterApi, PeerNode, AutoCloseable {
   private final LongSupplier clockMicros;
   private volatile Supplier<Future<Void>> preparing = Future::succeededFuture;
   private final PeerClocks clocks = new PeerClocks();
+  private final Successors successors = new Successors();
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
   private final long startedNanos = System.nanoTime();
   private final long timer;
@@ -132,6 +133,7 @@ final class ClusterInfo implements ClusterApi, PeerNode, AutoCloseable {
         .onSuccess(
             info -> {
               answers.put(id, new Answer(info, System.nanoTime()));
+              successors.answered(id, System.nanoTime());
               membership.levels().told(id, info.featureLevel());
               clocks.answered(id, asked, clockMicros.getAsLong(), info.timeMicros());
             });
@@ -196,8 +198,13 @@ final class ClusterInfo implements ClusterApi, PeerNode, AutoCloseable {
     return (System.nanoTime() - startedNanos) / 1_000_000_000;
   }
 
+  /** See {@link Successors#passedOver}. */
+  List<Set<String>> passedOver(Set<String> incomplete) {
+    return successors.passedOver(justStarted(), incomplete, System.nanoTime());
+  }
+
   /** Members that have not run for a minute yet. */
-  Set<String> justStarted() {
+  private Set<String> justStarted() {
     return answers.entrySet().stream()
         .filter(answer -> answer.getValue().info.uptimeSeconds() < WARM_S)
         .map(Map.Entry::getKey)

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -12,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.bus.BusWatchdog;
 import org.mesohub.catalog.CatalogueState;
@@ -373,14 +371,9 @@ final class ClusterSide implements AutoCloseable {
   /** Lets another node lead, if this one does; within some seconds. */
   Future<@Nullable Void> handOver() {
     RaftAdmin admin = log.admin();
-    // One that lacks chunks would have to fetch them while puts wait, and one that has just started
-    // to compile its code.
-    Set<String> incomplete = repair.incomplete();
-    Set<String> unready = new HashSet<>(info.justStarted());
-    unready.addAll(incomplete);
     return Future.fromCompletionStage(
         admin.handOver(
-            Stream.of(unready, incomplete)
+            info.passedOver(repair.incomplete()).stream()
                 .filter(admin::hasSuccessor)
                 .findFirst()
                 .orElse(Set.of())));
