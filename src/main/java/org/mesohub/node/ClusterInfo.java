@@ -39,7 +39,7 @@ final class ClusterInfo implements ClusterApi, PeerNode, AutoCloseable {
   static final long ANSWER_MS = 1_000;
 
   /** A member that has not answered for this long counts as not reachable, milliseconds. */
-  private static final long SILENCE_MS_MAX = 3_000;
+  static final long SILENCE_MS_MAX = 3_000;
 
   /**
    * A member that has not answered for this long holds back no collection: what it still reads may

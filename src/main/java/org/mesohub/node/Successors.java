@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
  * repair has noticed yet or not. Thread-safe.
  */
 final class Successors {
-  /** A member that did not answer for this long was away, nanoseconds. */
-  private static final long AWAY_NANOS = 3_000_000_000L;
+  /** A member that was not reachable was away, nanoseconds. */
+  private static final long AWAY_NANOS = ClusterInfo.SILENCE_MS_MAX * 1_000_000;
 
   /** So long after its return it counts as any other, nanoseconds. */
   private static final long SETTLED_NANOS = 60_000_000_000L;
