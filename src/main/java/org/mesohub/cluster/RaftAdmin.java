@@ -45,6 +45,11 @@ public final class RaftAdmin {
   /** A successor that is not elected by then is not waited for. */
   private static final long HAND_OVER_MS = 1_000;
 
+  /** A leader that was just elected waits so long for its first entry before it hands over. */
+  private static final long READY_MS = 2_000;
+
+  private static final long READY_POLL_MS = 5;
+
   /** A successor that is not prepared by then leads all the same. */
   private static final long PREPARE_MS = 6_000;
 
@@ -203,7 +208,7 @@ public final class RaftAdmin {
 
   /**
    * Gives the leadership to the contact member that is furthest, if this node has it; completes
-   * within about a second, whether that worked or not. Blocks nothing.
+   * within some seconds, whether that worked or not. Blocks nothing.
    */
   public CompletableFuture<Void> handOver() {
     return handOver(Set.of());
@@ -220,6 +225,23 @@ public final class RaftAdmin {
    * @param but ids of these
    */
   public CompletableFuture<Void> handOver(Set<String> but) {
+    return ready(READY_MS).thenCompose(ready -> handOverNow(but));
+  }
+
+  /**
+   * Completes when this node is no leader that has its first entry yet to apply: Ratis lets no such
+   * one give way, and it does not know who answers.
+   */
+  private CompletableFuture<Void> ready(long withinMillis) {
+    if (withinMillis <= 0 || !division.getInfo().isLeader() || division.getInfo().isLeaderReady()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return new CompletableFuture<Long>()
+        .completeOnTimeout(withinMillis - READY_POLL_MS, READY_POLL_MS, TimeUnit.MILLISECONDS)
+        .thenCompose(this::ready);
+  }
+
+  private CompletableFuture<Void> handOverNow(Set<String> but) {
     Optional<RaftPeerId> successor = successor(but);
     if (successor.isEmpty()) {
       return CompletableFuture.completedFuture(null);

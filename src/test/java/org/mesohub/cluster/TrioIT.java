@@ -230,6 +230,40 @@ class TrioIT {
   }
 
   @Test
+  void a_leader_that_is_not_ready_yet_hands_over_once_it_is() throws Exception {
+    try (Trio trio = trio()) {
+      Trio.Node old = trio.awaitLeader();
+      Trio.Node slow = others(trio, old).get(0);
+      try {
+        trio.nodes.values().stream()
+            .filter(node -> node != slow)
+            .forEach(node -> node.machine.release.countDown());
+        trio.submit(LedgerMachine.STALL);
+        slow.machine.stalled.await();
+        old.log.admin().transfer(slow.id).get(60, TimeUnit.SECONDS);
+        assertThat(slow.log.status().isLeader()).isTrue();
+        assertThat(slow.log.reign()).isZero();
+
+        var readyWhenAsked = new CompletableFuture<Boolean>();
+        slow.log
+            .admin()
+            .prepareBy(
+                id -> {
+                  readyWhenAsked.complete(slow.log.reign() > 0);
+                  return readyWhenAsked;
+                });
+        CompletableFuture<Void> handedOver = slow.log.admin().handOver();
+        slow.machine.release.countDown();
+        handedOver.get(60, TimeUnit.SECONDS);
+        assertThat(readyWhenAsked).isCompletedWithValue(true);
+        trio.awaitLeaderOtherThan(slow.id);
+      } finally {
+        slow.machine.release.countDown();
+      }
+    }
+  }
+
+  @Test
   void aNodeThatIsNoContactLeadsOnlyWhileNoOtherCan() throws Exception {
     List<Voter> voters =
         List.of(new Voter("n1", true), new Voter("n2", false), new Voter("n3", false));
