@@ -211,7 +211,7 @@ public final class RaftAdmin {
    * within some seconds, whether that worked or not. Blocks nothing.
    */
   public CompletableFuture<Void> handOver() {
-    return handOver(Set.of());
+    return handOver(List.of(Set.of()));
   }
 
   /** Whether there is a node to hand the leadership over to, beside some. */
@@ -222,27 +222,15 @@ public final class RaftAdmin {
   /**
    * The same to none of some nodes.
    *
-   * @param but ids of these
+   * @param passedOver sets of their ids; the first one counts that leaves a successor
    */
-  public CompletableFuture<Void> handOver(Set<String> but) {
-    return ready(READY_MS).thenCompose(ready -> handOverNow(but));
+  public CompletableFuture<Void> handOver(List<Set<String>> passedOver) {
+    return ready(READY_MS).thenCompose(ready -> handOverNow(passedOver));
   }
 
-  /**
-   * Completes when this node is no leader that has its first entry yet to apply: Ratis lets no such
-   * one give way, and it does not know who answers.
-   */
-  private CompletableFuture<Void> ready(long withinMillis) {
-    if (withinMillis <= 0 || !division.getInfo().isLeader() || division.getInfo().isLeaderReady()) {
-      return CompletableFuture.completedFuture(null);
-    }
-    return new CompletableFuture<Long>()
-        .completeOnTimeout(withinMillis - READY_POLL_MS, READY_POLL_MS, TimeUnit.MILLISECONDS)
-        .thenCompose(this::ready);
-  }
-
-  private CompletableFuture<Void> handOverNow(Set<String> but) {
-    Optional<RaftPeerId> successor = successor(but);
+  private CompletableFuture<Void> handOverNow(List<Set<String>> passedOver) {
+    Optional<RaftPeerId> successor =
+        passedOver.stream().flatMap(but -> successor(but).stream()).findFirst();
     if (successor.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
@@ -263,6 +251,10 @@ public final class RaftAdmin {
    * when this node does not lead, or nobody took over in about a second.
    */
   public CompletableFuture<Void> transfer(String nodeId) {
+    return ready(READY_MS).thenCompose(ready -> transferNow(nodeId));
+  }
+
+  private CompletableFuture<Void> transferNow(String nodeId) {
     Optional<RaftPeerId> to =
         nodeId.isEmpty() ? successor(Set.of()) : Optional.of(RaftPeerId.valueOf(nodeId));
     return to.map(this::transfer)
@@ -298,6 +290,19 @@ public final class RaftAdmin {
    */
   public void prepareBy(Function<String, CompletableFuture<?>> work) {
     preparing = work;
+  }
+
+  /**
+   * Waits while this node is a leader that has not applied its first entry: Ratis refuses a
+   * transfer then, and takes all followers for heard of.
+   */
+  private CompletableFuture<Void> ready(long withinMillis) {
+    if (withinMillis <= 0 || !division.getInfo().isLeader() || division.getInfo().isLeaderReady()) {
+      return CompletableFuture.completedFuture(null);
+    }
+    return new CompletableFuture<Long>()
+        .completeOnTimeout(withinMillis - READY_POLL_MS, READY_POLL_MS, TimeUnit.MILLISECONDS)
+        .thenCompose(this::ready);
   }
 
   private CompletableFuture<Void> transfer(RaftPeerId to) {

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,7 +19,6 @@ import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.CatalogueMachine;
 import org.mesohub.cluster.LeaderChange;
-import org.mesohub.cluster.RaftAdmin;
 import org.mesohub.cluster.RatisLog;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.GrpcMetrics;
@@ -370,13 +370,9 @@ final class ClusterSide implements AutoCloseable {
 
   /** Lets another node lead, if this one does; within some seconds. */
   Future<@Nullable Void> handOver() {
-    RaftAdmin admin = log.admin();
-    return Future.fromCompletionStage(
-        admin.handOver(
-            info.passedOver(repair.incomplete()).stream()
-                .filter(admin::hasSuccessor)
-                .findFirst()
-                .orElse(Set.of())));
+    List<Set<String>> passedOver = new ArrayList<>(info.passedOver(repair.incomplete()));
+    passedOver.add(Set.of());
+    return Future.fromCompletionStage(log.admin().handOver(passedOver));
   }
 
   @Override

@@ -166,7 +166,7 @@ final class MemberKeeper implements AutoCloseable {
     if (id.equals(membership.now().selfId())) {
       if (System.nanoTime() - handedOverNanos > HAND_OVER_PAUSE_NANOS) {
         LOG.info("this node is to be taken out: another one leads first");
-        await(log.admin().handOver(membership.now().leaving()));
+        await(log.admin().handOver(List.of(membership.now().leaving())));
         handedOverNanos = System.nanoTime();
       }
       return;

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -17,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.cluster.LogException.Reason;
 import org.mesohub.cluster.RaftConfig.Voter;
 
@@ -229,8 +232,9 @@ class TrioIT {
     }
   }
 
-  @Test
-  void a_leader_that_is_not_ready_yet_hands_over_once_it_is() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_leader_that_is_not_ready_yet_hands_over_once_it_is(boolean asked) throws Exception {
     try (Trio trio = trio()) {
       Trio.Node old = trio.awaitLeader();
       Trio.Node slow = others(trio, old).get(0);
@@ -239,7 +243,7 @@ class TrioIT {
             .filter(node -> node != slow)
             .forEach(node -> node.machine.release.countDown());
         trio.submit(LedgerMachine.STALL);
-        slow.machine.stalled.await();
+        assertThat(slow.machine.stalled.await(60, TimeUnit.SECONDS)).isTrue();
         old.log.admin().transfer(slow.id).get(60, TimeUnit.SECONDS);
         assertThat(slow.log.status().isLeader()).isTrue();
         assertThat(slow.log.reign()).isZero();
@@ -252,7 +256,8 @@ class TrioIT {
                   readyWhenAsked.complete(slow.log.reign() > 0);
                   return readyWhenAsked;
                 });
-        CompletableFuture<Void> handedOver = slow.log.admin().handOver();
+        CompletableFuture<Void> handedOver =
+            asked ? slow.log.admin().transfer("") : slow.log.admin().handOver();
         slow.machine.release.countDown();
         handedOver.get(60, TimeUnit.SECONDS);
         assertThat(readyWhenAsked).isCompletedWithValue(true);
@@ -260,6 +265,21 @@ class TrioIT {
       } finally {
         slow.machine.release.countDown();
       }
+    }
+  }
+
+  @Test
+  void the_successor_is_of_the_first_choice_that_leaves_one() throws Exception {
+    try (Trio trio = trio()) {
+      Trio.Node old = trio.awaitLeader();
+      trio.submit("before");
+      String first = others(trio, old).get(0).id;
+      String second = others(trio, old).get(1).id;
+      old.log
+          .admin()
+          .handOver(List.of(Set.of(first, second), Set.of(first), Set.of(second)))
+          .get(60, TimeUnit.SECONDS);
+      assertThat(trio.awaitLeaderOtherThan(old.id).id).isEqualTo(second);
     }
   }
 
