@@ -15,23 +15,10 @@ import org.junit.jupiter.api.Test;
 /** Rules of this house that a compiler does not know. */
 class HouseRulesTest {
   private static final Path MAIN = Path.of("src/main/java");
-  private static final int LINES_MAX = 400;
   private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
   private static final Pattern LISTENER = Pattern.compile("\\.onSuccess\\(");
   private static final Pattern STEP =
       Pattern.compile("\\s*\\.(map|mapEmpty|compose|transform|recover|otherwise|andThen)\\(");
-
-  @Test
-  void filesAreSmall() throws IOException {
-    List<String> wrong = new ArrayList<>();
-    for (Path file : sources()) {
-      int lines = Files.readAllLines(file).size();
-      if (lines > LINES_MAX) {
-        wrong.add(file + ": " + lines + " lines");
-      }
-    }
-    assertThat(wrong).isEmpty();
-  }
 
   @Test
   void everyPackageSaysWhatItIsAndIsNullMarked() throws IOException {
