@@ -125,6 +125,7 @@ public final class Node {
             node.startBus().compose(started -> node.startLog()))
         .compose(ignored -> node.claim())
         .compose(ignored -> node.emptySpill())
+        .compose(ignored -> node.restrictFolders())
         .compose(ignored -> node.startService())
         .map(ignored -> node)
         .recover(failure -> node.close().transform(closed -> Future.failedFuture(failure)));
@@ -182,6 +183,14 @@ public final class Node {
 
   private Future<?> emptySpill() {
     return vertx.executeBlocking(() -> Ingest.emptyFolder(config.data().resolve("spill")));
+  }
+
+  private Future<?> restrictFolders() {
+    return vertx.executeBlocking(
+        () -> {
+          FolderPermissions.restrict(config.data());
+          return null;
+        });
   }
 
   private Future<?> startService() {

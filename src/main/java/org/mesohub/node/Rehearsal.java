@@ -13,9 +13,12 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.mesohub.api.Right;
 import org.mesohub.config.History;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
@@ -59,6 +62,11 @@ final class Rehearsal {
   private static final List<Column> COLUMNS = VariableDictionary.mesowest().subList(0, 3);
 
   private static final NodeConfig.Cluster ALONE = NodeConfig.Cluster.alone("rehearsal");
+
+  /** Other local users can reach the port, and must not use it to write into the data folder. */
+  private static final NodeConfig.Token TOKEN =
+      new NodeConfig.Token(
+          "rehearsal", UUID.randomUUID().toString(), Set.of(Right.READ, Right.PUT));
 
   private final GrpcClient client;
   private final SocketAddress node;
@@ -119,7 +127,7 @@ final class Rehearsal {
         null,
         null,
         null,
-        List.of(),
+        List.of(TOKEN),
         History.ALL,
         Long.MAX_VALUE,
         null,
@@ -178,6 +186,7 @@ final class Rehearsal {
         .request(node, method)
         .compose(
             request -> {
+              request.headers().set("authorization", "Bearer " + TOKEN.secret());
               messages.forEach(request::write);
               request.end();
               return request.response();

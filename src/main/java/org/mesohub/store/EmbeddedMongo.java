@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * A Mongo-wire engine in this process, on a loopback port, over one store file.
  *
  * <p>A write is acknowledged when it survives kill -9 and power loss. Methods block and may be
- * called from any thread that may block; none from an event loop. There is no authentication:
- * whoever may open loopback ports on this host may read and write.
+ * called from any thread that may block; none from an event loop. Clients log in with a secret that
+ * is new at each opening and that only {@link #connectionString} reveals.
  */
 public final class EmbeddedMongo implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(EmbeddedMongo.class);
@@ -162,9 +162,9 @@ public final class EmbeddedMongo implements AutoCloseable {
     return server.port();
   }
 
-  /** What a client connects with. */
+  /** What a client connects with. It holds the secret: never log or show it. */
   public String connectionString() {
-    return "mongodb://127.0.0.1:" + port() + "/?directConnection=true";
+    return server.connectionString();
   }
 
   /** The chunks of a database, without the way through the port. */

@@ -17,16 +17,29 @@ import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The loopback port of the embedded engine. */
+/** The loopback port of the embedded engine; it serves only clients that know its secret. */
 final class EngineServer implements AutoCloseable {
   /** Threads that decode, execute and encode commands. */
   private static final int THREADS = 2;
 
   /** How long close waits for those threads. */
   private static final int CLOSE_TIMEOUT_MS = 2_000;
+
+  /**
+   * Connections that have not logged in; one more closes the oldest. A driver keeps one or two of
+   * them to monitor the server, and reconnects.
+   */
+  static final int ANONYMOUS_MAX = 256;
+
+  private final EngineSecret secret = new EngineSecret();
+
+  /** Oldest first; guarded by itself. */
+  private final Set<Channel> anonymous = new LinkedHashSet<>();
 
   private final EventLoopGroup loops;
   private final Channel channel;
@@ -44,10 +57,12 @@ final class EngineServer implements AutoCloseable {
                 new ChannelInitializer<SocketChannel>() {
                   @Override
                   protected void initChannel(SocketChannel child) {
+                    admit(child);
                     child
                         .pipeline()
                         .addLast(new MongoWireReplyEncoder())
                         .addLast(new MongoWireMessageEncoder())
+                        .addLast(new EngineLogin(secret, () -> forget(child)))
                         .addLast(new MongoWireProtocolHandler())
                         .addLast(handlers.get());
                   }
@@ -66,6 +81,29 @@ final class EngineServer implements AutoCloseable {
           bound.cause());
     }
     channel = bound.channel();
+  }
+
+  private void admit(Channel child) {
+    synchronized (anonymous) {
+      if (anonymous.size() >= ANONYMOUS_MAX) {
+        Channel oldest = anonymous.iterator().next();
+        anonymous.remove(oldest);
+        oldest.close();
+      }
+      anonymous.add(child);
+    }
+    child.closeFuture().addListener(closed -> forget(child));
+  }
+
+  private void forget(Channel child) {
+    synchronized (anonymous) {
+      anonymous.remove(child);
+    }
+  }
+
+  /** The URI to connect with, secret included. */
+  String connectionString() {
+    return secret.connectionString(port());
   }
 
   /** Runs something on one of the threads. */

@@ -54,4 +54,11 @@ public record MongoOptions(
     String database = named.matches() ? named.group(1) : DATABASE;
     return new MongoOptions(connectionString, database, DEADLINE_MS, IN_FLIGHT_MAX, WAITING_MAX);
   }
+
+  /** Leaves out the connection string, which may hold a password. */
+  @Override
+  public String toString() {
+    return "MongoOptions[database=%s, deadlineMs=%d, inFlightMax=%d, waitingMax=%d]"
+        .formatted(database, deadlineMs, inFlightMax, waitingMax);
+  }
 }

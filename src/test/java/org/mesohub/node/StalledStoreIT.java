@@ -35,9 +35,14 @@ class StalledStoreIT {
                     """
                     data: %s
                     listen: 127.0.0.1:0
-                    mongo: mongodb://127.0.0.1:%d/mesohub
+                    mongo: %s
                     """
-                        .formatted(folder.resolve("node"), valve.port()),
+                        .formatted(
+                            folder.resolve("node"),
+                            store
+                                .connectionString()
+                                .replace(
+                                    ":" + store.port() + "/", ":" + valve.port() + "/mesohub")),
                     folder))) {
       var objects = new ObjectClient(node);
       objects.put("before", "", new byte[MIB]);

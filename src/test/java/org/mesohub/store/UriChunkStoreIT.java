@@ -13,7 +13,9 @@ class UriChunkStoreIT extends DatabaseContract {
   MongoOptions open() {
     engine = EmbeddedMongo.open(folder, 0);
     return MongoOptions.of(
-        "mongodb://127.0.0.1:" + engine.port() + "/weather?appName=mesohub&retryWrites=true");
+        engine
+            .connectionString()
+            .replace("/?directConnection=true", "/weather?appName=mesohub&retryWrites=true"));
   }
 
   @Override
