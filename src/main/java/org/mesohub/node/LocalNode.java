@@ -72,6 +72,15 @@ final class LocalNode implements NodeApi {
       NetworkRules networks,
       Supplier<Long> diskBytes) {
     private Parts reading(Retrieval other) {
+      return reading(other, objects);
+    }
+
+    /** Without the read barrier, for rows and for objects. */
+    private Parts stale() {
+      return reading(retrieval.asItIs(), objects.asItIs());
+    }
+
+    private Parts reading(Retrieval other, ObjectSide otherObjects) {
       return new Parts(
           vertx,
           catalogue,
@@ -86,7 +95,7 @@ final class LocalNode implements NodeApi {
           scrub,
           place,
           backups,
-          objects.asItIs(),
+          otherObjects,
           networks,
           diskBytes);
     }
@@ -276,9 +285,7 @@ final class LocalNode implements NodeApi {
   /** A leader asks the others all the same: it may have been one. */
   @Override
   public NodeApi allowing(Duration staleness) {
-    return parts.place.follows(staleness)
-        ? new LocalNode(parts.reading(parts.retrieval.asItIs()), self)
-        : this;
+    return parts.place.follows(staleness) ? new LocalNode(parts.stale(), self) : this;
   }
 
   @Override

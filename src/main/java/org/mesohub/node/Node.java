@@ -14,6 +14,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.CatalogueMachine;
@@ -87,6 +88,7 @@ public final class Node {
   private @Nullable Ingest ingest;
   private @Nullable Upkeep upkeep;
   private @Nullable Scrub scrub;
+  private @Nullable LocalNode api;
 
   private Node(NodeConfig config, Surroundings surroundings) {
     this.config = config;
@@ -306,6 +308,7 @@ public final class Node {
                 config.nodeNumber(),
                 Version.TEXT,
                 () -> ports.addresses(started(store))));
+    api = local;
     BooleanSupplier leads = () -> among == null || among.passesOn(machine.state());
     var commits = new OwnCommits(vertx, workers, catalogue, queries, pins, started(ingest), leads);
     var others =
@@ -321,6 +324,11 @@ public final class Node {
   /** Completes when its log or its store has stopped; with the store's reason if both have. */
   CompletableFuture<LogStop> stopped() {
     return started(store).stopped().applyToEither(started(raft).log().stopped(), stop -> stop);
+  }
+
+  /** What this node does for its clients, without other clusters. */
+  NodeApi api() {
+    return started(api);
   }
 
   /** The public port; 0 before it is open. */
