@@ -14,6 +14,7 @@ import org.mesohub.node.IdleMemory;
 import org.mesohub.node.Node;
 import org.mesohub.node.Supervisor;
 import org.mesohub.node.TrainingRun;
+import org.mesohub.node.oom.OutOfMemoryExit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
@@ -63,6 +64,7 @@ final class ServeCommand implements Callable<Integer> {
       return ExitCode.OK;
     }
     Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
+    OutOfMemoryExit.install(System.err);
     var supervisor = new Supervisor(settings);
     // From the beginning: a node can lead before it lets clients in.
     Runtime.getRuntime().addShutdownHook(new Thread(() -> close(supervisor), "shutdown"));

@@ -1,0 +1,131 @@
+package org.mesohub.node.oom;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+
+/**
+ * Halts the process on an {@link OutOfMemoryError}, whoever catches it. After one, any thread or
+ * future may be lost, and a node would look alive and answer nothing. What was acknowledged
+ * survives a halt as it does a kill.
+ *
+ * <ul>
+ *   <li>Heap and metaspace: the JVM exits before the error is thrown ({@link JvmExitFlag}).
+ *   <li>Direct memory: the JDK throws the error in Java code, which that flag does not cover
+ *       ({@link DirectMemoryWatch}).
+ *   <li>Any other kind, such as a thread that cannot be created: as soon as it is passed to a
+ *       logger, at any level, or ends a thread.
+ * </ul>
+ *
+ * Only {@code mesohub serve} installs this, so that nodes inside another program do not halt it.
+ */
+public final class OutOfMemoryExit {
+  /** The same as that of {@code -XX:+ExitOnOutOfMemoryError}. */
+  private static final int EXIT_CODE = 3;
+
+  /** Causes may form a cycle. */
+  private static final int CAUSES_MAX = 32;
+
+  /** Encoded beforehand: there may be no memory for it later. */
+  private static final byte[] LAST_LINE =
+      "ERROR OutOfMemoryError: the node exits so that its supervisor restarts it; give it more memory (-Xmx, -XX:MaxDirectMemorySize) or lower its limits\n"
+          .getBytes(StandardCharsets.UTF_8);
+
+  private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(OutOfMemoryExit.class);
+
+  private final PrintStream log;
+
+  private OutOfMemoryExit(PrintStream log) {
+    this.log = log;
+  }
+
+  /**
+   * Installs it for the life of the process, in front of the default handler of uncaught
+   * exceptions.
+   *
+   * @param log takes the last line
+   */
+  public static void install(PrintStream log) {
+    var exit = new OutOfMemoryExit(log);
+    Thread.UncaughtExceptionHandler others = Thread.getDefaultUncaughtExceptionHandler();
+    Thread.setDefaultUncaughtExceptionHandler(
+        (thread, failure) -> {
+          exit.check(failure);
+          if (others != null) {
+            others.uncaughtException(thread, failure);
+          }
+        });
+    if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+      context.addTurboFilter(new LoggedFailures(exit::check));
+    }
+    try {
+      JvmExitFlag.enable();
+    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+      LOG.warn(
+          "this JVM may keep running after an OutOfMemoryError that is caught ({}): start it with -XX:+ExitOnOutOfMemoryError",
+          e.toString());
+    }
+    try {
+      DirectMemoryWatch.start(exit::halt);
+    } catch (RuntimeException | LinkageError e) {
+      LOG.warn("direct memory is not watched in this JVM: {}", e.toString());
+    }
+  }
+
+  private void check(@Nullable Throwable failure) {
+    Throwable cause = failure;
+    for (int depth = 0; cause != null && depth < CAUSES_MAX; depth++) {
+      if (cause instanceof OutOfMemoryError error) {
+        halt(error);
+      }
+      cause = cause.getCause();
+    }
+  }
+
+  /** Without shutdown hooks, which need memory and may hang. */
+  private synchronized void halt(OutOfMemoryError error) {
+    try {
+      log.write(LAST_LINE, 0, LAST_LINE.length);
+      error.printStackTrace(log);
+      log.flush();
+    } finally {
+      Runtime.getRuntime().halt(EXIT_CODE);
+    }
+  }
+
+  /** Sees the failure of every logging call, also where the logger's level drops the message. */
+  private static final class LoggedFailures extends TurboFilter {
+    private final Consumer<@Nullable Throwable> check;
+
+    LoggedFailures(Consumer<@Nullable Throwable> check) {
+      this.check = check;
+    }
+
+    @Override
+    public FilterReply decide(
+        @Nullable Marker marker,
+        Logger logger,
+        Level level,
+        @Nullable String format,
+        Object @Nullable [] arguments,
+        @Nullable Throwable failure) {
+      check.accept(failure);
+      if (arguments != null) {
+        for (Object argument : arguments) {
+          if (argument instanceof Throwable passed) {
+            check.accept(passed);
+          }
+        }
+      }
+      return FilterReply.NEUTRAL;
+    }
+  }
+}
