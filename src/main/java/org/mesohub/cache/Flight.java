@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -36,6 +37,7 @@ final class Flight {
   private final ContextInternal context;
   private final Supplier<Future<Pages>> start;
   private final long bytesMax;
+  private final LongPredicate mayRetain;
   private final Consumer<Flight> onGone;
   private final Runnable onDone;
   private final long deadlineNanos;
@@ -61,6 +63,8 @@ final class Flight {
    * @param bytesMax bytes kept for those behind
    * @param deadlineNanos until when the answer waits for others; Long.MAX_VALUE: as long as it
    *     takes
+   * @param mayRetain asked once, when the source is closed and has given up its query slot: whether
+   *     so many bytes may stay for readers that are behind
    * @param onGone called once: the answer failed, was given up, or can be found elsewhere
    * @param onDone called once after that, when nobody reads any more
    */
@@ -70,6 +74,7 @@ final class Flight {
       long bytesMax,
       long startedNanos,
       long deadlineNanos,
+      LongPredicate mayRetain,
       Consumer<Flight> onGone,
       Runnable onDone) {
     this.onDone = onDone;
@@ -78,6 +83,7 @@ final class Flight {
     this.deadlineNanos = deadlineNanos;
     this.start = start;
     this.bytesMax = bytesMax;
+    this.mayRetain = mayRetain;
     this.onGone = onGone;
   }
 
@@ -166,6 +172,7 @@ final class Flight {
       if (page == null) {
         ended = true;
         whole = closed ? null : source;
+        retainOrDrop();
       } else {
         pages.add(page);
         bytes += page.bytes();
@@ -188,6 +195,7 @@ final class Flight {
       failure = cause;
       told = waiting();
       broken = closed ? null : source;
+      retainOrDrop();
     }
     if (broken != null) {
       broken.close();
@@ -229,6 +237,16 @@ final class Flight {
             .orElse(Long.MAX_VALUE);
     while (bytes > bytesMax && first < slowest) {
       drop();
+    }
+  }
+
+  /** No query slot bounds the pages any more: without room, readers behind go on alone. */
+  private void retainOrDrop() {
+    long end = first + pages.size();
+    if (readers.stream().anyMatch(reader -> reader.at < end) && !mayRetain.test(bytes)) {
+      while (!pages.isEmpty()) {
+        drop();
+      }
     }
   }
 

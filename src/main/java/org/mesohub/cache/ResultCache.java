@@ -66,6 +66,9 @@ public final class ResultCache {
   /** Held of kept answers for those who read them now, about. */
   private final AtomicLong keptBytes = new AtomicLong();
 
+  /** Held of computed results that have ended, for readers that are behind. */
+  private final AtomicLong retainedBytes = new AtomicLong();
+
   private final Cache<String, Integer> asked =
       Caffeine.newBuilder().maximumSize(QUESTIONS_MAX).expireAfterWrite(QUESTIONS_KEPT).build();
 
@@ -181,6 +184,7 @@ public final class ResultCache {
           }
           HeldRead own = held.hold();
           var taken = new AtomicLong();
+          var retained = new AtomicLong();
           Flight begun =
               new Flight(
                   vertx.getOrCreateContext(),
@@ -188,15 +192,28 @@ public final class ResultCache {
                   settings.sharedBytesMax(),
                   now,
                   name.deadlineNanos(),
+                  bytes -> taken.get() > 0 || retain(bytes, retained),
                   gone -> flights.remove(flight, gone),
                   () -> {
                     keptBytes.addAndGet(-Math.max(0, taken.getAndSet(DONE)));
+                    retainedBytes.addAndGet(-retained.get());
                     own.release();
                   });
           place.set(begun.join(held, resumable));
           return begun;
         });
     return Objects.requireNonNull(place.get(), "an answer that begins can be joined");
+  }
+
+  /** Counts pages that stay for slow readers, if there is room; {@code own} records how much. */
+  private boolean retain(long bytes, AtomicLong own) {
+    long max = Math.max(settings.keptBytesMax(), 2 * settings.sharedBytesMax());
+    if (retainedBytes.addAndGet(bytes) > max) {
+      retainedBytes.addAndGet(-bytes);
+      return false;
+    }
+    own.set(bytes);
+    return true;
   }
 
   /** Who waits longer for other clusters than somebody else may get more of them. */
@@ -216,6 +233,7 @@ public final class ResultCache {
             0,
             0,
             Long.MAX_VALUE,
+            bytes -> true,
             gone -> {},
             () -> {});
     return Objects.requireNonNull(flight.join(held, false), "an answer that begins can be joined");

@@ -12,8 +12,12 @@ import io.vertx.grpc.common.MessageSizeOverflowException;
 import io.vertx.grpc.server.GrpcServerRequest;
 import io.vertx.grpc.server.GrpcServerResponse;
 import io.vertx.grpc.server.StatusException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.http.Outflow;
@@ -41,6 +45,9 @@ final class Call {
 
   private static final long RETRY_MS_MIN = 500;
 
+  /** The flag and the length before each message. */
+  private static final int PREFIX_BYTES = 5;
+
   /** Deadlines further away than this are no deadlines, in milliseconds. */
   private static final long DEADLINE_MS_MAX = 24L * 60 * 60 * 1000;
 
@@ -52,6 +59,7 @@ final class Call {
   private final Vertx vertx;
   private final GrpcServerRequest<Buffer, Buffer> request;
   private final GrpcServerResponse<Buffer, Buffer> response;
+  private final SendBudget.Account account;
   private final Outflow outflow;
   private final GrpcMetrics metrics;
   private final String method;
@@ -62,8 +70,14 @@ final class Call {
   private long deadlineTimer = -1;
   private boolean done;
 
-  /** The bytes below the request's messages; null when they are not known. */
-  private final @Nullable FramedRequest bytes = ARRIVING.get();
+  private boolean headWritten;
+
+  /** Whether more than a few bytes were written, which a rejection would waste. */
+  private boolean begun;
+
+  /** The HTTP request below the call. */
+  private final FramedRequest bytes =
+      Objects.requireNonNull(ARRIVING.get(), "calls arrive through GrpcHandler");
 
   private boolean bytesPaused;
 
@@ -81,16 +95,19 @@ final class Call {
     this.vertx = vertx;
     this.request = request;
     this.response = request.response();
-    this.outflow = new Outflow(response);
+
     this.metrics = metrics;
     this.method = method;
     this.principal = principal;
     this.caller = new Caller(callerName(), deadlineNanos(request.timeout()));
+    this.account = bytes.openAccount(caller.name());
+    // Below the gRPC response, which would copy every message.
+    this.outflow = new Outflow(bytes.response(), account);
     this.stalls =
         new StallWatch(
             vertx,
-            bytes == null ? () -> StallWatch.ALLOWED_MS : bytes::stalledMillis,
-            bytes == null ? () -> 0 : () -> bytes.response().bytesWritten(),
+            bytes::stalledMillis,
+            () -> outflow.sentBytes() + bytes.response().bytesWritten(),
             this::cut);
   }
 
@@ -114,10 +131,8 @@ final class Call {
                 error instanceof MessageSizeOverflowException
                     ? new StatusException(GrpcStatus.RESOURCE_EXHAUSTED, Inbound.TOO_LARGE)
                     : new StatusException(GrpcStatus.INVALID_ARGUMENT, Inbound.UNREADABLE)));
-    if (bytes != null) {
-      bytes.onFault(this::fail);
-      Inbound.guarded(this, () -> bytes.enter(caller.name()));
-    }
+    bytes.onFault(this::fail);
+    Inbound.guarded(this, () -> bytes.enter(caller.name()));
     long timeoutMs = request.timeout();
     if (!done && timeoutMs > 0 && timeoutMs < DEADLINE_MS_MAX) {
       deadlineTimer = vertx.setTimer(timeoutMs, id -> fail(deadlineExceeded()));
@@ -150,18 +165,16 @@ final class Call {
 
   /** Stops reading bytes of the request. */
   void pauseBytes() {
-    HttpServerRequest reading = bytes;
-    if (reading != null && !reading.isEnded()) {
+    if (!bytes.isEnded()) {
       bytesPaused = true;
       bytesWait = true;
-      reading.pause();
+      bytes.pause();
     }
   }
 
   /** Goes on reading bytes of the request, unless the messages read already stop it again. */
   void resumeBytes() {
-    HttpServerRequest paused = bytes;
-    if (paused == null || !bytesPaused) {
+    if (!bytesPaused) {
       return;
     }
     bytesWait = false;
@@ -169,9 +182,9 @@ final class Call {
         .getOrCreateContext()
         .runOnContext(
             turn -> {
-              if (!bytesWait && bytesPaused && !paused.isEnded()) {
+              if (!bytesWait && bytesPaused && !bytes.isEnded()) {
                 bytesPaused = false;
-                paused.resume();
+                bytes.resume();
               }
             });
   }
@@ -235,27 +248,77 @@ final class Call {
    * has not read.
    */
   private void cut(long stalledMillis) {
-    if (done(GrpcStatus.CANCELLED)) {
-      LOG.info("{} cut: the client has not read for {} ms", method, stalledMillis);
-      response.cancel();
-      if (bytes != null) {
-        StallWatch.letGo(bytes.connection());
-      }
-    }
+    LOG.info("{} cut: the client has not read for {} ms", method, stalledMillis);
+    gone();
+    bytes.response().reset(bytes.stalledResetCode());
+    StallWatch.letGo(bytes.connection());
   }
 
   /** Ends the call without a status: whoever called may be gone. */
   void reset() {
     if (done(GrpcStatus.CANCELLED)) {
+      outflow.close();
       response.cancel();
     }
   }
 
-  /** Sends one message; without effect once the call is done. */
-  void write(Buffer message) {
-    if (!done) {
-      outflow.write(message);
+  /**
+   * Charges memory that the call holds until its response is sent.
+   *
+   * @return false when there is no room; the call has failed then
+   */
+  boolean hold(SendBudget.Charge charge) {
+    if (!account.tryAdd(List.of(charge), false)) {
+      fail(SendBudget.exhausted());
     }
+    return !done;
+  }
+
+  /**
+   * Sends messages, or fails the call when the send buffers have no room for them; without effect
+   * once the call is done. The messages are not copied, and must not change.
+   */
+  void write(List<Buffer> messages) {
+    if (done || messages.isEmpty()) {
+      return;
+    }
+    var frames = new ArrayList<Buffer>(2 * messages.size());
+    long length = 0;
+    for (Buffer message : messages) {
+      frame(message, frames);
+      length += message.length();
+    }
+    if (outflow.offer(frames, begun, this::writeHead)) {
+      begun |= length > SendBudget.EXEMPT_BYTES;
+    } else {
+      fail(SendBudget.exhausted());
+    }
+  }
+
+  /** Adds a message with its prefix. Only a small one is copied. */
+  private static void frame(Buffer message, List<Buffer> frames) {
+    int length = message.length();
+    // With one byte the prefix has six, which base64 does not pad.
+    int copied = length <= SendBudget.EXEMPT_BYTES ? length : 1;
+    frames.add(
+        Buffer.buffer(PREFIX_BYTES + copied)
+            .appendByte((byte) 0)
+            .appendInt(length)
+            .appendBuffer(message, 0, copied));
+    if (copied < length) {
+      frames.add(message.slice(copied, length));
+    }
+  }
+
+  private void writeHead() {
+    if (!headWritten) {
+      headWritten = true;
+      response.writeHead();
+    }
+  }
+
+  void write(Buffer message) {
+    write(List.of(message));
   }
 
   void write(MessageLite message) {
@@ -264,8 +327,12 @@ final class Call {
 
   /** Sends the one message of a unary answer. */
   void end(Buffer message) {
-    if (done(GrpcStatus.OK)) {
-      response.end(message);
+    // What reports a change is never rejected: the change has happened.
+    if (message.length() > SendBudget.EXEMPT_BYTES && !LeaderCall.changes(bytes.path())) {
+      write(message);
+      end();
+    } else if (done(GrpcStatus.OK)) {
+      outflow.end(() -> response.end(message), false, stalls);
     }
   }
 
@@ -275,7 +342,7 @@ final class Call {
 
   void end() {
     if (done(GrpcStatus.OK)) {
-      response.end();
+      outflow.end(response::end, WebAnswer.isJson(bytes.response()), stalls);
     }
   }
 
@@ -288,7 +355,7 @@ final class Call {
       if (failure instanceof ApiException e && e.reason() == ApiException.Reason.OVERLOADED) {
         response.trailers().set(RETRY_AFTER, Long.toString(retryAfterMillis()));
       }
-      response.fail(status);
+      outflow.end(() -> response.fail(status), false, stalls);
     }
   }
 
@@ -312,6 +379,7 @@ final class Call {
 
   private void gone() {
     done(GrpcStatus.CANCELLED);
+    outflow.close();
   }
 
   /** Whether this call of the method is the one that ends the call. */
@@ -327,9 +395,7 @@ final class Call {
     metrics.ended(method, status, System.nanoTime() - startedNanos);
     request.messageHandler(null);
     request.endHandler(null);
-    if (bytes != null) {
-      bytes.leave();
-    }
+    bytes.leave();
     request.resume();
     resumeBytes();
     cleanup.run();

@@ -9,6 +9,7 @@ import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.StatusException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ApiException;
 
 /**
@@ -41,6 +42,16 @@ final class FramedRequest extends HttpServerRequestWrapper {
   /** How long the client may leave the answer unread as things are now. */
   long stalledMillis() {
     return guard.stalledMillis();
+  }
+
+  /** See {@link PortGuard#stalledResetCode}. */
+  long stalledResetCode() {
+    return guard.stalledResetCode();
+  }
+
+  /** Opens the account of the response in the node's send budget. */
+  SendBudget.Account openAccount(String name) {
+    return guard.sendBudget().open(name, String.valueOf(path()), connection());
   }
 
   /** Takes a place among the calls in progress. Fails as OVERLOADED without any. */

@@ -18,20 +18,37 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.admission.SendBudget;
+import org.mesohub.admission.SendBudget.Charge;
+import org.mesohub.api.ApiException;
 import org.mesohub.proto.v1.QueryResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Answers with a line of JSON for each message and each row, or one for a failure. Lines are made
- * on workers, and no faster than the client reads them.
+ * on workers, and no faster than the client reads them. The conversion is charged to the send
+ * budget from the first byte of a message until its last line is sent.
  */
 final class JsonAnswer extends WebAnswer {
   static final JsonFormat.Printer PRINTER = JsonFormat.printer().omittingInsignificantWhitespace();
 
   private static final int PREFIX_BYTES = 5;
+
+  /** Estimated memory for each byte of a message: its copies and its decoded form. */
+  private static final int DECODED_TIMES = 6;
+
+  /** The same for the lines that are being sent, on the heap and in direct memory. */
+  private static final int TEXT_TIMES = 16;
+
+  private static final long TEXT_BYTES_MAX = 2L * RowLines.PIECE_BYTES;
+
+  /** Methods that send a header, and rows or their end right after it. */
+  private static final Set<String> HEADED =
+      Set.of("mesohub.v1.ObservationService.Query", "mesohub.v1.ObservationService.Latest");
 
   private static final Logger LOG = LoggerFactory.getLogger(JsonAnswer.class);
 
@@ -39,6 +56,21 @@ final class JsonAnswer extends WebAnswer {
   private final MethodDescriptor method;
   private final FrameCutter cutter = new FrameCutter(Integer.MAX_VALUE);
   private final RowLines rows = new RowLines();
+  private final SendBudget.Account account;
+
+  /** Charges of the message that is not whole yet. */
+  private final List<Charge> partial = new ArrayList<>();
+
+  private long partialBytes;
+
+  /** Whether something may have been stored, so that the response must not be rejected. */
+  private final boolean reportsChange;
+
+  /** Whether the next message is a header. */
+  private boolean headerNext;
+
+  /** Held back until the first rows are admitted, so that their rejection can be a status 429. */
+  private byte @Nullable [] header;
 
   /** The next lines of a message, and what makes those after them. */
   private record Piece(Buffer text, Iterator<Buffer> rest) {
@@ -47,8 +79,14 @@ final class JsonAnswer extends WebAnswer {
     }
   }
 
-  JsonAnswer(HttpServerRequest request, MethodDescriptor method) {
+  /**
+   * @param account to be closed by the caller when the request is over
+   */
+  JsonAnswer(HttpServerRequest request, MethodDescriptor method, SendBudget.Account account) {
     super(request);
+    this.account = account;
+    this.reportsChange = LeaderCall.changes(request.path());
+    this.headerNext = HEADED.contains(method.getFullName());
     this.context = ((HttpServerRequestInternal) request).context();
     this.method = method;
   }
@@ -57,11 +95,66 @@ final class JsonAnswer extends WebAnswer {
   Future<Void> messages(Buffer bytes) {
     var whole = new ArrayList<byte[]>(1);
     cutter.feed(bytes, message -> whole.add(message.getBytes(PREFIX_BYTES, message.length())));
+    long longest = whole.stream().mapToLong(message -> message.length).max().orElse(0);
+    long cost =
+        (long) DECODED_TIMES * bytes.length() + Math.min(TEXT_BYTES_MAX, TEXT_TIMES * longest);
+    if (!charge(cost)) {
+      return reject();
+    }
+    if (whole.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    List<Charge> charges = List.copyOf(partial);
+    partial.clear();
+    partialBytes = 0;
     Future<Void> sent = Future.succeededFuture();
     for (byte[] message : whole) {
-      sent = sent.compose(before -> send(() -> Piece.of(lines(message))));
+      sent = sent.compose(before -> send(message));
     }
-    return sent;
+    return sent.andThen(done -> charges.forEach(account::remove));
+  }
+
+  private boolean charge(long bytes) {
+    Charge charge = Charge.of(bytes);
+    partial.add(charge);
+    partialBytes += bytes;
+    if (partialBytes <= SendBudget.EXEMPT_BYTES || reportsChange) {
+      account.add(charge);
+      return true;
+    }
+    return account.tryAdd(List.of(charge), hasBegun());
+  }
+
+  private Future<Void> reject() {
+    ApiException exhausted = SendBudget.exhausted();
+    cutter.close();
+    account.close();
+    abort(
+        exhausted,
+        response ->
+            response
+                .setStatusCode(429)
+                .putHeader("content-type", "application/json")
+                .putHeader("cache-control", "no-store")
+                .putHeader("retry-after", "1")
+                .end(error(String.valueOf(exhausted.getMessage()))));
+    return Future.failedFuture(exhausted);
+  }
+
+  private Future<Void> send(byte[] message) {
+    if (headerNext) {
+      headerNext = false;
+      header = message;
+      return Future.succeededFuture();
+    }
+    return flush(false).compose(before -> send(() -> Piece.of(lines(message))));
+  }
+
+  @Override
+  Future<Void> flush(boolean failed) {
+    byte[] held = header;
+    header = null;
+    return held == null || failed ? Future.succeededFuture() : send(() -> Piece.of(lines(held)));
   }
 
   private Future<Void> send(Callable<Piece> work) {

@@ -126,6 +126,12 @@ record LeaderCall(Right right, boolean changes, int stalenessField) {
     return Map.entry(CONTRACT + method, new LeaderCall(right, changes, 0));
   }
 
+  /** Whether the call at a path may change what is stored. */
+  static boolean changes(@Nullable String path) {
+    LeaderCall call = at(path);
+    return call != null && call.changes();
+  }
+
   /** The call at a path; null when it is answered where it lands. */
   static @Nullable LeaderCall at(@Nullable String path) {
     return path == null ? null : ALL.get(path);

@@ -9,6 +9,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
@@ -38,6 +40,9 @@ final class ObservationReads {
 
   /** Most stations of one message. */
   static final int STATIONS_MAX = 1_000;
+
+  /** Estimated heap of a station in a list. */
+  private static final long STATION_BYTES = 200;
 
   /** Length of a message from which no further day is added, in bytes. */
   static final int DAYS_BYTES = 1 << 20;
@@ -131,17 +136,22 @@ final class ObservationReads {
     StationSearch search = Requests.search(request);
     reading(call, request.getMaxStalenessMs(), request.getScope())
         .listStations(selection)
-        .onComplete(
-            found ->
-                writeStations(
-                    call,
-                    new Listed<>(
-                        found.items().stream().filter(search::matches).toList(), found.peers())),
-            call::fail);
+        .onComplete(found -> writeStations(call, found, search::matches), call::fail);
   }
 
   static void writeStations(Call call, Listed<NodeApi.StationInfo> stations) {
-    Iterator<NodeApi.StationInfo> left = stations.items().iterator();
+    writeStations(call, stations, station -> true);
+  }
+
+  private static void writeStations(
+      Call call, Listed<NodeApi.StationInfo> stations, Predicate<NodeApi.StationInfo> wanted) {
+    List<NodeApi.StationInfo> all = stations.items();
+    // A shorter list is done with after its first message. That of all stations is shared.
+    if (all.size() > STATIONS_MAX
+        && !call.hold(SendBudget.Charge.shared(all, all.size() * STATION_BYTES))) {
+      return;
+    }
+    Iterator<NodeApi.StationInfo> left = all.stream().filter(wanted).iterator();
     Outbound.pump(
         call,
         () -> {

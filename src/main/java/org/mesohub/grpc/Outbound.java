@@ -140,7 +140,7 @@ final class Outbound {
       call.end();
       return;
     }
-    page.messages().forEach(call::write);
+    call.write(page.messages());
     call.metrics().rowsRead(page.rows());
     run();
   }

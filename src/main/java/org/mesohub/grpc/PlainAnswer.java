@@ -6,6 +6,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.function.LongSupplier;
+import org.mesohub.http.Outflow;
 import org.mesohub.http.StallWatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,6 +21,7 @@ final class PlainAnswer {
   private final HttpServerRequest request;
   private final HttpServerResponse response;
   private final HttpClientResponse answer;
+  private final Outflow outflow;
   private final StallWatch stalls;
 
   /**
@@ -29,21 +31,19 @@ final class PlainAnswer {
       Vertx vertx,
       LongSupplier allowedMillis,
       HttpServerRequest request,
+      Outflow outflow,
       HttpClientResponse answer) {
+    this.outflow = outflow;
     this.request = request;
     this.response = request.response();
     this.answer = answer;
-    this.stalls = new StallWatch(vertx, allowedMillis, this::cut);
+    this.stalls = new StallWatch(vertx, allowedMillis, outflow::sentBytes, this::cut);
   }
 
   /** Sends it on, after status and headers. */
   void start() {
     response.closeHandler(gone -> stop());
-    response.drainHandler(
-        drained -> {
-          stalls.end();
-          answer.resume();
-        });
+
     answer.exceptionHandler(
         broken -> {
           LOG.debug("a relayed answer broke off", broken);
@@ -58,10 +58,15 @@ final class PlainAnswer {
   }
 
   private void write(Buffer bytes) {
-    response.write(bytes);
-    if (response.writeQueueFull()) {
+    outflow.write(bytes);
+    if (outflow.isFull()) {
       answer.pause();
       stalls.begin();
+      outflow.onDrain(
+          () -> {
+            stalls.end();
+            answer.resume();
+          });
     }
   }
 
@@ -72,7 +77,7 @@ final class PlainAnswer {
 
   private void breakOff() {
     stop();
-    boolean unread = !response.ended() && response.writeQueueFull();
+    boolean unread = !response.ended() && outflow.isFull();
     response.reset();
     if (unread) {
       StallWatch.letGo(request.connection());

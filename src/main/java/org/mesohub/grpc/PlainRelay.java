@@ -45,8 +45,9 @@ final class PlainRelay {
   }
 
   void handle(HttpServerRequest request) {
+    RelayClient.Window window;
     try {
-      client.enter(request, RelayHeaders.host(request));
+      window = client.enter(request, RelayHeaders.host(request));
     } catch (ApiException e) {
       refuse(request, Refusal.of(e));
       return;
@@ -55,22 +56,22 @@ final class PlainRelay {
     options
         .leadership()
         .awaitKnown(Duration.ofMillis(Relay.PATIENCE_MS))
-        .onComplete(known -> context.runOnContext(turn -> open(request)));
+        .onComplete(known -> context.runOnContext(turn -> open(request, window)));
   }
 
-  private void open(HttpServerRequest request) {
+  private void open(HttpServerRequest request, RelayClient.Window window) {
     Member leader = options.leadership().leader().orElse(null);
     if (leader == null) {
       refuse(request, options.leadership().unknown() + "; try again in a second");
       return;
     }
     client
-        .open(leader, request.method(), request.uri())
+        .open(leader, window, request.method(), request.uri())
         .onFailure(e -> refuse(request, "the leader cannot be reached; try again in a second"))
-        .onSuccess(out -> send(request, out));
+        .onSuccess(out -> send(request, window, out));
   }
 
-  private void send(HttpServerRequest request, HttpClientRequest out) {
+  private void send(HttpServerRequest request, RelayClient.Window window, HttpClientRequest out) {
     request
         .headers()
         .forEach(
@@ -99,10 +100,11 @@ final class PlainRelay {
     request.resume();
     out.send()
         .onFailure(e -> refuse(request, "the leader did not answer; try again in a second"))
-        .onSuccess(answer -> answer(request, answer));
+        .onSuccess(answer -> answer(request, window, answer));
   }
 
-  private void answer(HttpServerRequest request, HttpClientResponse answer) {
+  private void answer(
+      HttpServerRequest request, RelayClient.Window window, HttpClientResponse answer) {
     HttpServerResponse response = request.response().setStatusCode(answer.statusCode());
     answer
         .headers()
@@ -115,7 +117,9 @@ final class PlainRelay {
     if (request.version() != HttpVersion.HTTP_2 && !answer.headers().contains("content-length")) {
       response.setChunked(true);
     }
-    new PlainAnswer(context.owner(), guard::stalledMillis, request, answer).start();
+    new PlainAnswer(
+            context.owner(), guard::stalledMillis, request, window.outflow(response), answer)
+        .start();
   }
 
   private static void refuse(HttpServerRequest request, String text) {

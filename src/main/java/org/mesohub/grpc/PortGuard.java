@@ -1,8 +1,10 @@
 package org.mesohub.grpc;
 
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.grpc.common.GrpcError;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
+import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
 import org.mesohub.http.StallWatch;
@@ -17,6 +19,7 @@ public final class PortGuard {
   private static final int PROBES_MAX = 64;
 
   private final PortLimits limits;
+  private final SendBudget sendBudget;
   private final Shares unfinished;
   private final Shares calls;
   private final Shares probes = new Shares(PROBES_MAX);
@@ -34,6 +37,18 @@ public final class PortGuard {
    * @param expected nanoseconds that the next query of a caller will wait for its turn
    */
   public PortGuard(PortLimits limits, BooleanSupplier crowded, ToLongFunction<String> expected) {
+    this(limits, crowded, expected, new SendBudget(Long.MAX_VALUE));
+  }
+
+  /**
+   * @param sendBudget shared by all ports of the node
+   */
+  public PortGuard(
+      PortLimits limits,
+      BooleanSupplier crowded,
+      ToLongFunction<String> expected,
+      SendBudget sendBudget) {
+    this.sendBudget = sendBudget;
     this.crowded = crowded;
     this.expected = expected;
     this.limits = limits;
@@ -44,6 +59,19 @@ public final class PortGuard {
 
   PortLimits limits() {
     return limits;
+  }
+
+  SendBudget sendBudget() {
+    return sendBudget;
+  }
+
+  /**
+   * The HTTP/2 error code for a client that does not read: gRPC clients see RESOURCE_EXHAUSTED when
+   * others needed the room, else CANCELLED.
+   */
+  long stalledResetCode() {
+    return (crowded.getAsBoolean() ? GrpcError.RESOURCE_EXHAUSTED : GrpcError.CANCELLED)
+        .http2ResetCode;
   }
 
   /** How long a client may leave an answer unread as things are now. */

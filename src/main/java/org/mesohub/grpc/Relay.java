@@ -49,7 +49,7 @@ final class Relay {
     this.metrics = metrics;
     this.guard = guard;
     this.local = local;
-    this.client = new RelayClient(vertx, options, guard.connections());
+    this.client = new RelayClient(vertx, options, guard);
   }
 
   /** Takes a call that has just arrived, whoever is to answer it. */
@@ -91,8 +91,8 @@ final class Relay {
                 + WAITING_MAX
                 + " calls wait for one already; nothing was stored, try again in a second");
       }
-      client.enter(request, RelayHeaders.caller(request, principal));
-      new RelayedCall(this, request, call, principal).start();
+      RelayClient.Window window = client.enter(request, RelayHeaders.caller(request, principal));
+      new RelayedCall(this, request, call, principal, window).start();
     } catch (RuntimeException e) {
       RawStatus.end(request, e);
     }

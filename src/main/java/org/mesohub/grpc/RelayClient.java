@@ -9,25 +9,72 @@ import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.admission.SendBudget;
+import org.mesohub.admission.SendBudget.Charge;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
+import org.mesohub.http.Outflow;
 import org.mesohub.placement.Member;
 import org.mesohub.tls.PeerTls;
 
 /**
- * Streams to the internal ports of other nodes: one HTTP/2 connection to each, made when needed and
- * asked for a sign of life all the time, so that calls do not hang on a node that is stopped or cut
- * off. Belongs to one event loop.
+ * Streams to the internal ports of other nodes: one HTTP/2 connection to each for each {@link
+ * Window}, made when needed and asked for a sign of life all the time, so that calls do not hang on
+ * a node that is stopped or cut off. Belongs to one event loop.
  */
 final class RelayClient {
-  /** What the leader may send on one stream before the client takes it, in bytes. */
-  private static final int STREAM_WINDOW_BYTES = InternalServerVerticle.STREAM_WINDOW_BYTES;
+  /**
+   * What the leader may send on one stream before the client takes it. Those bytes arrive whether
+   * or not the client reads, so they are reserved in the send budget before the stream opens.
+   * HTTP/2 sets the window of new streams for a whole connection.
+   */
+  enum Window {
+    /** For throughput. */
+    WIDE(InternalServerVerticle.STREAM_WINDOW_BYTES, 256 << 10),
+    /** While the budget is tight, and for streams that stay open. */
+    NARROW(16 << 10, 4 << 10);
+
+    /** An HTTP/2 frame, by which the unsent bytes may exceed their limit. */
+    private static final int FRAME_BYTES = 16 << 10;
+
+    private final int bytes;
+    private final int unsentBytesMax;
+
+    Window(int bytes, int unsentBytesMax) {
+      this.bytes = bytes;
+      this.unsentBytesMax = unsentBytesMax;
+    }
+
+    /** The send buffer of a response that is relayed with this window. */
+    Outflow outflow(HttpServerResponse response) {
+      return new Outflow(response, unsentBytesMax);
+    }
+
+    private Charge reservation() {
+      return Charge.of((long) bytes + unsentBytesMax + FRAME_BYTES);
+    }
+  }
+
+  /** Requests whose responses do not end: they would hold a wide window for nothing. */
+  private static final Set<String> ENDLESS =
+      Set.of(
+          "/mesohub.v1.ObservationService/Follow",
+          "/mesohub.v1.FederationService/Digests",
+          "/events");
+
+  private record Link(String memberId, Window window) {}
 
   /**
    * A client that does not read must not stop others: all streams at once fit in here, in bytes.
@@ -42,23 +89,30 @@ final class RelayClient {
 
   private static final int CONNECT_MS = 1_000;
 
-  private final HttpClient client;
+  private final Map<Window, HttpClient> clients = new EnumMap<>(Window.class);
+  private final SendBudget budget;
   private final Connections connections;
   private final Leadership leadership;
 
-  /** The latest connection to each member, by its id. */
-  private final Map<String, HttpConnection> latest = new ConcurrentHashMap<>();
+  /** The latest connections to each member. */
+  private final Map<Link, HttpConnection> latest = new ConcurrentHashMap<>();
 
   /** Streams of the connection, by caller. */
   private final Shares streams = new Shares(InternalServerVerticle.CONCURRENT_STREAMS_MAX);
 
   /**
-   * @param connections on which calls come that are handed on
+   * @param guard of the port on which calls come that are handed on
    */
-  RelayClient(Vertx vertx, RelayOptions relaying, Connections connections) {
-    this.connections = connections;
+  RelayClient(Vertx vertx, RelayOptions relaying, PortGuard guard) {
+    this.connections = guard.connections();
+    this.budget = guard.sendBudget();
     this.leadership = relaying.leadership();
-    PeerTls tls = relaying.tls();
+    for (Window window : Window.values()) {
+      clients.put(window, client(vertx, relaying.tls(), window));
+    }
+  }
+
+  private HttpClient client(Vertx vertx, @Nullable PeerTls tls, Window window) {
     var options =
         new HttpClientOptions()
             .setProtocolVersion(HttpVersion.HTTP_2)
@@ -69,55 +123,76 @@ final class RelayClient {
             .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS)
             .setInitialSettings(
                 new Http2Settings()
-                    .setInitialWindowSize(STREAM_WINDOW_BYTES)
+                    .setInitialWindowSize(window.bytes)
                     .setMaxHeaderListSize(HEADER_BYTES_MAX))
             .setHttp2ConnectionWindowSize(CONNECTION_WINDOW_BYTES);
     if (tls != null) {
       tls.secure(options);
     }
-    this.client =
-        vertx
-            .httpClientBuilder()
-            .with(options)
-            .with(new PoolOptions().setHttp2MaxSize(1).setMaxWaitQueueSize(WAITING_MAX))
-            .withConnectHandler(new SignsOfLife(vertx, this::leads)::watch)
-            .build();
+    return vertx
+        .httpClientBuilder()
+        .with(options)
+        .with(new PoolOptions().setHttp2MaxSize(1).setMaxWaitQueueSize(WAITING_MAX))
+        .withConnectHandler(new SignsOfLife(vertx, this::leads)::watch)
+        .build();
   }
 
   /**
    * Takes a place among the streams until a request is over. Fails as OVERLOADED when its caller
-   * has its share: calls that stay open would keep all others from the leader.
+   * has its share: calls that stay open would keep all others from the leader. Reserves the memory
+   * of the response as well, or fails likewise.
    */
-  void enter(HttpServerRequest request, String caller) {
+  Window enter(HttpServerRequest request, String caller) {
     if (!streams.tryTake(caller, 1)) {
       throw new ApiException(ApiException.Reason.OVERLOADED, PortGuard.TOO_MANY);
     }
-    connections.whenOver(request, () -> streams.give(caller, 1));
+    String path = String.valueOf(request.path());
+    SendBudget.Account account = budget.open(caller, path, request.connection());
+    connections.whenOver(
+        request,
+        () -> {
+          streams.give(caller, 1);
+          account.close();
+        });
+    if (LeaderCall.changes(path)) {
+      return Window.WIDE; // its response is short
+    }
+    Window window = budget.isTight() || ENDLESS.contains(path) ? Window.NARROW : Window.WIDE;
+    if (!account.tryAdd(List.of(window.reservation()), false)) {
+      throw SendBudget.exhausted();
+    }
+    return window;
   }
 
   /** Whether a connection is the leader's; also when nobody knows of one. */
   private boolean leads(HttpConnection connection) {
-    return leadership.leader().map(leader -> latest.get(leader.id()) == connection).orElse(true);
+    return leadership
+        .leader()
+        .map(
+            leader ->
+                clients.keySet().stream()
+                    .anyMatch(window -> latest.get(new Link(leader.id(), window)) == connection))
+        .orElse(true);
   }
 
   /** Opens a stream; fails when the member cannot be reached, and then nothing was sent. */
-  Future<HttpClientRequest> open(Member member, String path) {
-    return open(member, HttpMethod.POST, path);
+  Future<HttpClientRequest> open(Member member, Window window, String path) {
+    return open(member, window, HttpMethod.POST, path);
   }
 
   /** The same for plain HTTP. */
-  Future<HttpClientRequest> open(Member member, HttpMethod method, String path) {
-    return client
+  Future<HttpClientRequest> open(Member member, Window window, HttpMethod method, String path) {
+    return Objects.requireNonNull(clients.get(window))
         .request(
             new RequestOptions()
                 .setMethod(method)
                 .setHost(member.host())
                 .setPort(member.internalPort())
                 .setURI(path))
-        .onSuccess(opened -> latest.put(member.id(), opened.connection()));
+        .onSuccess(opened -> latest.put(new Link(member.id(), window), opened.connection()));
   }
 
   Future<Void> close() {
-    return client.close();
+    return Future.join(clients.values().stream().map(HttpClient::close).toList()).mapEmpty();
   }
 }

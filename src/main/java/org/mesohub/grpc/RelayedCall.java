@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.http.Outflow;
 import org.mesohub.http.StallWatch;
 import org.mesohub.placement.Member;
 import org.slf4j.Logger;
@@ -60,6 +61,8 @@ final class RelayedCall {
   /** Who has its place among the calls in progress. */
   private final String caller;
 
+  private final RelayClient.Window window;
+  private final Outflow outflow;
   private final StallWatch stalls;
   private final String path;
   private final long startedNanos = System.nanoTime();
@@ -75,12 +78,23 @@ final class RelayedCall {
   private boolean sent;
   private boolean sentWhole;
   private boolean answeredWhole;
+
+  /** Whether the leader has sent everything, and only the client is waited for. */
+  private boolean finishing;
+
   private long patienceTimer = -1;
   private long deadlineTimer = -1;
   private @Nullable HttpClientRequest out;
   private @Nullable Member leader;
 
-  RelayedCall(Relay relay, HttpServerRequest request, LeaderCall call, Principal principal) {
+  RelayedCall(
+      Relay relay,
+      HttpServerRequest request,
+      LeaderCall call,
+      Principal principal,
+      RelayClient.Window window) {
+    this.window = window;
+    this.outflow = window.outflow(request.response());
     this.relay = relay;
     this.request = request;
     this.response = request.response();
@@ -155,7 +169,7 @@ final class RelayedCall {
     leader = to;
     relay
         .client()
-        .open(to, path)
+        .open(to, window, path)
         .onComplete(
             opened -> {
               if (done) {
@@ -270,18 +284,19 @@ final class RelayedCall {
       return;
     }
     answer.headers().forEach((name, value) -> response.headers().add(name, value));
-    response.drainHandler(
-        drained -> {
-          stalls.end();
-          answer.resume();
-        });
+
     answer.handler(
         bytes -> {
           if (!done) {
-            response.write(bytes);
-            if (response.writeQueueFull()) {
+            outflow.write(bytes);
+            if (!done && outflow.isFull()) {
               answer.pause();
               stalls.begin();
+              outflow.onDrain(
+                  () -> {
+                    stalls.end();
+                    answer.resume();
+                  });
             }
           }
         });
@@ -301,6 +316,15 @@ final class RelayedCall {
       lost(new IllegalStateException("no status came"));
       return;
     }
+    if (status.equals("0") && WebAnswer.isJson(response)) {
+      finishing = true;
+      outflow.end(() -> finish(answer, status), true, stalls);
+    } else {
+      finish(answer, status);
+    }
+  }
+
+  private void finish(HttpClientResponse answer, String status) {
     done(status);
     answer.trailers().forEach((name, value) -> response.trailers().add(name, value));
     response.end();
@@ -309,7 +333,7 @@ final class RelayedCall {
 
   /** The leader's side broke. */
   private void lost(Throwable failure) {
-    if (done) {
+    if (done || finishing) {
       return;
     }
     boolean undone = failure instanceof StreamResetException e && e.getCode() == REFUSED_STREAM;
@@ -342,7 +366,7 @@ final class RelayedCall {
   private void cut(long stalledMillis) {
     LOG.info("{} cut: the client has not read for {} ms", path, stalledMillis);
     clientGone();
-    response.reset(CANCEL);
+    response.reset(relay.guard().stalledResetCode());
     StallWatch.letGo(request.connection());
   }
 
@@ -379,6 +403,7 @@ final class RelayedCall {
 
   private void letGo() {
     relay.guard().leave(caller, request);
+    outflow.close();
     stalls.end();
     stopWaiting();
     relay.vertx().cancelTimer(deadlineTimer);

@@ -21,7 +21,7 @@ import org.mesohub.query.HistoryColumns;
  */
 final class RowLines {
   /** A piece ends with the rows that bring it to this length. */
-  private static final int PIECE_BYTES = 256 << 10;
+  static final int PIECE_BYTES = 256 << 10;
 
   private static final int STEP_ROWS = 256;
 

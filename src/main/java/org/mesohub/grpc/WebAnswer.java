@@ -14,6 +14,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.http.StallWatch;
 
@@ -40,7 +41,13 @@ abstract class WebAnswer implements InvocationHandler {
   /** What was written so far has been sent when this is done. */
   private Future<Void> sent = Future.succeededFuture();
 
+  /** The last write to the client. */
+  private Future<Void> written = Future.succeededFuture();
+
   private @Nullable Handler<Void> drained;
+
+  /** Tells the service that its client is gone. */
+  private @Nullable Handler<Throwable> gone;
 
   /** Done when the client has taken what was sent last, or nobody waits for that any more. */
   private Promise<Void> taken = Promise.promise();
@@ -77,6 +84,48 @@ abstract class WebAnswer implements InvocationHandler {
    */
   abstract Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean alone);
 
+  /**
+   * Sends what was held back, before the end.
+   *
+   * @param failed whether the call ends with a failure
+   */
+  Future<Void> flush(boolean failed) {
+    return Future.succeededFuture();
+  }
+
+  /**
+   * Whether a response converts messages to JSON. It does so at the client's pace only until it is
+   * ended, so its writer waits for the last write before that.
+   */
+  static boolean isJson(HttpServerResponse response) {
+    return Proxy.isProxyClass(response.getClass())
+        && Proxy.getInvocationHandler(response) instanceof JsonAnswer;
+  }
+
+  /** Whether the client has been sent anything. */
+  final boolean hasBegun() {
+    return begun;
+  }
+
+  /**
+   * Ends the response without the service, to which the client is gone from now on.
+   *
+   * @param reply sends the failure, if nothing has been sent yet
+   */
+  final void abort(Throwable cause, Consumer<HttpServerResponse> reply) {
+    if (begun) {
+      breakOff();
+      StallWatch.letGo(connection);
+    } else {
+      begun = true;
+      ended = true;
+      reply.accept(client);
+    }
+    if (gone != null) {
+      gone.handle(cause);
+    }
+  }
+
   /** What the service writes to. */
   final HttpServerResponse response() {
     return shown;
@@ -96,7 +145,7 @@ abstract class WebAnswer implements InvocationHandler {
       begun = true;
       begin(client, null);
     }
-    Future<Void> written = client.write(text);
+    written = client.write(text);
     if (ended || written.succeeded()) {
       return Future.succeededFuture();
     }
@@ -136,6 +185,10 @@ abstract class WebAnswer implements InvocationHandler {
         client.drainHandler(room -> drained());
         yield shown;
       }
+      case "exceptionHandler" -> {
+        gone = (Handler<Throwable>) args[0];
+        yield others(method, args);
+      }
       default -> others(method, args);
     };
   }
@@ -165,7 +218,7 @@ abstract class WebAnswer implements InvocationHandler {
     if (!sent.isComplete()) {
       sent.onSuccess(done -> drained());
     }
-    return sent;
+    return sent.succeeded() ? written : sent;
   }
 
   private Future<Void> end(Buffer last) {
@@ -182,7 +235,11 @@ abstract class WebAnswer implements InvocationHandler {
     }
     ended = true;
     taken.tryComplete();
-    return sent.compose(before -> end());
+    return sent.compose(before -> flush(!"0".equals(status()))).compose(flushed -> end());
+  }
+
+  private @Nullable String status() {
+    return (trailers.contains(RawStatus.STATUS) ? trailers : headers).get(RawStatus.STATUS);
   }
 
   private Future<Void> end() {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Right;
 
@@ -100,9 +101,12 @@ final class WebCalls {
       refuse(request, 501, method.getFullName() + " goes both ways at once, which takes gRPC");
       return;
     }
+    SendBudget.Account account =
+        guard.sendBudget().open(RelayHeaders.host(request), request.path(), request.connection());
+    guard.connections().whenOver(request, account::close);
     whole(
         request,
-        new JsonAnswer(request, method),
+        new JsonAnswer(request, method, account),
         "%s expects a %s".formatted(method.getFullName(), method.getInputType().getFullName()),
         body -> framed(method, body.toString(StandardCharsets.UTF_8)));
   }

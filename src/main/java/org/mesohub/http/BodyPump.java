@@ -5,9 +5,11 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.admission.SendBudget;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,33 +37,41 @@ final class BodyPump {
 
   /**
    * @param allowedMillis how long the client may leave the answer unread as things are now
+   * @param account charged for what the client has not read yet
    * @param head sets status and headers, just before the first bytes
    * @param refuse tells a failure, while nothing is sent
    */
   BodyPump(
       Vertx vertx,
       LongSupplier allowedMillis,
+      SendBudget.Account account,
       HttpServerRequest request,
       Pieces pieces,
       Runnable head,
       Consumer<Throwable> refuse) {
-    this.stalls = new StallWatch(vertx, allowedMillis, this::cut);
+
     this.request = request;
     this.response = request.response();
-    this.outflow = new Outflow(response);
+    this.outflow = new Outflow(response, account);
+    this.stalls = new StallWatch(vertx, allowedMillis, outflow::sentBytes, this::cut);
     this.pieces = pieces;
     this.head = head;
     this.refuse = refuse;
   }
 
   void start() {
-    response.exceptionHandler(gone -> finish());
-    response.closeHandler(gone -> finish());
+    response.exceptionHandler(gone -> abandon());
+    response.closeHandler(gone -> abandon());
     if (response.closed()) { // before anybody listened
-      finish();
+      abandon();
     } else {
       run();
     }
+  }
+
+  private void abandon() {
+    finish();
+    outflow.close();
   }
 
   private void finish() {
@@ -110,8 +120,8 @@ final class BodyPump {
 
   private void cut(long stalledMillis) {
     LOG.info("an answer was cut: the client has not read for {} ms", stalledMillis);
-    breakOff();
     finish();
+    breakOff();
   }
 
   private void write(@Nullable Buffer piece) {
@@ -122,22 +132,22 @@ final class BodyPump {
     if (piece == null) {
       begin();
       pieces.notes().forEach(response::putTrailer);
-      response.end();
       finish();
+      outflow.end(response::end, false, stalls);
       return;
     }
-    if (piece.length() > 0) {
-      begin();
-      outflow.write(piece);
+    if (piece.length() == 0 || outflow.offer(List.of(piece), begun, this::begin)) {
+      run();
+    } else {
+      fail(SendBudget.exhausted());
     }
-    run();
   }
 
   private void begin() {
     if (!begun) {
       begun = true;
-      response.setChunked(true);
       head.run();
+      response.setChunked(!response.headers().contains("content-length"));
     }
   }
 
@@ -148,11 +158,12 @@ final class BodyPump {
     }
     finish();
     if (!begun) {
+      outflow.close();
       refuse.accept(failure);
     } else if (failure instanceof Pieces.Told) {
       LOG.info("an answer ended early: {}", failure.getMessage());
       Exchange.forgetTags();
-      response.end();
+      outflow.end(response::end, false, stalls);
     } else {
       LOG.warn("an answer broke off", failure);
       breakOff();
@@ -160,7 +171,8 @@ final class BodyPump {
   }
 
   private void breakOff() {
-    boolean unread = outflow.isFull();
+    boolean unread = response.ended() || outflow.hasBacklog();
+    outflow.close();
     response.reset();
     if (unread) {
       StallWatch.letGo(request.connection());

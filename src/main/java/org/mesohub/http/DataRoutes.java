@@ -59,7 +59,7 @@ final class DataRoutes {
     var columns = new ColumnBook(web.node());
     new ErddapRoutes(web, book, columns).mount(router);
     new EventRoutes(web, book, columns).mount(router);
-    router.get("/openapi.json").handler(DataRoutes::description);
+    router.get("/openapi.json").handler(rc -> description(web, rc));
     var pages = new PageRoutes(vertx, web, book);
     pages.mount(router);
     return pages;
@@ -78,11 +78,9 @@ final class DataRoutes {
     return PATHS.stream().anyMatch(path::startsWith);
   }
 
-  private static void description(RoutingContext rc) {
-    rc.response()
-        .putHeader("content-type", "application/json; charset=utf-8")
-        .putHeader("access-control-allow-origin", "*")
-        .end(DESCRIPTION);
+  private static void description(Web web, RoutingContext rc) {
+    rc.response().putHeader("access-control-allow-origin", "*");
+    new Exchange(web, rc).reply("application/json; charset=utf-8", DESCRIPTION);
   }
 
   /** What a browser asks before it lets a page of elsewhere read with a token. */

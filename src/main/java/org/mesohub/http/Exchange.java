@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.admission.SendBudget;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
@@ -62,6 +63,14 @@ final class Exchange {
   interface Refuser {
     /** Media type and body for a status code. */
     Map.Entry<String, String> body(int status, Refusal refusal);
+  }
+
+  /** One that words its refusals as plain text. */
+  Exchange(Web web, RoutingContext rc) {
+    this(
+        web,
+        rc,
+        (status, refusal) -> Map.entry("text/plain; charset=utf-8", refusal.text() + "\n"));
   }
 
   Exchange(Web web, RoutingContext rc, Refuser refuser) {
@@ -188,8 +197,12 @@ final class Exchange {
     HttpServerResponse response = rc.response().putHeader("content-type", mediaType);
     if (HttpMethod.HEAD.equals(rc.request().method())) {
       response.putHeader("content-length", Integer.toString(body.length())).end();
-    } else {
+    } else if (body.length() <= SendBudget.EXEMPT_BYTES) {
       response.end(body);
+    } else {
+      pump(
+          Pieces.of(body),
+          () -> response.putHeader("content-length", Integer.toString(body.length())));
     }
   }
 
@@ -221,15 +234,24 @@ final class Exchange {
       head.run();
       response.end();
     } else {
-      new BodyPump(
-              vertx(),
-              () -> StallWatch.allowedMillis(StallWatch.ALLOWED_MS, web.crowded().getAsBoolean()),
-              rc.request(),
-              pieces,
-              head,
-              this::refuse)
-          .start();
+      pump(pieces, head);
     }
+  }
+
+  private void pump(Pieces pieces, Runnable head) {
+    HttpServerRequest request = rc.request();
+    String name = caller.equals(Caller.ANYBODY) ? host() : caller.name();
+    new BodyPump(
+            vertx(),
+            () -> StallWatch.allowedMillis(StallWatch.ALLOWED_MS, web.crowded().getAsBoolean()),
+            web.guard()
+                .sendBudget()
+                .open(name, String.valueOf(request.path()), request.connection()),
+            request,
+            pieces,
+            head,
+            this::refuse)
+        .start();
   }
 
   /** Answers with a body made of reads. */
@@ -301,7 +323,7 @@ final class Exchange {
         .setStatusCode(status)
         .putHeader("content-type", body.getKey())
         .putHeader("cache-control", "no-store");
-    response.headers().remove("etag");
+    response.headers().remove("etag").remove("content-encoding");
     if (status == 401) {
       response.putHeader("www-authenticate", "Bearer, Basic realm=\"mesohub\"");
     }

@@ -1,44 +1,239 @@
 package org.mesohub.http;
 
+import io.netty.buffer.ByteBuf;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.buffer.BufferInternal;
 import io.vertx.core.streams.WriteStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.admission.SendBudget;
+import org.mesohub.admission.SendBudget.Charge;
 
 /**
- * Writes an answer, and tells when enough of it waits for its client. A stream of HTTP/2 is full by
- * the number of writes that wait, whatever their size: 16 blocks of an object for each reader that
- * has stopped. This counts their bytes as well. Belongs to the stream's context.
+ * The send buffer of one response. It counts unsent bytes, because an HTTP/2 stream counts only
+ * writes, whatever their size.
+ *
+ * <p>With an account it queues buffers without copying them, so that responses share cached and
+ * coalesced pages, and passes them to the stream in slices: the transport copies what it is given
+ * into direct memory. Both the queued buffers and the slices are charged. Belongs to the stream's
+ * context.
  */
 public final class Outflow {
   /** Bytes that are not yet with the socket: one block of an object leaves while another waits. */
   private static final long UNSENT_BYTES_MAX = 2 << 20;
 
-  private final WriteStream<Buffer> stream;
-  private long unsentBytes;
-  private @Nullable Runnable waiting;
+  /** A writer that ignores {@link #isFull} is rejected when this much is unsent. */
+  private static final long UNSENT_BYTES_LIMIT = 4 * UNSENT_BYTES_MAX;
 
-  public Outflow(WriteStream<Buffer> stream) {
-    this.stream = stream;
+  /** Slices are multiples of three bytes, so that base64 needs no padding between them. */
+  private static final int SLICE_BYTES = 3 * (64 << 10);
+
+  /** The only slice with the transport while the budget is tight: one HTTP/2 frame. */
+  private static final int TIGHT_SLICE_BYTES = (16 << 10) - 1;
+
+  /** Slices with the transport otherwise. */
+  private static final int SLICES_MAX = 3;
+
+  /** A buffer is copied rather than keep an array alive that is longer by more than this. */
+  private static final int PINNED_BYTES_MAX = 4 << 20;
+
+  /** Heap of a queued buffer beside its bytes. */
+  private static final int QUEUED_BYTES = 256;
+
+  private final WriteStream<Buffer> stream;
+  private final SendBudget.@Nullable Account account;
+  private final long unsentBytesMax;
+  private final Queue<Queued> queue = new ArrayDeque<>();
+
+  /** Queued, or with the transport. */
+  private long unsentBytes;
+
+  /** With the transport. */
+  private long writingBytes;
+
+  private long sentBytes;
+  private boolean flushing;
+  private boolean closed;
+  private @Nullable Runnable waiting;
+  private @Nullable Ending ending;
+
+  private static final class Queued {
+    private final Buffer bytes;
+    private final Charge charge;
+    private int offset;
+
+    Queued(Buffer bytes) {
+      boolean small = bytes.length() <= SendBudget.EXEMPT_BYTES;
+      ByteBuf memory = ((BufferInternal) bytes).getByteBuf();
+      int pinned = memory.hasArray() ? memory.array().length : 0;
+      boolean copied =
+          pinned - bytes.length() > (small ? SendBudget.EXEMPT_BYTES : PINNED_BYTES_MAX);
+      this.bytes = copied ? Buffer.buffer(bytes.getBytes()) : bytes;
+      this.charge =
+          small || copied || pinned == 0
+              ? Charge.of((long) QUEUED_BYTES + bytes.length())
+              : Charge.shared(memory.array(), pinned);
+    }
   }
 
-  /** Takes the bytes, be it full or not. */
+  private static final class Ending {
+    private final boolean afterSent;
+    private final StallWatch stalls;
+    private @Nullable Runnable finish;
+
+    Ending(Runnable finish, boolean afterSent, StallWatch stalls) {
+      this.finish = finish;
+      this.afterSent = afterSent;
+      this.stalls = stalls;
+    }
+  }
+
+  /** One that passes buffers on as they are, and charges nothing. */
+  public Outflow(WriteStream<Buffer> stream) {
+    this(stream, null, UNSENT_BYTES_MAX);
+  }
+
+  /** The same, for a caller that has reserved memory for so many unsent bytes. */
+  public Outflow(WriteStream<Buffer> stream, long unsentBytesMax) {
+    this(stream, null, unsentBytesMax);
+  }
+
+  /**
+   * @param account closed with this one
+   */
+  public Outflow(WriteStream<Buffer> stream, SendBudget.Account account) {
+    this(stream, account, UNSENT_BYTES_MAX);
+  }
+
+  private Outflow(
+      WriteStream<Buffer> stream, SendBudget.@Nullable Account account, long unsentBytesMax) {
+    this.stream = stream;
+    this.account = account;
+    this.unsentBytesMax = unsentBytesMax;
+  }
+
+  /** Takes the bytes, be it full or not. They must not change afterwards. */
   public void write(Buffer bytes) {
-    int length = bytes.length();
-    unsentBytes += length;
+    enqueue(List.of(new Queued(bytes)));
+  }
+
+  /**
+   * Takes all buffers, or none when the budget has no room for them.
+   *
+   * @param begun see {@link SendBudget.Account#tryAdd}
+   * @param accepted run before anything of them is written, to send headers
+   */
+  public boolean offer(List<Buffer> buffers, boolean begun, Runnable accepted) {
+    var offered = new ArrayList<Queued>(buffers.size());
+    var charges = new ArrayList<Charge>(buffers.size());
+    long bytes = unsentBytes;
+    for (Buffer buffer : buffers) {
+      var queued = new Queued(buffer);
+      offered.add(queued);
+      charges.add(queued.charge);
+      bytes += buffer.length();
+    }
+    boolean fits =
+        account == null
+            || bytes <= SendBudget.EXEMPT_BYTES
+            || (unsentBytes < UNSENT_BYTES_LIMIT && account.tryAdd(charges, begun));
+    if (fits) {
+      accepted.run();
+      enqueue(offered);
+    }
+    return fits;
+  }
+
+  private void enqueue(List<Queued> buffers) {
+    if (closed) {
+      return;
+    }
+    for (Queued queued : buffers) {
+      if (account != null) {
+        account.add(queued.charge);
+      }
+      unsentBytes += queued.bytes.length();
+      queue.add(queued);
+    }
+    flush();
+  }
+
+  /** Passes slices on while the transport may have more; writes may complete at once. */
+  private void flush() {
+    if (flushing) {
+      return;
+    }
+    flushing = true;
+    try {
+      for (Queued next = queue.peek(); next != null && room() > 0; next = queue.peek()) {
+        writeSlice(next);
+      }
+    } finally {
+      flushing = false;
+    }
+    advanceEnding();
+    look();
+  }
+
+  /** Longest slice that may be passed on now. */
+  private int room() {
+    if (account == null) {
+      return Integer.MAX_VALUE;
+    }
+    if (account.isTight()) {
+      return writingBytes < SendBudget.EXEMPT_BYTES ? TIGHT_SLICE_BYTES : 0;
+    }
+    return writingBytes < (long) SLICES_MAX * SLICE_BYTES ? SLICE_BYTES : 0;
+  }
+
+  private void writeSlice(Queued next) {
+    int from = next.offset;
+    int length = Math.min(Math.max(room(), TIGHT_SLICE_BYTES), next.bytes.length() - from);
+    next.offset += length;
+    boolean last = next.offset == next.bytes.length();
+    if (last) {
+      queue.remove();
+    }
+    Charge copy = Charge.of(length);
+    if (account != null) {
+      account.add(copy);
+    }
+    writingBytes += length;
     stream
-        .write(bytes)
+        .write(from == 0 && last ? next.bytes : next.bytes.slice(from, from + length))
         .onComplete(
             sent -> {
-              unsentBytes -= length;
-              if (sent.succeeded()) {
-                look();
+              if (account != null) {
+                account.remove(copy);
+                if (last) {
+                  account.remove(next.charge);
+                }
               }
-            });
+              writingBytes -= length;
+              unsentBytes -= length;
+              sentBytes += length;
+              flush();
+            },
+            failure -> close());
   }
 
-  /** Whether the client reads more slowly than is written. */
+  /** Whether more is unsent than an end of the stream should wait behind. */
+  public boolean hasBacklog() {
+    return unsentBytes > SendBudget.EXEMPT_BYTES || stream.writeQueueFull();
+  }
+
+  /** Bytes that have reached the socket. */
+  public long sentBytes() {
+    return sentBytes;
+  }
+
+  /** Whether the client reads more slowly than is written; always once it is closed. */
   public boolean isFull() {
-    return unsentBytes >= UNSENT_BYTES_MAX || stream.writeQueueFull();
+    long max = account != null && account.isTight() ? SendBudget.EXEMPT_BYTES / 2 : unsentBytesMax;
+    return closed || unsentBytes >= max || stream.writeQueueFull();
   }
 
   /** Does something once, when it is full no more; in place of what was to be done then. */
@@ -52,6 +247,59 @@ public final class Outflow {
     if (action != null && !isFull()) {
       waiting = null;
       action.run();
+    }
+  }
+
+  /**
+   * Ends the response after everything that was written, and closes when that has been sent.
+   *
+   * @param finish ends the stream; never run if bytes are dropped, so that no part of a response
+   *     passes for the whole
+   * @param afterSent whether it waits until all is sent, not only until the stream has it
+   * @param stalls watches the client until then, and must {@link #close} this one when it gives up
+   */
+  public void end(Runnable finish, boolean afterSent, StallWatch stalls) {
+    if (closed) {
+      return;
+    }
+    waiting = null;
+    ending = new Ending(finish, afterSent, stalls);
+    advanceEnding();
+    if (!closed) {
+      stalls.begin();
+    }
+  }
+
+  private void advanceEnding() {
+    Ending end = ending;
+    if (end == null || closed || !queue.isEmpty() || (end.afterSent && unsentBytes > 0)) {
+      return;
+    }
+    Runnable finish = end.finish;
+    end.finish = null;
+    if (unsentBytes <= SendBudget.EXEMPT_BYTES) {
+      close();
+    }
+    if (finish != null) {
+      finish.run();
+    }
+  }
+
+  /** Whether nothing more will be sent or is charged. */
+  public boolean isClosed() {
+    return closed;
+  }
+
+  /** Drops what is queued and releases the account; idempotent. */
+  public void close() {
+    closed = true;
+    waiting = null;
+    queue.clear();
+    if (account != null) {
+      account.close();
+    }
+    if (ending != null) {
+      ending.stalls.end();
     }
   }
 }

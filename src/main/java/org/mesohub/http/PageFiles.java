@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
 import java.io.ByteArrayOutputStream;
@@ -68,6 +67,7 @@ final class PageFiles {
           "svg", "image/svg+xml");
 
   private final Vertx vertx;
+  private final Web web;
   private @Nullable Future<Release> read;
 
   /** A file. */
@@ -80,7 +80,8 @@ final class PageFiles {
    */
   private record Release(String version, Map<String, Page> pages) {}
 
-  PageFiles(Vertx vertx) {
+  PageFiles(Vertx vertx, Web web) {
+    this.web = web;
     this.vertx = vertx;
   }
 
@@ -159,7 +160,7 @@ final class PageFiles {
             });
   }
 
-  private static void send(RoutingContext rc, Page page, boolean lasting) {
+  private void send(RoutingContext rc, Page page, boolean lasting) {
     HttpServerResponse response =
         rc.response()
             .putHeader("etag", page.tag())
@@ -174,14 +175,10 @@ final class PageFiles {
     }
     boolean gzip = Packer.isAccepted(rc.request());
     Buffer body = gzip ? page.packed() : page.plain();
-    response.putHeader("content-type", page.type());
+
     if (gzip) {
       response.putHeader("content-encoding", "gzip");
     }
-    if (rc.request().method().equals(HttpMethod.HEAD)) {
-      response.putHeader("content-length", Integer.toString(body.length())).end();
-    } else {
-      response.end(body);
-    }
+    new Exchange(web, rc).reply(page.type(), body);
   }
 }

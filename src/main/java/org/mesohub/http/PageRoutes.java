@@ -43,7 +43,7 @@ final class PageRoutes {
     this.vertx = vertx;
     this.web = web;
     this.book = book;
-    this.files = new PageFiles(vertx);
+    this.files = new PageFiles(vertx, web);
     this.status = new PageStatus(web, book);
     this.plot = new PlotRoute(vertx, web, book);
   }

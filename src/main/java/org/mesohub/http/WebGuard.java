@@ -1,5 +1,6 @@
 package org.mesohub.http;
 
+import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.Shares;
 import org.mesohub.admission.Turns;
 
@@ -14,6 +15,7 @@ public final class WebGuard {
   private static final int PICTURES_MAX = 8;
 
   private final RowMemory memory;
+  private final SendBudget sendBudget;
   private final Shares listeners = new Shares(LISTENERS_MAX);
   private final Turns pictures = new Turns(PICTURES_MAX, "pictures are being made");
 
@@ -21,7 +23,20 @@ public final class WebGuard {
    * @param heapBytes all heap that there is
    */
   public WebGuard(long heapBytes) {
+    this(heapBytes, new SendBudget(Long.MAX_VALUE));
+  }
+
+  /**
+   * @param heapBytes all heap that there is
+   * @param sendBudget shared with the gRPC ports
+   */
+  public WebGuard(long heapBytes, SendBudget sendBudget) {
     this.memory = new RowMemory(heapBytes);
+    this.sendBudget = sendBudget;
+  }
+
+  SendBudget sendBudget() {
+    return sendBudget;
   }
 
   RowMemory memory() {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.mesohub.admission.SendBudget;
 
 /** Clients that read slowly, and such that go away. */
 class BodyPumpIT {
@@ -62,6 +63,7 @@ class BodyPumpIT {
                     new BodyPump(
                             vertx,
                             () -> allowedMillis,
+                            new SendBudget(64 << 20).open("", "", request.connection()),
                             request,
                             new Counted(),
                             () -> {},

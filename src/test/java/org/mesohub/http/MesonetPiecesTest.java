@@ -20,6 +20,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.mesohub.admission.SendBudget;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Refusal;
@@ -66,6 +67,7 @@ class MesonetPiecesTest {
                         new BodyPump(
                                 vertx,
                                 () -> StallWatch.ALLOWED_MS,
+                                new SendBudget(64 << 20).open("", "", request.connection()),
                                 request,
                                 pieces(output, rows),
                                 () -> {},
