@@ -58,6 +58,10 @@ security:
   #     tokenFile: feed.token
   #     rights: [put]
   tokens: []
+  # Without tokens, HTTP requests must address the node by a loopback name, an IP address, a name in cluster.members or in the certificate of
+  # tls.public, or one of these: a web page could otherwise reach it through the browser (DNS rebinding). List the name that a reverse proxy
+  # passes on, such as [wx.example.org, "*.example.org"]; "*" turns the check off. Not used when there are tokens.
+  allowedHosts: []
 
 # How long corrected and deleted values stay readable: all, none, or a number of days such as 30d. What is older is dropped by compaction
 # for good.

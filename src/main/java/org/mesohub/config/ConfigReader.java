@@ -38,6 +38,12 @@ final class ConfigReader {
       new Rule<>("a path", text -> text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text)));
   private static final Rule<HostPort> HOST_PORT =
       new Rule<>("host:port, such as 127.0.0.1:8080 or [::1]:8080", HostPort::parse);
+  private static final Rule<String> ALLOWED_HOST =
+      new Rule<>(
+          "a host name without scheme and port, such as wx.example.org, \"*.example.org\" or \"*\"",
+          text ->
+              Optional.of(text)
+                  .filter(host -> host.matches("\\*|(\\*\\.)?[A-Za-z0-9_][A-Za-z0-9._-]{0,252}")));
   private static final Rule<History> HISTORY =
       new Rule<>("all, none, or a number of days such as 30d", History::parse);
   private static final Rule<String> MONGO_URI =
@@ -76,7 +82,10 @@ final class ConfigReader {
       root.problem(
           "plain", "given, but the public port speaks no TLS; expected tls.public with it");
     }
-    List<NodeConfig.Token> tokens = tokens(root.section("security"));
+    Section security = root.section("security");
+    List<NodeConfig.Token> tokens = tokens(security);
+    List<String> allowedHosts = List.copyOf(security.values("allowedHosts", ALLOWED_HOST));
+    security.end();
     NodeConfig.Cluster cluster =
         new ClusterReader(folder, nodeId, nodeNumber, !tokens.isEmpty())
             .read(root.section("cluster"), tls, NODE_NUMBER_MAX);
@@ -101,7 +110,8 @@ final class ConfigReader {
             compaction(root.section("compaction")),
             metrics(root.section("metrics")),
             new FederationReader(this::secret, files).read(root, cluster.id()),
-            objects(root.section("objects")));
+            objects(root.section("objects")),
+            allowedHosts);
     if (!config.listen().isLoopback() && tokens.isEmpty()) {
       root.problem(
           "listen",
@@ -171,7 +181,6 @@ final class ConfigReader {
       }
       item.end();
     }
-    security.end();
     return List.copyOf(tokens);
   }
 

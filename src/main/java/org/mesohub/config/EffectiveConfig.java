@@ -52,6 +52,13 @@ public final class EffectiveConfig {
               .map(Right::toString)
               .collect(Collectors.joining(", ", "[", "]")));
     }
+    line(
+        out,
+        1,
+        "allowedHosts",
+        config.allowedHosts().stream()
+            .map(EffectiveConfig::quoted)
+            .collect(Collectors.joining(", ", "[", "]")));
     line(out, 0, "history", config.history());
     long capacity = config.capacityBytes();
     line(

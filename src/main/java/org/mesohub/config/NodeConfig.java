@@ -30,6 +30,7 @@ import org.mesohub.tls.PublicTls;
  * @param retention how long rows stay after their day has ended; null: for ever
  * @param federation other clusters that are asked for what is not here
  * @param owner network → id of the cluster that is authoritative for it
+ * @param allowedHosts names beside those of loopback by which a node without tokens is addressed
  */
 public record NodeConfig(
     String nodeId,
@@ -51,7 +52,54 @@ public record NodeConfig(
     Compaction compaction,
     Metrics metrics,
     Federation federation,
-    Objects objects) {
+    Objects objects,
+    List<String> allowedHosts) {
+
+  /** Without further allowed hosts. */
+  public NodeConfig(
+      String nodeId,
+      int nodeNumber,
+      Cluster cluster,
+      Path data,
+      HostPort listen,
+      @Nullable PublicTls secure,
+      @Nullable HostPort plain,
+      @Nullable String mongoUri,
+      List<Token> tokens,
+      History history,
+      long capacityBytes,
+      @Nullable Duration retention,
+      Networks networks,
+      Map<String, String> owner,
+      Limits limits,
+      Cache cache,
+      Compaction compaction,
+      Metrics metrics,
+      Federation federation,
+      Objects objects) {
+    this(
+        nodeId,
+        nodeNumber,
+        cluster,
+        data,
+        listen,
+        secure,
+        plain,
+        mongoUri,
+        tokens,
+        history,
+        capacityBytes,
+        retention,
+        networks,
+        owner,
+        limits,
+        cache,
+        compaction,
+        metrics,
+        federation,
+        objects,
+        List.of());
+  }
 
   /** With the usual settings of objects. */
   public NodeConfig(

@@ -12,9 +12,15 @@ import org.mesohub.tls.PublicTls;
  * @param drainMillis how long running calls may go on when the node stops, in milliseconds
  * @param tls null: plain text
  * @param contractOnly whether only the contract of 2018 is served
+ * @param hosts by which the port may be addressed while the node has no tokens
  */
 public record GrpcOptions(
-    String host, int port, long drainMillis, @Nullable Tls tls, boolean contractOnly) {
+    String host,
+    int port,
+    long drainMillis,
+    @Nullable Tls tls,
+    boolean contractOnly,
+    AllowedHosts hosts) {
   /** Time that running calls usually get to finish. */
   public static final long DRAIN_MS = 10_000;
 
@@ -29,6 +35,12 @@ public record GrpcOptions(
     if (port < 0 || port > 65_535) {
       throw new IllegalArgumentException("port " + port + " is not in 0..65535");
     }
+  }
+
+  /** A port that may be addressed by any host. */
+  public GrpcOptions(
+      String host, int port, long drainMillis, @Nullable Tls tls, boolean contractOnly) {
+    this(host, port, drainMillis, tls, contractOnly, AllowedHosts.ANY);
   }
 
   /** Plain text, everything. */

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.Http2Settings;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.Right;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,6 +89,7 @@ public final class GrpcServerVerticle extends VerticleBase {
   private final GrpcOptions options;
   private final GrpcServices services;
   private final PortGuard guard;
+  private final HostGuard hosts;
   private final Handler<HttpServerRequest> plain;
   private final @Nullable RelayOptions relaying;
   private volatile @Nullable Relay relay;
@@ -120,6 +123,8 @@ public final class GrpcServerVerticle extends VerticleBase {
     this.options = options;
     this.services = services;
     this.guard = guard;
+    this.hosts =
+        new HostGuard(services.principals().requiresTokens() ? AllowedHosts.ANY : options.hosts());
     this.plain = plain;
     this.relaying = relaying;
   }
@@ -175,6 +180,9 @@ public final class GrpcServerVerticle extends VerticleBase {
 
   private void handle(HttpServerRequest request, Handler<HttpServerRequest> grpc, WebCalls web) {
     guard.connections().requested(request);
+    if (!hosts.admits(request) || (mayChange(request) && !hosts.admitsOrigin(request))) {
+      return;
+    }
     if (GrpcHandler.isGrpc(request)) {
       call(request, grpc);
     } else if (options.contractOnly()) {
@@ -184,6 +192,14 @@ public final class GrpcServerVerticle extends VerticleBase {
     } else {
       plain(request);
     }
+  }
+
+  private static boolean mayChange(HttpServerRequest request) {
+    if (!request.method().equals(HttpMethod.POST)) {
+      return false;
+    }
+    LeaderCall call = LeaderCall.at(request.path());
+    return call == null || call.right() != Right.READ || call.changes();
   }
 
   private void call(HttpServerRequest request, Handler<HttpServerRequest> grpc) {

@@ -56,6 +56,11 @@ public final class Principals implements Admission {
             .toList());
   }
 
+  /** Whether callers need a token. */
+  boolean requiresTokens() {
+    return !known.isEmpty();
+  }
+
   /** Who sent this header. Fails as UNAUTHENTICATED for a header that names nobody known. */
   Principal authenticate(@Nullable String authorization) {
     if (known.isEmpty()) {

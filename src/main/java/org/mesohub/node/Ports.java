@@ -17,10 +17,12 @@ import org.mesohub.admission.RelayTurns;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.grpc.AllowedHosts;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.GrpcOptions;
 import org.mesohub.grpc.GrpcServerVerticle;
 import org.mesohub.grpc.GrpcServices;
+import org.mesohub.grpc.HostGuard;
 import org.mesohub.grpc.InternalServerVerticle;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.PortLimits;
@@ -150,7 +152,9 @@ final class Ports {
       GrpcServices services,
       HttpVerticle http,
       @Nullable ClusterSide side) {
-    var options = new GrpcOptions(at.host(), at.port(), GrpcOptions.DRAIN_MS, tls, contractOnly);
+    var options =
+        new GrpcOptions(
+            at.host(), at.port(), GrpcOptions.DRAIN_MS, tls, contractOnly, allowedHosts());
     PortGuard guard = guard();
     RelayOptions relay =
         side == null
@@ -185,6 +189,8 @@ final class Ports {
     var options = new GrpcOptions(self.host(), self.internalPort(), GrpcOptions.DRAIN_MS);
     PortGuard guard = guard();
     var at = new HostPort(self.host(), self.internalPort());
+    // Without certificates a browser can reach this port as well.
+    var hosts = new HostGuard(config.cluster().tls() == null ? allowedHosts() : AllowedHosts.ANY);
     return vertx
         .deployVerticle(
             () ->
@@ -195,9 +201,30 @@ final class Ports {
                     guard,
                     side.leadership(),
                     config.cluster().tls(),
-                    http),
+                    request -> {
+                      if (hosts.admits(request)) {
+                        http.handle(request);
+                      }
+                    }),
             new DeploymentOptions().setInstances(cores()))
         .recover(failure -> Future.failedFuture(told(failure, at)));
+  }
+
+  /** The configured hosts, and the names that the rest of the configuration gives this cluster. */
+  private AllowedHosts allowedHosts() {
+    List<String> names = new ArrayList<>(config.allowedHosts());
+    Members members = config.cluster().members();
+    if (members != null) {
+      for (Member member : members.all()) {
+        names.add(member.host());
+        names.add(member.publicAddress());
+      }
+    }
+    PublicTls secure = config.secure();
+    if (secure != null) {
+      names.addAll(secure.hostNames());
+    }
+    return new AllowedHosts(names);
   }
 
   private PortGuard guard() {

@@ -5,7 +5,11 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -17,6 +21,9 @@ import java.util.Set;
  */
 public record PublicTls(Path certificate, Path key) {
   static final Set<String> PROTOCOLS = Set.of("TLSv1.3", "TLSv1.2");
+
+  /** The type of a subject alternative name that is a DNS name (RFC 5280). */
+  private static final Integer DNS_NAME = 2;
 
   /**
    * Makes a server speak TLS only.
@@ -41,6 +48,21 @@ public record PublicTls(Path certificate, Path key) {
   /** Throws IllegalStateException with what is wrong unless the key is the certificate's. */
   public void check() {
     KeyPairs.check(certificate, key);
+  }
+
+  /** The DNS names that the certificate is for; throws IllegalStateException if unreadable. */
+  public List<String> hostNames() {
+    try {
+      var names = ((X509Certificate) KeyPairs.chain(certificate)[0]).getSubjectAlternativeNames();
+      return names == null
+          ? List.of()
+          : names.stream()
+              .filter(name -> name.get(0).equals(DNS_NAME))
+              .map(name -> (String) name.get(1))
+              .toList();
+    } catch (IOException | GeneralSecurityException e) {
+      throw new IllegalStateException(certificate + " holds no certificate in PEM: " + e, e);
+    }
   }
 
   private KeyCertOptions identity() {

@@ -104,6 +104,17 @@ class ConfigFileTest {
   }
 
   @Test
+  void allowed_hosts_are_read_and_shown() throws Exception {
+    NodeConfig config =
+        ConfigFile.parse(
+            "node", "security: {allowedHosts: [a.example, '*.b.example']}", Path.of("."));
+
+    assertThat(config.allowedHosts()).containsExactly("a.example", "*.b.example");
+    assertThat(EffectiveConfig.render(config))
+        .contains("  allowedHosts: [a.example, \"*.b.example\"]\n");
+  }
+
+  @Test
   void all_errors_are_reported_at_once_in_order_of_lines() {
     ConfigException thrown =
         failure(
@@ -150,6 +161,8 @@ class ConfigFileTest {
         "data: {a: [} | not valid YAML",
         "- 1 | a list; expected keys with values",
         "networks: {aliases: {a: b, b: c}} | 'b' is an alias and an id",
+        "security: {allowedHosts: ['http://a.example']} | security.allowedHosts[0]:"
+            + " 'http://a.example'; expected a host name without scheme and port",
         "security: {tokens: x} | security.tokens: 'x'; expected a list",
         "security: {tokens: [{principal: p, token: short, rights: [read]}]} | tokens[0].token:"
             + " a value that is not shown; expected 8",

@@ -230,7 +230,7 @@ class FederationIT {
       socket
           .getOutputStream()
           .write(
-              "GET /erddap/tabledap/observations.csv?network,station,time HTTP/1.1\r\nhost: x\r\nte: trailers\r\nconnection: close\r\n\r\n"
+              "GET /erddap/tabledap/observations.csv?network,station,time HTTP/1.1\r\nhost: localhost\r\nte: trailers\r\nconnection: close\r\n\r\n"
                   .getBytes(StandardCharsets.US_ASCII));
       return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {

@@ -1,0 +1,77 @@
+package org.mesohub.grpc;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * The hosts by which a node without tokens may be addressed: loopback names, IP addresses, which
+ * DNS cannot rebind, and configured names. Case, a port and a final dot do not matter. Immutable.
+ */
+public final class AllowedHosts {
+  private static final String WILDCARD = "*";
+
+  private static final Pattern IP_ADDRESS =
+      Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-f:.]{2,45}]");
+  private static final Pattern LOOPBACK_ADDRESS = Pattern.compile("127(\\.[0-9]{1,3}){3}|\\[::1]");
+  private static final Pattern PORT = Pattern.compile(":[0-9]{0,5}\\z");
+
+  /** For a node whose tokens protect it. */
+  public static final AllowedHosts ANY = new AllowedHosts(List.of(WILDCARD));
+
+  private final Set<String> names;
+
+  /**
+   * @param names host names; {@code *.example.org} stands for all below that domain, {@code *} for
+   *     any
+   */
+  public AllowedHosts(Collection<String> names) {
+    this.names = names.stream().map(AllowedHosts::name).collect(Collectors.toUnmodifiableSet());
+  }
+
+  boolean isAny() {
+    return names.contains(WILDCARD);
+  }
+
+  /**
+   * @param authority a host, with or without a port
+   */
+  boolean acceptsHost(String authority) {
+    String host = name(authority);
+    return host.isEmpty() || IP_ADDRESS.matcher(host).matches() || isTrusted(host);
+  }
+
+  /**
+   * Whether a page is of a trusted host or of the one it calls. An IP address is not enough here:
+   * anybody can serve a page from one.
+   *
+   * @param origin an Origin header
+   * @param authorities the hosts that the request names
+   */
+  boolean acceptsOrigin(String origin, List<String> authorities) {
+    int scheme = origin.indexOf("://");
+    if (scheme < 0) {
+      return isAny();
+    }
+    String host = name(origin.substring(scheme + "://".length()));
+    return isTrusted(host) || authorities.stream().map(AllowedHosts::name).anyMatch(host::equals);
+  }
+
+  private boolean isTrusted(String host) {
+    // RFC 6761 reserves the names below localhost for loopback.
+    return host.equals("localhost")
+        || host.endsWith(".localhost")
+        || LOOPBACK_ADDRESS.matcher(host).matches()
+        || names.contains(host)
+        || names.stream()
+            .anyMatch(name -> name.startsWith(WILDCARD) && host.endsWith(name.substring(1)));
+  }
+
+  private static String name(String authority) {
+    String host = PORT.matcher(authority.toLowerCase(Locale.ROOT)).replaceFirst("");
+    return host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
+  }
+}
