@@ -1,6 +1,7 @@
 package org.mesohub.node;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.netty.util.internal.PlatformDependent;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -14,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.RelayTurns;
+import org.mesohub.admission.SendBudget;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
@@ -58,7 +60,9 @@ final class Ports {
       new RelayTurns(
           (int) Math.max(OBJECTS_MIN, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_OBJECT),
           "objects are being read");
-  private final WebGuard web = new WebGuard(Runtime.getRuntime().maxMemory());
+  private final SendBudget sendBudget =
+      SendBudget.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory());
+  private final WebGuard web = new WebGuard(Runtime.getRuntime().maxMemory(), sendBudget);
   private BooleanSupplier crowded = () -> false;
   private ToLongFunction<String> expected = caller -> 0;
 
@@ -72,6 +76,7 @@ final class Ports {
     var metrics = new NodeMetrics(registry);
     metrics.results(results);
     metrics.web(web);
+    SendBudgetMetrics.register(registry, sendBudget);
   }
 
   /**
@@ -85,7 +90,8 @@ final class Ports {
       FederationSide federation,
       Supplier<Future<?>> between) {
     others = federation;
-    crowded = () -> node.isCrowded() || objects.isCrowded() || web.isCrowded();
+    crowded =
+        () -> node.isCrowded() || objects.isCrowded() || web.isCrowded() || sendBudget.isCrowded();
     expected = node::expectedNanos;
     new NodeMetrics(registry).crowded(crowded);
     new CertificateWatch(config, clockMicros).start(vertx, registry);
@@ -228,7 +234,8 @@ final class Ports {
   }
 
   private PortGuard guard() {
-    return new PortGuard(PortLimits.of(Runtime.getRuntime().maxMemory()), crowded, expected);
+    return new PortGuard(
+        PortLimits.of(Runtime.getRuntime().maxMemory()), crowded, expected, sendBudget);
   }
 
   /** The public port; 0 before it is open. */
