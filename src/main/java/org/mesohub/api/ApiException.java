@@ -50,6 +50,11 @@ public final class ApiException extends RuntimeException {
     this.reason = reason;
   }
 
+  /** Whether a failure means that stored data is lost. */
+  public static boolean isCorrupt(Throwable failure) {
+    return failure instanceof ApiException api && api.reason == Reason.CORRUPT;
+  }
+
   public Reason reason() {
     return reason;
   }

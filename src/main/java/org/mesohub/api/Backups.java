@@ -3,6 +3,7 @@ package org.mesohub.api;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
 
@@ -16,6 +17,16 @@ public interface Backups {
 
   /** Begins a copy of the state as of now. */
   Future<Copy> copy();
+
+  /** The same without the content of lost chunks, for which every chunk is read first. */
+  default Future<Copy> copySkippingDamage() {
+    return copy();
+  }
+
+  /** Repair of lost chunks. */
+  default Repairs repairs() {
+    throw new ApiException(ApiException.Reason.INVALID, "this node cannot repair lost chunks");
+  }
 
   /** Begins a restore; nothing happens before {@link Restore#header}. */
   Restore restore();
@@ -44,6 +55,11 @@ public interface Backups {
   /** A state that stays readable until it is closed. */
   interface Copy extends AutoCloseable {
     Header header();
+
+    /** What was left out as lost; null when the copy is complete. */
+    default Repairs.@Nullable Dropped leftOut() {
+      return null;
+    }
 
     /** The catalogue; nobody may change it. */
     byte[] catalogue();

@@ -2,8 +2,11 @@ package org.mesohub.api;
 
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
@@ -65,6 +68,29 @@ public interface NodeApi {
   /** Stations with rows or a description, ascending. */
   Future<List<StationInfo>> stations(Selection selection);
 
+  /** The same from the chunks that can be read, where {@link #stations} fails for lost ones. */
+  default Future<ReadableStations> readableStations(Selection selection) {
+    return stations(selection).map(all -> new ReadableStations(all, Collections.emptySortedMap()));
+  }
+
+  /**
+   * A list of stations that may be incomplete.
+   *
+   * @param gaps days with rows that could not be read, each with the message of the failure
+   */
+  record ReadableStations(List<StationInfo> stations, SortedMap<Day, String> gaps) {
+    /** Fails as CORRUPT when rows in a range are missing from the list. */
+    public void requireComplete(TimeRange range) {
+      if (!range.isEmpty()) {
+        for (Map.Entry<Day, String> gap : gaps.tailMap(range.firstDay()).entrySet()) {
+          if (gap.getKey().compareTo(range.lastDay()) <= 0) {
+            throw new ApiException(ApiException.Reason.CORRUPT, gap.getValue());
+          }
+        }
+      }
+    }
+  }
+
   /** Days with rows in a range, ascending. */
   Future<List<java.util.Map.Entry<Day, DayEntry>>> days(TimeRange range);
 
@@ -111,7 +137,21 @@ public interface NodeApi {
       long bytes,
       long corrupt,
       long healed,
-      String failure) {}
+      String failure,
+      Damage damage) {
+    /** Without a comparison with the catalogue. */
+    public ScrubStatus(
+        long round,
+        boolean running,
+        long stored,
+        long chunks,
+        long bytes,
+        long corrupt,
+        long healed,
+        String failure) {
+      this(round, running, stored, chunks, bytes, corrupt, healed, failure, Damage.UNCHECKED);
+    }
+  }
 
   /**
    * The same for reads that may miss what was acknowledged within an age: when this node has
@@ -126,6 +166,14 @@ public interface NodeApi {
    * clusters, and for history, everything is answered here.
    */
   default NodeApi reaching(Reach reach) {
+    return this;
+  }
+
+  /**
+   * The same with {@link #stations} that leave out lost chunks, for who needs only those of other
+   * clusters.
+   */
+  default NodeApi skippingDamage() {
     return this;
   }
 
@@ -257,5 +305,52 @@ public interface NodeApi {
       String version,
       long uptimeSeconds,
       List<String> listening,
-      Set<String> networks) {}
+      Set<String> networks,
+      Damage damage) {
+    /** Without a comparison with the catalogue. */
+    public NodeStatus(
+        String clusterId,
+        String nodeId,
+        int nodeNumber,
+        String role,
+        long term,
+        String leaderId,
+        int leaderNumber,
+        long commitIndex,
+        long appliedIndex,
+        long commit,
+        long historyFloor,
+        long days,
+        long rows,
+        long chunks,
+        long chunkBytes,
+        long diskBytes,
+        String version,
+        long uptimeSeconds,
+        List<String> listening,
+        Set<String> networks) {
+      this(
+          clusterId,
+          nodeId,
+          nodeNumber,
+          role,
+          term,
+          leaderId,
+          leaderNumber,
+          commitIndex,
+          appliedIndex,
+          commit,
+          historyFloor,
+          days,
+          rows,
+          chunks,
+          chunkBytes,
+          diskBytes,
+          version,
+          uptimeSeconds,
+          listening,
+          networks,
+          Damage.UNCHECKED);
+    }
+  }
 }

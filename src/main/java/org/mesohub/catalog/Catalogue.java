@@ -91,6 +91,7 @@ public final class Catalogue {
           done(
               now.withTokens(
                   now.tokens().forget(entry.getForgetMarks().getUpToUs(), now.timeMicros())));
+      case DROP_DAMAGED -> DamageDrops.apply(now, entry.getDropDamaged());
       case COMMAND_NOT_SET ->
           throw new IllegalStateException(
               "log entry of a kind that this release does not know; start a newer release");

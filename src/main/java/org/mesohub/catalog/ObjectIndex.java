@@ -45,6 +45,11 @@ public final class ObjectIndex {
     this.read = read;
   }
 
+  /** A page without keys, to stand in for a lost one while the rest of an index is read. */
+  public static byte[] emptyPage() {
+    return DeflatedPage.encode(IndexPage.newBuilder().setFormat(FORMAT).build());
+  }
+
   /** Key of an object by its id. */
   public static String idKey(String id) {
     return "i" + id;

@@ -28,9 +28,9 @@ public final class Snapshots {
    * on there are a floor, station descriptions, and days know what is superseded; level 3 is used
    * while parts of a restore wait for the others; level 4 from when the catalogue names the
    * members; level 5 from when it has registers, level 6 from when it has objects. Entries of
-   * levels 7 and 8 leave a state that older releases can read.
+   * levels 7 to 9 leave a state that older releases can read.
    */
-  public static final int FEATURE_LEVEL = 8;
+  public static final int FEATURE_LEVEL = 9;
 
   /** Level that every voter must know before the catalogue names the members. */
   public static final int WITH_MEMBERS = 4;
@@ -46,6 +46,9 @@ public final class Snapshots {
 
   /** Level that every voter must know before marks of clients are forgotten early. */
   public static final int WITH_FORGOTTEN_MARKS = 8;
+
+  /** Level that every voter must know before the content of lost chunks is dropped. */
+  public static final int WITH_DROPPED_DAMAGE = 9;
 
   private static final int WITH_PARTS = 3;
   private static final int WITHOUT_PARTS = 2;

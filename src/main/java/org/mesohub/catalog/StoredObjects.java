@@ -97,6 +97,15 @@ public record StoredObjects(
     return index.isEmpty() ? null : ChunkId.ofHash(index.toByteArray());
   }
 
+  /** Stored form of an index that holds exactly these objects. */
+  public static ObjectsSnapshot indexed(@Nullable ChunkId index, Iterable<StoredObject> objects) {
+    StoredObjects all = NONE;
+    for (StoredObject object : objects) {
+      all = all.plus(object).withIndex(index, TreePMap.empty());
+    }
+    return all.toProto();
+  }
+
   ObjectsSnapshot toProto() {
     var proto = ObjectsSnapshot.newBuilder().setIndex(name(index)).setCount(count).setBytes(bytes);
     days.forEach(

@@ -79,6 +79,12 @@ final class BackupCommand implements Callable<Integer> {
   boolean replace;
 
   @Option(
+      names = "--skip-damaged",
+      description =
+          "Leave out the rows and objects of lost chunks, and list them, instead of failing.")
+  boolean skipDamaged;
+
+  @Option(
       names = "--rate",
       paramLabel = "SIZE",
       description = "Fetch at most so much a second, such as 20MiB (default: as fast as it goes).")
@@ -131,7 +137,7 @@ final class BackupCommand implements Callable<Integer> {
 
   private void save(NodeClient client, Path target) throws IOException {
     try (BackupFolder files = BackupFolder.toWrite(target);
-        BackupStream copy = BackupStream.open(client)) {
+        BackupStream copy = BackupStream.open(client, skipDamaged)) {
       if (!replace) {
         checkBefore(target, copy.header());
       }
@@ -144,7 +150,9 @@ final class BackupCommand implements Callable<Integer> {
       copy.end();
       sizes.putAll(fetched);
       files.finish(BackupLabel.of(copy.header(), files.writeList(sizes)));
+      files.writeLeftOut(leftOut(copy.header()));
       tell(copy.header(), target, fetched);
+      reportLeftOut(copy.header());
       if (prune) {
         console.report(
             Numbers.grouped(files.prune(sizes.keySet())) + " files of older backups removed");
@@ -163,6 +171,21 @@ final class BackupCommand implements Callable<Integer> {
           "%s holds commit %d of cluster %s, and this is commit %d of cluster %s: name another folder, or give --replace"
               .formatted(
                   target, before.commit(), before.cluster(), next.getCommit(), next.getCluster()));
+    }
+    if (next.hasLeftOut() && !BackupFolder.leftOut(target).equals(leftOut(next))) {
+      throw CliException.usage(
+          "%s holds a backup that may have what is lost, and this one would replace it: run 'mesohub repair --from %s' first, name another folder, or give --replace"
+              .formatted(target, target));
+    }
+  }
+
+  private static String leftOut(BackupHeader header) {
+    return header.hasLeftOut() ? DamageText.dropped(header.getLeftOut()) : "";
+  }
+
+  private void reportLeftOut(BackupHeader header) {
+    if (header.hasLeftOut()) {
+      console.report("left out, because chunks are lost:\n" + leftOut(header).stripTrailing());
     }
   }
 
@@ -274,14 +297,17 @@ final class BackupCommand implements Callable<Integer> {
     there.timeout = connection.timeout;
     var done = new AtomicLong();
     try (NodeClient into = there.connect(console);
-        BackupStream copy = BackupStream.open(from);
-        var restore = new RestoreStream(into, copy.header(), done::addAndGet);
+        BackupStream copy = BackupStream.open(from, skipDamaged);
+        var restore =
+            new RestoreStream(
+                into, copy.header().toBuilder().clearLeftOut().build(), done::addAndGet);
         var meter = meter(done, copy.header().getBytes())) {
       copy.catalogue(restore::catalogue);
       copy.fetch(copy.chunks().keySet().iterator(), bytesPerSecond, restore::chunk);
       copy.end();
       RestoreResponse restored = RestoreCommand.finish(restore);
       meter.aside(() -> console.report(RestoreCommand.text(restored, String.valueOf(to))));
+      meter.aside(() -> reportLeftOut(copy.header()));
     }
   }
 }

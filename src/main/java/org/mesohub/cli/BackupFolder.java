@@ -24,6 +24,7 @@ import org.mesohub.segment.ChunkId;
  *
  * <pre>
  *   BACKUP              what it is of, and the names of the next two; written last
+ *   LEFT-OUT            only after --skip-damaged: what the backup lacks
  *   catalogue-SHA256    the catalogue
  *   list-SHA256         every chunk that it names: id, space, bytes; in order of id
  *   chunks/ab/abcd…     chunks by their SHA-256, of this backup and perhaps of older ones
@@ -34,10 +35,11 @@ import org.mesohub.segment.ChunkId;
  */
 final class BackupFolder implements AutoCloseable {
   static final String LABEL = "BACKUP";
+  static final String LEFT_OUT = "LEFT-OUT";
   private static final String LOCK = ".lock";
   private static final String CATALOGUE = "catalogue-";
   private static final String LIST = "list-";
-  private static final String CHUNKS = "chunks";
+  static final String CHUNKS = "chunks";
   private static final String PART = ".part";
 
   private final Path folder;
@@ -124,6 +126,22 @@ final class BackupFolder implements AutoCloseable {
     Path file = chunk(folder, id);
     Files.createDirectories(file.getParent());
     write(file, bytes);
+  }
+
+  /** What the folder's backup lacks; empty when it is complete. */
+  static String leftOut(Path folder) throws IOException {
+    Path file = folder.resolve(LEFT_OUT);
+    return Files.exists(file) ? Files.readString(file) : "";
+  }
+
+  /** Notes what the backup lacks; empty: nothing. */
+  void writeLeftOut(String text) throws IOException {
+    if (text.isEmpty()) {
+      Files.deleteIfExists(folder.resolve(LEFT_OUT));
+    } else {
+      write(folder.resolve(LEFT_OUT), text.getBytes(StandardCharsets.UTF_8));
+    }
+    sync(folder);
   }
 
   /** Writes the list of chunks; gives its SHA-256. */

@@ -73,7 +73,7 @@ final class BackupStream implements AutoCloseable {
    * Begins a copy. The reader is there before anything is sent: what comes while nobody takes it is
    * lost.
    */
-  static BackupStream open(NodeClient client) {
+  static BackupStream open(NodeClient client, boolean skipDamaged) {
     Begun begun =
         client.await(
             client
@@ -85,11 +85,11 @@ final class BackupStream implements AutoCloseable {
                               .map(answers -> new Begun(request, answers));
                       request.write(
                           BackupRequest.newBuilder()
-                              .setBegin(BackupBegin.getDefaultInstance())
+                              .setBegin(BackupBegin.newBuilder().setSkipDamaged(skipDamaged))
                               .build());
                       return answering;
                     }),
-            client.silenceMax());
+            skipDamaged ? RepairCommand.PATIENCE : client.silenceMax());
     return new BackupStream(begun.request(), begun.answers());
   }
 

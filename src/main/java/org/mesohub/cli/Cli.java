@@ -46,6 +46,7 @@ public final class Cli {
     commands.put("bench", BenchCommand::new);
     commands.put("compact", CompactCommand::new);
     commands.put("scrub", ScrubCommand::new);
+    commands.put("repair", RepairCommand::new);
     commands.put("backup", BackupCommand::new);
     commands.put("restore", RestoreCommand::new);
     commands.put("cert", CertCommand::new);

@@ -1,9 +1,5 @@
 package org.mesohub.cli;
 
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.proto.v1.DeleteObjectRequest;
@@ -76,7 +72,7 @@ final class DeleteCommand implements Callable<Integer> {
         console.line(Numbers.grouped(rows) + " rows match");
         return ExitCode.OK;
       }
-      if (!yes && !confirmed(rows)) {
+      if (!yes && !Confirmation.ask(console, "delete " + Numbers.grouped(rows) + " rows?")) {
         console.message("nothing deleted");
         return ExitCode.OK;
       }
@@ -114,21 +110,5 @@ final class DeleteCommand implements Callable<Integer> {
 
   private static DeleteResponse send(NodeClient client, DeleteRequest request) {
     return client.call(ObservationServiceGrpcClient.Delete, request);
-  }
-
-  private boolean confirmed(long rows) {
-    console.err().print("mesohub: delete " + Numbers.grouped(rows) + " rows? [y/N] ");
-    console.err().flush();
-    try {
-      String answer =
-          new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8))
-              .readLine();
-      if (answer == null) {
-        console.err().println(); // the question's line has no end of its own then
-      }
-      return answer != null && answer.strip().matches("(?i)y|yes");
-    } catch (IOException e) {
-      return false;
-    }
   }
 }

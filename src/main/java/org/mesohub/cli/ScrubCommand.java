@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "scrub",
     description = {
-      "Read every stored chunk, and fetch what is corrupt from another node.",
+      "Read every stored chunk and compare the store with the catalogue; in a cluster, fetch corrupt chunks from other members. Exits with 1 when chunks are lost.",
       "Nodes do so once a day; this shows the round under way or the last one, or begins one."
     })
 final class ScrubCommand implements Callable<Integer> {
@@ -90,11 +90,29 @@ final class ScrubCommand implements Callable<Integer> {
       }
     }
     console.report(who + line(state));
+    boolean lost = DamageText.lost(state.getDamage()) > 0;
+    if (lost) {
+      console.report(
+          (who
+                  + "damage: "
+                  + DamageText.summary(state.getDamage())
+                  + "\n"
+                  + DamageText.details(state.getDamage()))
+              .stripTrailing());
+      console.message(who + "chunks are lost: " + DamageText.REMEDY);
+    }
     if (!state.getFailure().isEmpty()) {
       console.message(who + state.getFailure());
       return Outcome.FAILED;
     }
-    return state.getCorrupt() > state.getHealed() ? Outcome.CORRUPT : Outcome.WHOLE;
+    if (!lost && state.getDamage().getUnreachableChunks() > 0) {
+      console.message(
+          who
+              + Numbers.grouped(state.getDamage().getUnreachableChunks())
+              + " chunks could not be checked: a member or the database does not answer");
+      return Outcome.FAILED;
+    }
+    return lost || state.getCorrupt() > state.getHealed() ? Outcome.CORRUPT : Outcome.WHOLE;
   }
 
   private static ScrubResponse ask(NodeClient client, boolean start) {

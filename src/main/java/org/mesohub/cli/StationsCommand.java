@@ -131,12 +131,39 @@ final class StationsCommand implements Callable<Integer> {
                 "source",
                 "variables",
                 "time_zone");
-    try (NodeClient client = connection.connect(console);
-        var answer =
-            AnswerReader.open(
-                client,
-                ObservationServiceGrpcClient.Stations,
-                request.setMaxStalenessMs(stale.millis()).setScope(scope.value()).build())) {
+    request.setMaxStalenessMs(stale.millis()).setScope(scope.value());
+    try (NodeClient client = connection.connect(console)) {
+      try {
+        return list(client, request.build(), listing);
+      } catch (CallException e) {
+        if (!isDataLoss(e)) {
+          throw e;
+        }
+        return listReadable(client, request.setSkipDamaged(true).build(), listing);
+      }
+    }
+  }
+
+  private static boolean isDataLoss(CallException e) {
+    return e.status().equals("DATA_LOSS");
+  }
+
+  private int listReadable(NodeClient client, StationsRequest request, Listing listing) {
+    try {
+      return list(client, request, listing);
+    } catch (CallException e) {
+      if (!isDataLoss(e)) {
+        throw e;
+      }
+      console.print(listing.render());
+      console.message(
+          "INCOMPLETE: only intact chunks of this cluster are listed; " + e.getMessage());
+      return ExitCode.PARTIAL;
+    }
+  }
+
+  private int list(NodeClient client, StationsRequest request, Listing listing) {
+    try (var answer = AnswerReader.open(client, ObservationServiceGrpcClient.Stations, request)) {
       List<PeerOutcome> peers = List.of();
       for (StationsResponse some = answer.next(); some != null; some = answer.next()) {
         some.getStationsList().forEach(station -> add(listing, station));

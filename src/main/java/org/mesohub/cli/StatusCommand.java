@@ -45,14 +45,28 @@ final class StatusCommand implements Callable<Integer> {
       } else {
         console.print(
             human(status)
+                + DamageText.details(status.getDamage())
                 + (cluster.getMembersCount() > 1 ? ClusterTable.render(cluster) : "")
                 + PeerPicture.overflow(
                     peers(client).getPeersList().stream()
                         .filter(peer -> peer.getOverflow().getDays() > 0)
                         .toList()));
       }
-      return ExitCode.OK;
+      return verdict(status);
     }
+  }
+
+  private int verdict(StatusResponse status) {
+    boolean damaged = DamageText.lost(status.getDamage()) > 0;
+    if (damaged) {
+      console.message("chunks are lost: " + DamageText.REMEDY);
+    }
+    if (status.getLeader().isEmpty()) {
+      console.message(
+          "no leader: start a majority of the members; if they are lost for good, see 'mesohub recover'");
+      return ExitCode.UNAVAILABLE;
+    }
+    return damaged ? ExitCode.PARTIAL : ExitCode.OK;
   }
 
   /** Empty when the node is of a version that does not tell. */
@@ -85,7 +99,12 @@ final class StatusCommand implements Callable<Integer> {
     table.row("node", s.getNode() + " of cluster " + s.getCluster());
     table.row("version", s.getVersion());
     table.row("up", Numbers.duration(s.getUptimeS()));
-    table.row("role", s.getRole() + ", term " + s.getTerm() + ", leader " + s.getLeader());
+    table.row(
+        "role",
+        s.getRole()
+            + ", term "
+            + s.getTerm()
+            + (s.getLeader().isEmpty() ? ", no leader" : ", leader " + s.getLeader()));
     table.row("log", "commit index " + s.getCommitIndex() + ", applied " + s.getAppliedIndex());
     table.row("commit", s.getCommit() + ", readable as of " + readable(s));
     table.row(
@@ -93,6 +112,9 @@ final class StatusCommand implements Callable<Integer> {
     table.row(
         "chunks",
         Numbers.grouped(s.getChunks()) + ", " + Numbers.bytes(s.getChunkBytes()) + perRow(s));
+    if (s.hasDamage()) {
+      table.row("damage", DamageText.summary(s.getDamage()));
+    }
     table.row("on disk", Numbers.bytes(s.getDiskBytes()));
     table.row("cache", cache(s.getCache()));
     s.getListeningList().forEach(line -> table.row("listens", line));

@@ -15,6 +15,13 @@ import org.mesohub.api.Backups;
 import org.mesohub.api.Caller;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.NodeApi.CompactOutcome;
+import org.mesohub.api.NodeApi.Counted;
+import org.mesohub.api.NodeApi.DeleteOutcome;
+import org.mesohub.api.NodeApi.NodeStatus;
+import org.mesohub.api.NodeApi.ReadableStations;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.NodeApi.Version;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
@@ -59,6 +66,11 @@ final class FederatedNode implements NodeApi {
   @Override
   public NodeApi allowing(Duration staleness) {
     return new FederatedNode(local.allowing(staleness), federation, reach, redirects);
+  }
+
+  @Override
+  public NodeApi skippingDamage() {
+    return new FederatedNode(local.skippingDamage(), federation, reach, redirects);
   }
 
   @Override
@@ -193,6 +205,11 @@ final class FederatedNode implements NodeApi {
   @Override
   public Future<List<StationInfo>> stations(Selection selection) {
     return local.stations(selection);
+  }
+
+  @Override
+  public Future<ReadableStations> readableStations(Selection selection) {
+    return local.readableStations(selection);
   }
 
   @Override

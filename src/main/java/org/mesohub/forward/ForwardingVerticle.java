@@ -18,6 +18,12 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.FederationApi;
+import org.mesohub.api.FederationApi.FoundObject;
+import org.mesohub.api.FederationApi.Given;
+import org.mesohub.api.FederationApi.PeerState;
+import org.mesohub.api.FederationApi.Subscription;
+import org.mesohub.api.FederationApi.Taken;
+import org.mesohub.api.FederationApi.Told;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
@@ -34,6 +40,7 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.forward.FanOut.Ask;
 import org.mesohub.forward.FederationSettings.Peer;
 import org.mesohub.observation.Day;
+import org.mesohub.proto.v1.PassedPolicies;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
@@ -77,6 +84,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   private final AtomicReference<@Nullable ObjectPeers> objects = new AtomicReference<>();
   private final AtomicReference<@Nullable Context> loop = new AtomicReference<>();
   private final LocalCommits commits;
+  private final SentAhead sentAhead = new SentAhead();
   private final AtomicReference<@Nullable Intake> intake = new AtomicReference<>();
 
   /**
@@ -228,7 +236,15 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         .get()
         .map(
             state ->
-                new Outlet(commits, workers, settings.cluster(), to, allowed, at, state.commit()));
+                new Outlet(
+                    commits,
+                    workers,
+                    settings.cluster(),
+                    to,
+                    allowed,
+                    at,
+                    state.commit(),
+                    sentAhead));
   }
 
   @Override

@@ -30,12 +30,13 @@ final class Outlet implements Given {
       String to,
       Choice choice,
       PassCursor at,
-      long lastCommit) {
+      long lastCommit,
+      SentAhead ahead) {
     this.workers = workers;
     boolean lost = at.round() > lastCommit; // by this cluster, and it is told so
     PassCursor under = lost || !at.isBetweenRounds() ? at : at.begin(lastCommit);
     this.round = lost ? lastCommit : under.round();
-    this.rows = lost ? null : new RoundRows(commits, choice, cluster, to, under);
+    this.rows = lost ? null : new RoundRows(commits, choice, cluster, to, under, ahead);
   }
 
   @Override

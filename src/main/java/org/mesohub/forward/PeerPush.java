@@ -72,6 +72,7 @@ final class PeerPush implements AutoCloseable {
   private final Supplier<Choice> choice;
   private volatile Passing passing;
   private final PeerLoop loop;
+  private final SentAhead ahead = new SentAhead();
   private final AtomicLong rows = new AtomicLong();
   private final AtomicLong news = new AtomicLong();
 
@@ -166,7 +167,7 @@ final class PeerPush implements AutoCloseable {
     }
     boolean any = false;
     Future<Receipt> sent = null;
-    try (var round = new RoundRows(commits, chosen, cluster, book.cluster(), at)) {
+    try (var round = new RoundRows(commits, chosen, cluster, book.cluster(), at, ahead)) {
       for (RoundRows.Part part = round.next(); part != null; part = round.next()) {
         AnswerBatch batch = part.rows();
         if (batch != null) { // read while those before are on their way

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
@@ -13,6 +15,7 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.CommittedRows;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.PassCursor;
+import org.mesohub.store.StoreException;
 
 /**
  * What a round has for another cluster, day by day. Pulled by one thread at a time, which may block
@@ -27,9 +30,22 @@ final class RoundRows implements AutoCloseable {
    */
   record Part(int epochDay, @Nullable AnswerBatch rows) {}
 
+  /** A day that is still to be read, and the commits that are wanted of it. */
+  private record Pending(Day day, CommittedRows.Span span) {}
+
+  /**
+   * What is sent instead of the rest of a round, without ends of days, which would move the cursor
+   * past the damaged one.
+   */
+  private record Detour(SentAhead.Stuck at, long upTo, StoreException cause) {}
+
   private final LocalCommits commits;
+  private final Choice choice;
+  private final PassCursor at;
+  private final SentAhead ahead;
   private final CommittedRows.Span span;
-  private final Deque<Day> days;
+  private final Deque<Pending> days = new ArrayDeque<>();
+  private @Nullable Detour damage;
   private LocalCommits.@Nullable Kept kept;
   private @Nullable CommittedRows current;
 
@@ -38,10 +54,14 @@ final class RoundRows implements AutoCloseable {
    * @param to name of the other
    * @param at a round under way
    */
-  RoundRows(LocalCommits commits, Choice choice, String from, String to, PassCursor at) {
+  RoundRows(
+      LocalCommits commits, Choice choice, String from, String to, PassCursor at, SentAhead ahead) {
     this.commits = commits;
+    this.choice = choice;
+    this.at = at;
+    this.ahead = ahead;
     this.span = new CommittedRows.Span(at.commit(), at.round(), choice::has, from, to);
-    this.days = new ArrayDeque<>(days(commits.now(), at, choice));
+    days(commits.now(), at, choice).forEach(day -> days.add(new Pending(day, span)));
   }
 
   /** Days that may have rows of a round, ascending. */
@@ -58,25 +78,77 @@ final class RoundRows implements AutoCloseable {
     return days;
   }
 
-  /** The next part; null when the round has no more. */
+  /**
+   * The next part; null when the round has no more. Fails as CORRUPT in the end if a day could not
+   * be read.
+   */
   @Nullable Part next() {
-    Day day = days.peek();
-    if (day == null) {
-      return null;
+    for (Pending day = days.peek(); day != null; day = days.peek()) {
+      AnswerBatch rows = null;
+      try {
+        rows = read(day);
+      } catch (StoreException e) {
+        if (!StoreException.isDamage(e)) {
+          throw e;
+        }
+        if (damage == null) {
+          close();
+          goAhead(day.day, e);
+          continue;
+        }
+      }
+      if (rows == null) {
+        close();
+        days.remove();
+      }
+      if (rows != null || damage == null) {
+        return new Part(day.day.epochDay(), rows);
+      }
     }
+    Detour stuck = damage;
+    if (stuck != null) {
+      ahead.sent(span.to(), stuck.at, stuck.upTo);
+      throw new ApiException(
+          ApiException.Reason.CORRUPT,
+          "other days are passed on, but " + stuck.cause.getMessage(),
+          stuck.cause);
+    }
+    return null;
+  }
+
+  private @Nullable AnswerBatch read(Pending day) {
     CommittedRows reading = current;
     if (reading == null) {
       LocalCommits.Kept state = commits.keep();
       kept = state;
-      reading = new CommittedRows(commits.engine(), state.state(), day, span);
+      reading = new CommittedRows(commits.engine(), state.state(), day.day, day.span);
       current = reading;
     }
-    AnswerBatch rows = reading.next();
-    if (rows == null) {
-      close();
-      days.remove();
-    }
-    return new Part(day.epochDay(), rows);
+    return reading.next();
+  }
+
+  /**
+   * Replaces the rest of the round by all that the other cluster lacks of intact days, newer
+   * commits included.
+   */
+  private void goAhead(Day damaged, StoreException cause) {
+    var stuck = new SentAhead.Stuck(at.choice(), at.commit(), at.round(), damaged);
+    CatalogueState now = commits.now();
+    OptionalLong sent = ahead.upTo(span.to(), stuck);
+    damage = new Detour(stuck, now.commit(), cause);
+    days.clear();
+    now.days()
+        .forEach(
+            (day, entry) -> {
+              long after = sent.orElse(day.compareTo(damaged) <= 0 ? at.round() : at.commit());
+              if (entry.version() > after && choice.has(day.epochDay(), entry.networks())) {
+                days.add(
+                    new Pending(
+                        day,
+                        new CommittedRows.Span(
+                            after, now.commit(), choice::has, span.from(), span.to())));
+              }
+            });
   }
 
   /** Lets go of the day that is read. */

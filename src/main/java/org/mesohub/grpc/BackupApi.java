@@ -3,13 +3,19 @@ package org.mesohub.grpc;
 import static org.mesohub.grpc.Invalid.invalid;
 
 import com.google.protobuf.ByteString;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
+import java.util.stream.Collectors;
 import org.mesohub.api.Backups;
+import org.mesohub.api.Damage;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.Repairs;
 import org.mesohub.api.Right;
 import org.mesohub.proto.v1.BackupHeader;
 import org.mesohub.proto.v1.BackupServiceGrpcService;
+import org.mesohub.proto.v1.RepairRequest;
+import org.mesohub.proto.v1.RepairResponse;
 import org.mesohub.proto.v1.RestoreResponse;
 import org.mesohub.segment.ChunkId;
 
@@ -21,13 +27,60 @@ final class BackupApi {
   /** Most chunks wanted, or sent, by one message. */
   static final int CHUNKS_MAX = 64;
 
+  /** Most lost chunks named by one message; a request with as many stays below 4 MiB. */
+  private static final int LOST_IDS_MAX = 100_000;
+
   private BackupApi() {}
 
   static Service of(Vertx vertx, Admission admission, GrpcMetrics metrics, NodeApi node) {
     return new Methods(vertx, admission, metrics, BackupServiceGrpcService.SERVICE_DESCRIPTOR)
         .stream("Backup", Right.ADMIN, call -> BackupCall.handle(node, call)).stream(
                 "Restore", Right.ADMIN, call -> RestoreCall.handle(node, call))
+            .unary("Repair", Right.ADMIN, RepairRequest.parser(), (who, ask) -> repair(node, ask))
             .build();
+  }
+
+  private static Future<RepairResponse> repair(NodeApi node, RepairRequest request) {
+    return switch (request.getStepCase()) {
+      case CHECK ->
+          node.backups().repairs().check(request.getCheck().getReadAll()).map(BackupApi::checked);
+      case REFILL ->
+          node.backups()
+              .repairs()
+              .refill(RestoreCall.chunks(request.getRefill()))
+              .map(RepairResponse.getDefaultInstance());
+      case DROP ->
+          node.backups()
+              .repairs()
+              .drop(
+                  request.getDrop().getIdsList().stream()
+                      .map(BackupApi::id)
+                      .collect(Collectors.toSet()),
+                  request.getDrop().getDryRun())
+              .map(
+                  dropped ->
+                      RepairResponse.newBuilder().setDropped(DamageCodec.report(dropped)).build());
+      case STEP_NOT_SET -> throw invalid("a repair request holds check, refill or drop");
+    };
+  }
+
+  private static RepairResponse checked(Damage damage) {
+    return RepairResponse.newBuilder()
+        .setDamage(DamageCodec.report(damage, Integer.MAX_VALUE))
+        .addAllLostIds(
+            damage.ids().stream()
+                .limit(LOST_IDS_MAX)
+                .map(id -> ByteString.copyFrom(id.hash()))
+                .toList())
+        .build();
+  }
+
+  static BackupHeader header(Backups.Copy copy) {
+    Repairs.Dropped leftOut = copy.leftOut();
+    BackupHeader header = header(copy.header());
+    return leftOut == null
+        ? header
+        : header.toBuilder().setLeftOut(DamageCodec.report(leftOut)).build();
   }
 
   static BackupHeader header(Backups.Header header) {

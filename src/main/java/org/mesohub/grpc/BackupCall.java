@@ -76,19 +76,18 @@ final class BackupCall {
     heardNanos = System.nanoTime();
     BackupRequest request = Inbound.parse(BackupRequest.parser(), bytes);
     return switch (request.getPartCase()) {
-      case BEGIN -> begin();
+      case BEGIN -> begin(request.getBegin().getSkipDamaged());
       case WANT -> want(request.getWant());
       case PART_NOT_SET -> throw invalid("a message holds begin or want; one held neither");
     };
   }
 
-  private Future<Void> begin() {
+  private Future<Void> begin(boolean skipDamaged) {
     if (begun) {
       throw invalid("begin: a second one came; one begins the stream");
     }
     begun = true;
-    return node.backups()
-        .copy()
+    return (skipDamaged ? node.backups().copySkippingDamage() : node.backups().copy())
         .map(
             made -> {
               opened(made);
@@ -155,7 +154,7 @@ final class BackupCall {
   private Future<@Nullable Buffer> next(Backups.Copy open) {
     if (sent < 0) {
       sent = 0;
-      return message(BackupResponse.newBuilder().setHeader(BackupApi.header(open.header())));
+      return message(BackupResponse.newBuilder().setHeader(BackupApi.header(open)));
     }
     if (sent < open.catalogue().length) {
       int length = Math.min(BackupApi.PIECE_BYTES_MAX, open.catalogue().length - sent);

@@ -49,7 +49,17 @@ final class ObservationApi {
             .serverStream("Query", Right.READ, QueryRequest.parser(), reads::query)
             .serverStream("Latest", Right.READ, LatestRequest.parser(), reads::latest)
             .serverStream("Follow", Right.READ, FollowRequest.parser(), reads::follow)
-            .serverStream("Stations", Right.READ, StationsRequest.parser(), reads::stations)
+            .serverStream(
+                "Stations",
+                Right.READ,
+                StationsRequest.parser(),
+                (call, ask) -> {
+                  if (ask.getSkipDamaged()) {
+                    ReadableStationsCall.handle(node, call, ask);
+                  } else {
+                    reads.stations(call, ask);
+                  }
+                })
             .serverStream("Days", Right.READ, DaysRequest.parser(), reads::days)
             .unary("Rejects", Right.READ, RejectsRequest.parser(), (who, ask) -> api.rejects(ask))
             .unary(

@@ -204,6 +204,7 @@ final class Replies {
         .setCorrupt(scrub.corrupt())
         .setHealed(scrub.healed())
         .setFailure(scrub.failure())
+        .setDamage(DamageCodec.report(scrub.damage(), DamageCodec.LISTED_MAX))
         .build();
   }
 
@@ -236,6 +237,7 @@ final class Replies {
         .setVersion(status.version())
         .setUptimeS(status.uptimeSeconds())
         .addAllListening(status.listening())
+        .setDamage(DamageCodec.report(status.damage(), DamageCodec.LISTED_MAX))
         .setCache(
             CacheStatus.newBuilder()
                 .setHits(cache.hits())

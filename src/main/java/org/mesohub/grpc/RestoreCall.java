@@ -56,7 +56,7 @@ final class RestoreCall {
     return restore.catalogue(piece);
   }
 
-  private static List<Blob> chunks(RestoreChunks chunks) {
+  static List<Blob> chunks(RestoreChunks chunks) {
     long bytes = chunks.getChunksList().stream().mapToLong(chunk -> chunk.getData().size()).sum();
     if (chunks.getChunksCount() > BackupApi.CHUNKS_MAX || bytes > BYTES_MAX) {
       throw invalid(

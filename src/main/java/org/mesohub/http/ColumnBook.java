@@ -4,11 +4,16 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 
@@ -42,8 +47,53 @@ final class ColumnBook {
                     .get(now.epoch(), () -> read(networks)));
   }
 
+  /** A lost manifest hides the columns of its days; a query of those days fails by itself. */
   private Future<List<Column>> read(Set<String> networks) {
-    var selection = new Selection(TimeRange.ALL, List.of(), networks, null, List.of());
+    return read(networks, TimeRange.ALL)
+        .recover(
+            failure ->
+                ApiException.isCorrupt(failure)
+                    ? node.days(TimeRange.ALL)
+                        .compose(
+                            days ->
+                                readable(networks, days.stream().map(Map.Entry::getKey).toList()))
+                    : Future.failedFuture(failure));
+  }
+
+  /** The columns of those days that can be read, found by bisection. */
+  private Future<List<Column>> readable(Set<String> networks, List<Day> days) {
+    if (days.isEmpty()) {
+      return Future.succeededFuture(List.of());
+    }
+    var range = new TimeRange(days.get(0).startMicros(), days.get(days.size() - 1).endMicros());
+    return read(networks, range)
+        .recover(
+            failure -> {
+              if (!ApiException.isCorrupt(failure)) {
+                return Future.failedFuture(failure);
+              }
+              int half = days.size() / 2;
+              return half == 0
+                  ? Future.succeededFuture(List.of())
+                  : readable(networks, days.subList(0, half))
+                      .compose(
+                          early ->
+                              readable(networks, days.subList(half, days.size()))
+                                  .map(late -> union(early, late)));
+            });
+  }
+
+  /** In the order of an answer: MesoWest's columns, then the others ascending. */
+  private static List<Column> union(List<Column> some, List<Column> others) {
+    var all = new TreeSet<>(some);
+    all.addAll(others);
+    return Stream.concat(VariableDictionary.mesowest().stream().filter(all::contains), all.stream())
+        .distinct()
+        .toList();
+  }
+
+  private Future<List<Column>> read(Set<String> networks, TimeRange range) {
+    var selection = new Selection(range, List.of(), networks, null, List.of());
     return node.query(new Query(selection, List.of(), "source", 0, false, 1)).map(ColumnBook::of);
   }
 

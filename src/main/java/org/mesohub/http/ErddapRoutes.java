@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Refusal;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.routing.Scope;
 import org.mesohub.web.Params;
 import org.mesohub.web.erddap.Categories;
@@ -190,11 +191,13 @@ final class ErddapRoutes {
                   .filter(one -> one.id().equals(id))
                   .findFirst()
                   .orElseThrow(
-                      () ->
-                          notFound(
-                              "Currently unknown datasetID="
-                                  + id
-                                  + "; /erddap/info/index.csv lists them"));
+                      () -> {
+                        known.readable().requireComplete(TimeRange.ALL); // its rows may all be lost
+                        return notFound(
+                            "Currently unknown datasetID="
+                                + id
+                                + "; /erddap/info/index.csv lists them");
+                      });
           exchange.then(
               columns.columns(dataset.networks()),
               answer -> action.accept(new Asked(dataset, dataset.columns(answer), known.places())));

@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
@@ -79,6 +80,15 @@ final class FarStations {
   }
 
   private Future<List<StationInfo>> ask(List<StationInfo> before) {
+    return ask(node, before)
+        .recover(
+            e ->
+                ApiException.isCorrupt(e)
+                    ? ask(node.skippingDamage(), before)
+                    : Future.failedFuture(e));
+  }
+
+  private Future<List<StationInfo>> ask(NodeApi node, List<StationInfo> before) {
     return node.stations(Selection.ALL)
         .compose(
             own ->

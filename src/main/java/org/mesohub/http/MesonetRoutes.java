@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Refusal;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
 import org.mesohub.routing.Scope;
@@ -90,24 +92,40 @@ final class MesonetRoutes {
         exchange,
         request.output().mediaType,
         "",
+        known -> requireComplete(known, request),
         sites -> MesonetText.metadata(request, request.stations(sites)));
   }
 
   private void networks(Exchange exchange, Params params) {
     NetworkChoice choice = NetworkChoice.parse(params);
     long now = FieldRequest.wholeMinute(exchange.nowMicros());
-    reply(exchange, JSON, "" + now, sites -> MesonetText.networks(sites, choice, now));
+    reply(
+        exchange,
+        JSON,
+        "" + now,
+        known -> known.readable().requireComplete(TimeRange.ALL),
+        sites -> MesonetText.networks(sites, choice, now));
   }
 
   /**
    * Answers with what a worker makes of all stations.
    *
    * @param what it depends on beside them and the URL
+   * @param check fails when stations that it needs are in lost chunks
    */
   private void reply(
-      Exchange exchange, String mediaType, String what, Function<List<Site>, ByteBuilder> body) {
+      Exchange exchange,
+      String mediaType,
+      String what,
+      Consumer<StationBook.Known> check,
+      Function<List<Site>, ByteBuilder> body) {
     exchange.then(
-        book.known(),
+        book.known()
+            .map(
+                known -> {
+                  check.accept(known);
+                  return known;
+                }),
         known ->
             exchange.unlessUnchanged(
                 known.name().text() + " " + what,
@@ -133,7 +151,14 @@ final class MesonetRoutes {
     // Who reports elsewhere is not known here.
     boolean looks = request.isLimitOfReporting() && !exchange.asksOthers(scope);
     exchange.then(
-        book.sites().map(all -> looks ? request.candidates(all) : request.stations(all)),
+        book.known()
+            .map(
+                known -> {
+                  requireComplete(known, request);
+                  return looks
+                      ? request.candidates(known.sites())
+                      : request.stations(known.sites());
+                }),
         stations ->
             exchange.unlessUnchanged(
                 request.range(),
@@ -183,6 +208,16 @@ final class MesonetRoutes {
         Stream.concat(
             Stream.of(request.range() + " " + request.attimeMicros()),
             found.stream().map(Found::toString)));
+  }
+
+  /**
+   * Stations that only lost chunks know would be left out without a word, unless the request names
+   * its stations and all are known.
+   */
+  private static void requireComplete(StationBook.Known known, MesonetRequest request) {
+    if (!known.readable().gaps().isEmpty() && !request.filter().namesOnlyKnown(known.sites())) {
+      known.readable().requireComplete(request.range());
+    }
   }
 
   /** Whom to ask: an addition to the original, as other nodes have it. */

@@ -5,10 +5,12 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.api.ClusterApi.ClusterStatus;
 import org.mesohub.api.ClusterApi.MemberStatus;
+import org.mesohub.api.Damage;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.PeerState;
 import org.mesohub.api.NodeApi;
@@ -29,6 +31,8 @@ final class PageStatus {
 
   /** Days told, the latest ones: ten years. */
   private static final int DAYS_MAX = 3_660;
+
+  private static final int DAMAGED_DAYS_MAX = 100;
 
   private final Web web;
   private final StationBook book;
@@ -67,7 +71,30 @@ final class PageStatus {
         .put("chunkBytes", status.chunkBytes())
         .put("diskBytes", status.diskBytes())
         .put("version", status.version())
-        .put("uptime", status.uptimeSeconds());
+        .put("uptime", status.uptimeSeconds())
+        .put("damage", damage(status.damage()));
+  }
+
+  private static JsonObject damage(Damage damage) {
+    var days = new JsonArray();
+    SortedMap<Day, Damage.OfDay> all = damage.days();
+    all.entrySet().stream()
+        .limit(DAMAGED_DAYS_MAX)
+        .forEach(
+            day ->
+                days.add(
+                    new JsonObject()
+                        .put("day", day.getKey().toString())
+                        .put("networks", new JsonArray(List.copyOf(day.getValue().networks())))
+                        .put("missing", day.getValue().missing())
+                        .put("corrupt", day.getValue().corrupt())));
+    return new JsonObject()
+        .put("checked", damage.checked())
+        .put("missing", damage.missing())
+        .put("corrupt", damage.corrupt())
+        .put("affected", damage.isEmpty() ? "" : damage.affected())
+        .put("dayCount", all.size())
+        .put("days", days);
   }
 
   private static JsonObject members(ClusterStatus status) {

@@ -2,13 +2,16 @@ package org.mesohub.http;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.ListedPlace;
+import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.NodeApi.Version;
 import org.mesohub.api.PreparedRead.AnswerName;
@@ -38,6 +41,7 @@ final class StationBook {
    * @param own what it was made of, stations of this cluster
    * @param others and those of others
    * @param places for rows that do not tell theirs
+   * @param readable own, with the days that are missing from it because chunks are lost
    */
   record Known(
       AnswerName name,
@@ -45,7 +49,8 @@ final class StationBook {
       List<StationInfo> others,
       List<Site> sites,
       List<Dataset> datasets,
-      Places places) {}
+      Places places,
+      ReadableStations readable) {}
 
   /**
    * @param alone whether there are no other clusters now
@@ -79,6 +84,12 @@ final class StationBook {
   private Future<Known> make(List<StationInfo> told) {
     Known before = last;
     return node.stations(Selection.ALL)
+        .map(all -> new ReadableStations(all, Collections.emptySortedMap()))
+        .recover(
+            e ->
+                ApiException.isCorrupt(e)
+                    ? node.readableStations(Selection.ALL)
+                    : Future.failedFuture(e))
         .compose(list -> known(list, told, before))
         .onSuccess(known -> last = known);
   }
@@ -90,18 +101,19 @@ final class StationBook {
 
   /** The same as before when nothing changed, for which a node gives the same list. */
   private Future<Known> known(
-      List<StationInfo> own, List<StationInfo> told, @Nullable Known before) {
-    return before != null && before.own == own && before.others == told
+      ReadableStations own, List<StationInfo> told, @Nullable Known before) {
+    return before != null && before.own == own.stations() && before.others == told
         ? Future.succeededFuture(before)
         : vertx.executeBlocking(() -> known(own, told), false);
   }
 
-  private static Known known(List<StationInfo> own, List<StationInfo> told) {
+  private static Known known(ReadableStations readable, List<StationInfo> told) {
+    List<StationInfo> own = readable.stations();
     List<StationInfo> list = told.isEmpty() ? own : together(own, told);
     List<Site> sites = list.stream().map(StationBook::site).toList();
     List<Site> listed = list.stream().map(StationBook::listed).filter(Site::hasPosition).toList();
     AnswerName name = AnswerName.lasting("stations " + UUID.randomUUID());
-    return new Known(name, own, told, sites, Dataset.of(sites), new Places(listed));
+    return new Known(name, own, told, sites, Dataset.of(sites), new Places(listed), readable);
   }
 
   /** What this cluster says of a station goes before what others do. */

@@ -32,6 +32,7 @@ import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionDiff;
 import org.mesohub.store.ChunkStore;
+import org.mesohub.store.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -132,6 +133,32 @@ final class Drafter {
 
   /** Drafts one put. */
   Draft draft(CatalogueState basis, PutRows rows, Origin origin, boolean dryRun) {
+    try {
+      return compared(basis, rows, origin, dryRun);
+    } catch (StoreException e) {
+      if (dryRun || rows instanceof PutRows.Stamped || !StoreException.isDamage(e)) {
+        throw e;
+      }
+      Draft again = storeUncompared(basis, rows, origin);
+      try {
+        return compared(basis, rows, origin, false);
+      } finally {
+        again.release();
+      }
+    }
+  }
+
+  /**
+   * Stores the chunks that some rows make in an empty store. Chunks are named by their content, so
+   * this brings back lost ones that the same file once made; any others are garbage.
+   */
+  private Draft storeUncompared(CatalogueState basis, PutRows rows, Origin origin) {
+    PutRows fresh =
+        rows instanceof PutRows.Sorted sorted ? new PutRows.Sorted(sorted.batch()) : rows;
+    return compared(CatalogueState.empty(basis.clusterId()), fresh, origin, false);
+  }
+
+  private Draft compared(CatalogueState basis, PutRows rows, Origin origin, boolean dryRun) {
     if (rows instanceof PutRows.Stamped stamped) {
       return new Run(basis, 1, dryRun).draftStamped(stamped.batch());
     }

@@ -48,6 +48,7 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.RejectStore;
 import org.mesohub.upkeep.ClusterView;
+import org.mesohub.upkeep.damage.DamageMonitor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -253,6 +254,15 @@ final class ClusterSide implements AutoCloseable {
   /** The same for work that frees space: see {@link ReplicatedChunkStore#inReserve}. */
   ChunkStore chunksInReserve() {
     return store.inReserve();
+  }
+
+  /** Where lost chunks are looked for: on every member. */
+  DamageMonitor.Scope damageScope(CatalogueLog catalogue) {
+    return new DamageMonitor.Scope(
+        store,
+        store::presentAnywhere,
+        () -> leadership.isSelf() ? catalogue.linearizable() : leadership.caughtUp(),
+        () -> membership.now().others().isEmpty());
   }
 
   /** Rejected rows of all nodes. */

@@ -3,6 +3,7 @@ package org.mesohub.node;
 import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
@@ -27,6 +28,9 @@ import org.mesohub.query.Selection;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.store.StoreException;
+import org.mesohub.upkeep.damage.DropPlan;
+import org.mesohub.upkeep.damage.Repairer;
 
 /**
  * Deletes by tombstone: counts what goes, then commits a selector that hides it. Blocks; for a
@@ -42,8 +46,17 @@ final class Deletion {
   private final CatalogueLog catalogue;
   private final QueryEngine engine;
   private final Pins pins;
+  private final @Nullable Repairer repairer;
 
   Deletion(CatalogueLog catalogue, QueryEngine engine, Pins pins) {
+    this(catalogue, engine, pins, null);
+  }
+
+  /**
+   * @param repairer lets deletions cover lost rows; null: they fail where a lost chunk is needed
+   */
+  Deletion(CatalogueLog catalogue, QueryEngine engine, Pins pins, @Nullable Repairer repairer) {
+    this.repairer = repairer;
     this.catalogue = catalogue;
     this.engine = engine;
     this.pins = pins;
@@ -87,6 +100,16 @@ final class Deletion {
     return outcome;
   }
 
+  /**
+   * Gives up the lost chunks whose rows a committed deletion covers, so that the days can be read
+   * and written again. Not for the committer's thread.
+   */
+  void dropLost(Selection selection) {
+    if (repairer != null) {
+      repairer.dropDeleted(selection);
+    }
+  }
+
   private @Nullable DeleteOutcome attempt(
       Selection selection, PutOptions.@Nullable Token token, boolean dryRun, int attemptsMax) {
     for (int attempt = 0; attempt < attemptsMax; attempt++) {
@@ -97,7 +120,7 @@ final class Deletion {
         if (earlier != null) {
           return earlier;
         }
-        DeleteRows command = command(state, selection, token);
+        DeleteRows command = commandDespiteDamage(state, selection, token);
         if (dryRun) {
           return new DeleteOutcome(command.getDeleted(), 0);
         }
@@ -123,19 +146,45 @@ final class Deletion {
     return null;
   }
 
+  /**
+   * Counting may be the first to find a lost chunk: it starts over for as long as it finds more.
+   */
+  private DeleteRows commandDespiteDamage(
+      CatalogueState state, Selection selection, PutOptions.@Nullable Token token) {
+    while (true) {
+      long known = repairer == null ? 0 : repairer.monitor().generation();
+      try {
+        return command(state, selection, token);
+      } catch (StoreException e) {
+        if (repairer == null
+            || !StoreException.isDamage(e)
+            || repairer.monitor().generation() == known) {
+          throw e;
+        }
+      }
+    }
+  }
+
   private DeleteRows command(
       CatalogueState state, Selection selection, PutOptions.@Nullable Token token) {
+    DropPlan plan = repairer == null ? null : repairer.planDeletion(state, selection);
+    Map<Day, Long> lostRows = new HashMap<>();
+    if (plan != null) {
+      plan.dropped().days().forEach(day -> lostRows.put(day.day(), day.rowsLost()));
+    }
     List<DayDelta> days = new ArrayList<>();
     long deleted = 0;
     TimeRange range = selection.range();
     if (!range.isEmpty()) {
       for (Map.Entry<Day, DayEntry> e : state.daysBetween(range.firstDay(), range.lastDay())) {
         TimeRange inDay = range.intersect(e.getKey().range());
+        var ofDay =
+            new Selection(inDay, selection.stations(), selection.networks(), null, List.of());
+        Long lost = lostRows.get(e.getKey());
         long rows =
-            engine.count(
-                state,
-                new Selection(inDay, selection.stations(), selection.networks(), null, List.of()),
-                0);
+            plan == null || lost == null
+                ? engine.count(state, ofDay, 0)
+                : lost + new QueryEngine(plan.chunks()).count(plan.state(), ofDay, 0);
         deleted += rows;
         days.add(
             DayDelta.newBuilder()

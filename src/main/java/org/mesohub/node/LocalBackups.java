@@ -9,14 +9,17 @@ import java.util.function.IntSupplier;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Backups;
+import org.mesohub.api.Damage;
+import org.mesohub.api.Repairs;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.ingest.Committer;
-import org.mesohub.ingest.Ingest;
 import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.Space;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.store.ChunkStore;
+import org.mesohub.upkeep.damage.DamageMonitor;
+import org.mesohub.upkeep.damage.DropPlan;
 
 /** Copies out of this node's cluster and into it. */
 final class LocalBackups implements Backups {
@@ -36,23 +39,16 @@ final class LocalBackups implements Backups {
       IntSupplier featureLevel) {}
 
   private final Parts parts;
+  private final LocalRepairs repairs;
+  private final DamageMonitor monitor;
   private final AtomicInteger copies = new AtomicInteger();
   private final LongAdder givenBytes = new LongAdder();
   private final AtomicBoolean restoring = new AtomicBoolean();
 
-  LocalBackups(
-      Vertx vertx,
-      CatalogueLog catalogue,
-      ChunkSource chunks,
-      ChunkStore store,
-      Leases leases,
-      Pins pins,
-      Ingest ingest,
-      Space space,
-      IntSupplier featureLevel) {
-    this.parts =
-        new Parts(
-            vertx, catalogue, chunks, store, leases, pins, ingest.committer(), space, featureLevel);
+  LocalBackups(Parts parts, LocalRepairs repairs, DamageMonitor monitor) {
+    this.parts = parts;
+    this.repairs = repairs;
+    this.monitor = monitor;
   }
 
   /** Copies that are being made. */
@@ -70,7 +66,21 @@ final class LocalBackups implements Backups {
   }
 
   @Override
+  public Repairs repairs() {
+    return repairs;
+  }
+
+  @Override
   public Future<Copy> copy() {
+    return copy(false);
+  }
+
+  @Override
+  public Future<Copy> copySkippingDamage() {
+    return copy(true);
+  }
+
+  private Future<Copy> copy(boolean skipDamage) {
     if (copies.incrementAndGet() > COPIES_MAX) {
       copies.decrementAndGet();
       return Future.failedFuture(
@@ -79,14 +89,23 @@ final class LocalBackups implements Backups {
               COPIES_MAX + " backups are being made already; try again when one has ended"));
     }
     Future<Copy> opened =
-        parts
-            .catalogue
-            .linearizable()
-            .compose(ignored -> parts.vertx.executeBlocking(this::pinned, false));
+        parts.catalogue.linearizable().compose(ignored -> repairs.run(() -> pinned(skipDamage)));
     return LocalNode.told(opened.onFailure(failure -> copies.decrementAndGet()));
   }
 
-  private Copy pinned() {
+  private Copy pinned(boolean skipDamage) {
+    Damage damage = skipDamage ? monitor.checkReadingAll() : monitor.check();
+    if (!skipDamage && !damage.isEmpty()) {
+      throw new ApiException(
+          Reason.CORRUPT,
+          "%s cannot be read: %,d chunks are missing and %,d corrupt. %s%s"
+              .formatted(
+                  damage.affected(),
+                  damage.missing(),
+                  damage.corrupt(),
+                  DamageMonitor.REMEDY,
+                  LocalCopy.SKIP_HINT));
+    }
     return parts
         .pins
         .pin(parts.catalogue::state)
@@ -94,6 +113,9 @@ final class LocalBackups implements Backups {
             pinned ->
                 LocalCopy.of(
                     pinned.state(),
+                    damage.isEmpty()
+                        ? null
+                        : DropPlan.of(pinned.state(), parts.chunks, damage, damage.ids()),
                     parts.chunks,
                     parts.store,
                     givenBytes::add,

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Backups;
+import org.mesohub.api.Repairs;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Restores;
 import org.mesohub.catalog.Snapshots;
@@ -17,11 +19,17 @@ import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.Sharing;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;
+import org.mesohub.store.StoreException;
 import org.mesohub.upkeep.Inventory;
+import org.mesohub.upkeep.damage.DropPlan;
 
 /** A pinned state as bytes, and what it names. */
 final class LocalCopy implements Backups.Copy {
+  /** Ends the message of a backup that fails for a lost chunk. */
+  static final String SKIP_HINT = ". 'mesohub backup --skip-damaged' copies the rest";
+
   private final Backups.Header header;
+  private final @Nullable DropPlan plan;
   private final byte[] catalogue;
   private final Map<ChunkId, Integer> chunks;
   private final ChunkStore store;
@@ -31,12 +39,14 @@ final class LocalCopy implements Backups.Copy {
 
   private LocalCopy(
       Backups.Header header,
+      @Nullable DropPlan plan,
       byte[] catalogue,
       Map<ChunkId, Integer> chunks,
       ChunkStore store,
       IntConsumer given,
       Runnable unpin) {
     this.header = header;
+    this.plan = plan;
     this.catalogue = catalogue;
     this.chunks = chunks;
     this.store = store;
@@ -64,6 +74,22 @@ final class LocalCopy implements Backups.Copy {
       ChunkStore store,
       IntConsumer given,
       Runnable unpin) {
+    return of(state, null, manifests, store, given, unpin);
+  }
+
+  /**
+   * The same without the content of lost chunks.
+   *
+   * @param plan drops it from the copy; null when nothing is lost
+   */
+  static LocalCopy of(
+      CatalogueState source,
+      @Nullable DropPlan plan,
+      ChunkSource manifests,
+      ChunkStore store,
+      IntConsumer given,
+      Runnable unpin) {
+    CatalogueState state = plan == null ? source : plan.state();
     byte[] catalogue = Snapshots.encode(state.withRegisters(state.registers().only(OF_ROWS)));
     if (catalogue.length > Restores.BYTES_MAX) {
       throw new ApiException(
@@ -74,25 +100,30 @@ final class LocalCopy implements Backups.Copy {
               + Restores.BYTES_MAX
               + " that can be restored; put tokens are most of it, try again a day later");
     }
-    Inventory inventory = Inventory.of(state, manifests);
+    Inventory inventory = Inventory.of(state, plan == null ? manifests : plan.chunks());
     Map<ChunkId, Integer> chunks = new HashMap<>(inventory.chunkBytes());
     inventory.manifests().forEach(id -> chunks.put(id, 0));
     var header =
         new Backups.Header(
             Backups.FORMAT,
             state.clusterId(),
-            state.commit(),
+            source.commit(),
             state.timeMicros(),
             catalogue.length,
             chunks.size(),
             chunks.values().stream().mapToLong(Integer::longValue).sum(),
             ChunkId.of(catalogue));
-    return new LocalCopy(header, catalogue, Map.copyOf(chunks), store, given, unpin);
+    return new LocalCopy(header, plan, catalogue, Map.copyOf(chunks), store, given, unpin);
   }
 
   @Override
   public Backups.Header header() {
     return header;
+  }
+
+  @Override
+  public Repairs.@Nullable Dropped leftOut() {
+    return plan == null ? null : plan.dropped();
   }
 
   @Override
@@ -108,9 +139,23 @@ final class LocalCopy implements Backups.Copy {
   @Override
   public Future<byte[]> chunk(ChunkId id) {
     return chunks.containsKey(id)
-        ? LocalNode.told(store.get(id)).map(this::counted)
+        ? LocalNode.told(read(id)).map(this::counted)
         : Future.failedFuture(
             new ApiException(Reason.INVALID, "chunk " + id + " is none of this copy"));
+  }
+
+  private Future<byte[]> read(ChunkId id) {
+    byte[] made = plan == null ? null : plan.made().get(id);
+    return made != null
+        ? Future.succeededFuture(made)
+        : store
+            .get(id)
+            .recover(
+                e ->
+                    Future.failedFuture(
+                        StoreException.isDamage(e)
+                            ? new ApiException(Reason.CORRUPT, e.getMessage() + SKIP_HINT, e)
+                            : e));
   }
 
   private byte[] counted(byte[] chunk) {

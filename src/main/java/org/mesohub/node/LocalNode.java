@@ -14,7 +14,14 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Caller;
+import org.mesohub.api.Damage;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.NodeApi.CompactOutcome;
+import org.mesohub.api.NodeApi.Counted;
+import org.mesohub.api.NodeApi.DeleteOutcome;
+import org.mesohub.api.NodeApi.NodeStatus;
+import org.mesohub.api.NodeApi.ReadableStations;
+import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
@@ -41,6 +48,7 @@ import org.mesohub.store.RejectStore;
 import org.mesohub.store.RejectStore.Rejected;
 import org.mesohub.upkeep.Inventory;
 import org.mesohub.upkeep.Upkeep;
+import org.mesohub.upkeep.damage.DamageMonitor;
 
 /**
  * What this node does for its clients, put together from its parts. Here failures become {@link
@@ -66,6 +74,7 @@ final class LocalNode implements NodeApi {
       Deletion deletion,
       Upkeep upkeep,
       Scrub scrub,
+      DamageMonitor damage,
       Place place,
       Backups backups,
       ObjectSide objects,
@@ -93,6 +102,7 @@ final class LocalNode implements NodeApi {
           deletion,
           upkeep,
           scrub,
+          damage,
           place,
           backups,
           otherObjects,
@@ -147,9 +157,15 @@ final class LocalNode implements NodeApi {
 
   private final Parts parts;
   private final Self self;
+  private final boolean skipsDamage;
   private final long startedNanos = System.nanoTime();
 
   LocalNode(Parts parts, Self self) {
+    this(parts, self, false);
+  }
+
+  private LocalNode(Parts parts, Self self, boolean skipsDamage) {
+    this.skipsDamage = skipsDamage;
     this.parts = parts;
     this.self = self;
   }
@@ -211,7 +227,22 @@ final class LocalNode implements NodeApi {
                             parts
                                 .ingest
                                 .committer()
-                                .exclusively(() -> parts.deletion.between(meant, token, dryRun)))));
+                                .exclusively(() -> parts.deletion.between(meant, token, dryRun))))
+            .compose(
+                outcome ->
+                    dryRun || parts.damage.latest().isEmpty()
+                        ? Future.succeededFuture(outcome)
+                        : withoutLost(meant, outcome)));
+  }
+
+  private Future<DeleteOutcome> withoutLost(Selection deleted, DeleteOutcome outcome) {
+    return parts.vertx.executeBlocking(
+        () -> {
+          parts.deletion.dropLost(deleted);
+          parts.upkeep.afterRepair();
+          return outcome;
+        },
+        false);
   }
 
   @Override
@@ -237,13 +268,24 @@ final class LocalNode implements NodeApi {
   @Override
   public Future<Version> version() {
     return told(
-        parts.retrieval.glance(state -> new Version(state.runsEpoch(), state.stationPages())));
+        parts.retrieval.glance(
+            state ->
+                new Version(state.runsEpoch() + parts.damage.generation(), state.stationPages())));
   }
 
   @Override
   public Future<List<StationInfo>> stations(Selection selection) {
+    if (skipsDamage) {
+      return readableStations(selection).map(ReadableStations::stations);
+    }
     Selection meant = parts.networks.canonical(selection);
     return told(parts.retrieval.pinned(state -> parts.stations.list(state, meant)));
+  }
+
+  @Override
+  public Future<ReadableStations> readableStations(Selection selection) {
+    Selection meant = parts.networks.canonical(selection);
+    return told(parts.retrieval.pinned(state -> parts.stations.readable(state, meant)));
   }
 
   @Override
@@ -279,23 +321,29 @@ final class LocalNode implements NodeApi {
                         read.bytes(),
                         read.corrupt(),
                         read.healed(),
-                        rounds.failure())));
+                        rounds.failure(),
+                        parts.damage.latest())));
   }
 
   /** A leader asks the others all the same: it may have been one. */
   @Override
   public NodeApi allowing(Duration staleness) {
-    return parts.place.follows(staleness) ? new LocalNode(parts.stale(), self) : this;
+    return parts.place.follows(staleness) ? new LocalNode(parts.stale(), self, skipsDamage) : this;
+  }
+
+  @Override
+  public NodeApi skippingDamage() {
+    return new LocalNode(parts, self, true);
   }
 
   @Override
   public NodeApi relayed(int clusters) {
-    return new LocalNode(parts.reading(parts.retrieval.relayed(clusters)), self);
+    return new LocalNode(parts.reading(parts.retrieval.relayed(clusters)), self, skipsDamage);
   }
 
   @Override
   public NodeApi calledBy(Caller caller) {
-    return new LocalNode(parts.reading(parts.retrieval.calledBy(caller)), self);
+    return new LocalNode(parts.reading(parts.retrieval.calledBy(caller)), self, skipsDamage);
   }
 
   /** Whether readers wait for others to end. */
@@ -332,7 +380,13 @@ final class LocalNode implements NodeApi {
             state -> {
               ReplicatedLog.LogStatus log = parts.catalogue.status();
               Failures.checkReplayed(log);
-              Inventory inventory = Inventory.ofRows(state, parts.chunks);
+              boolean led = !log.leaderId().isEmpty();
+              Damage damage = current ? parts.damage.recent() : parts.damage.latest();
+              // A member that is catching up names chunks that were collected: it says so.
+              Inventory inventory =
+                  led && !current && damage.isEmpty()
+                      ? Inventory.ofRows(state, parts.chunks)
+                      : Inventory.readableRows(state, parts.chunks);
               var networks = new TreeSet<String>();
               state.days().values().forEach(day -> networks.addAll(day.networks()));
               return new NodeStatus(
@@ -355,7 +409,8 @@ final class LocalNode implements NodeApi {
                   self.version,
                   (System.nanoTime() - startedNanos) / 1_000_000_000,
                   self.listening.get(),
-                  networks);
+                  networks,
+                  parts.damage.latest());
             })
         .recover(failure -> Future.failedFuture(Failures.ofOwnState(failure, current)));
   }

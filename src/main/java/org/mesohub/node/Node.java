@@ -49,6 +49,9 @@ import org.mesohub.store.RejectStore;
 import org.mesohub.upkeep.ClusterView;
 import org.mesohub.upkeep.Rests;
 import org.mesohub.upkeep.Upkeep;
+import org.mesohub.upkeep.damage.DamageMonitor;
+import org.mesohub.upkeep.damage.Repairer;
+import org.mesohub.upkeep.damage.ReportingStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,6 +91,7 @@ public final class Node {
   private @Nullable Ingest ingest;
   private @Nullable Upkeep upkeep;
   private @Nullable Scrub scrub;
+  private @Nullable DamageMonitor damage;
   private @Nullable LocalNode api;
 
   private Node(NodeConfig config, Surroundings surroundings) {
@@ -220,7 +224,13 @@ public final class Node {
                 room,
                 clockMicros);
     side = among;
-    ChunkStore stored = among == null ? own : among.chunks();
+    DamageMonitor.Scope scope =
+        among == null
+            ? new DamageMonitor.Scope(own, own::present, catalogue::linearizable, () -> true)
+            : among.damageScope(catalogue);
+    var monitor = new DamageMonitor(catalogue::rows, pins, scope);
+    damage = monitor;
+    ChunkStore stored = new ReportingStore(scope.store(), monitor);
     ChunkStore reserve = among == null ? own : among.chunksInReserve();
     RejectStore rejects = among == null ? database.rejects() : among.rejects(database.rejects());
     var leases = new Leases();
@@ -268,15 +278,22 @@ public final class Node {
             objects.keeper()::look,
             ExpiryClock.of(surroundings, machine.state(), among));
     upkeep.start();
-    scrub =
-        among == null
-            ? new Scrub(own, id -> Future.succeededFuture(false), () -> {})
-            : new Scrub(own, among::heal, among::removeSurplus);
+    scrub = scrub(own, among, monitor);
+    monitor.start();
     scrub.start();
+    var repairer =
+        new Repairer(
+            new Repairer.Parts(catalogue, chunks, reserve, leases, pins, ingest.committer(), level),
+            monitor);
     var backups =
-        new LocalBackups(vertx, catalogue, chunks, stored, leases, pins, ingest, space, level);
+        new LocalBackups(
+            new LocalBackups.Parts(
+                vertx, catalogue, chunks, stored, leases, pins, ingest.committer(), space, level),
+            new LocalRepairs(vertx, repairer, upkeep),
+            monitor);
     var metrics = new NodeMetrics(registry);
     metrics.node(started(raft).log(), room, upkeep, scrub, backups);
+    metrics.damage(monitor);
     if (among != null) {
       among.measure(metrics, started(bus).watchdog());
       among.nameCluster(catalogue, identity.clusterId());
@@ -293,9 +310,10 @@ public final class Node {
                 ingest,
                 retrieval,
                 new StationDirectory(chunks, listed),
-                new Deletion(catalogue, queries, pins),
+                new Deletion(catalogue, queries, pins, repairer),
                 upkeep,
                 scrub,
+                monitor,
                 among == null
                     ? LocalNode.Place.alone(identity.nodeId(), config.nodeNumber())
                     : among.place(),
@@ -319,6 +337,22 @@ public final class Node {
     return others
         .start(vertx, () -> metrics.peers(others.api()))
         .compose(ready -> ports.open(local, among, others, part));
+  }
+
+  /** A scrub that reports corrupt chunks and ends each round with a look for missing ones. */
+  private static Scrub scrub(ChunkStore own, @Nullable ClusterSide among, DamageMonitor monitor) {
+    return new Scrub(
+        own,
+        id -> {
+          monitor.suspect(id);
+          return among == null ? Future.succeededFuture(false) : among.heal(id);
+        },
+        () -> {
+          monitor.check();
+          if (among != null) {
+            among.removeSurplus();
+          }
+        });
   }
 
   /** Completes when its log or its store has stopped; with the store's reason if both have. */
@@ -378,6 +412,9 @@ public final class Node {
       step("the write path", ingest::close);
     }
     lookAhead.shutdownNow();
+    if (damage != null) {
+      step("the damage check", damage::close);
+    }
     if (scrub != null) {
       step("scrub", scrub::close);
     }

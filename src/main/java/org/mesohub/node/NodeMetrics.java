@@ -6,13 +6,16 @@ import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ClusterApi;
+import org.mesohub.api.Damage;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Counts;
 import org.mesohub.api.FederationApi.Overflowing;
@@ -29,6 +32,7 @@ import org.mesohub.replication.ReplicationCounters;
 import org.mesohub.replication.Scrub;
 import org.mesohub.replication.Surplus;
 import org.mesohub.upkeep.Upkeep;
+import org.mesohub.upkeep.damage.DamageMonitor;
 
 /** What a node measures of itself and of the others beside calls: see docs/OPERATIONS.md. */
 final class NodeMetrics {
@@ -41,6 +45,9 @@ final class NodeMetrics {
   private static final String PUSHES = "mesohub.push.";
   private static final String PULLS = "mesohub.pull.";
   private static final String OVERFLOWS = "mesohub.overflow.";
+
+  /** Most time series of lost chunks by day and network. */
+  private static final int DAMAGE_SERIES_MAX = 1_000;
 
   private final MeterRegistry registry;
 
@@ -86,6 +93,36 @@ final class NodeMetrics {
     counter("mesohub.scrub.bytes", scrub, s -> s.total().bytes());
     counter("mesohub.scrub.corrupt", scrub, s -> s.total().corrupt());
     counter("mesohub.scrub.healed", scrub, s -> s.total().healed());
+  }
+
+  /** Lost chunks in all, and by day and network. */
+  void damage(DamageMonitor monitor) {
+    gauge("mesohub.damage.checked", monitor, m -> m.latest().checked() ? 1 : 0);
+    gauge("mesohub.damage.missing.chunks", monitor, m -> m.latest().missing());
+    gauge("mesohub.damage.corrupt.chunks", monitor, m -> m.latest().corrupt());
+    gauge("mesohub.damage.unreachable.chunks", monitor, m -> m.latest().unreachable());
+    gauge("mesohub.damage.days", monitor, m -> m.latest().days().size());
+    MultiGauge byDay = MultiGauge.builder("mesohub.damage.day.chunks").register(registry);
+    monitor.onResult(damage -> byDay.register(rows(damage), true));
+  }
+
+  private static List<MultiGauge.Row<?>> rows(Damage damage) {
+    Map<Tags, Long> chunks = new LinkedHashMap<>();
+    for (Damage.Loss loss : damage.losses()) {
+      loss.days()
+          .forEach(
+              (day, networks) ->
+                  networks.forEach(
+                      network -> {
+                        Tags tags = Tags.of("day", day.toString(), "network", network);
+                        if (chunks.size() < DAMAGE_SERIES_MAX || chunks.containsKey(tags)) {
+                          chunks.merge(tags, 1L, Long::sum);
+                        }
+                      }));
+    }
+    return chunks.entrySet().stream()
+        .<MultiGauge.Row<?>>map(e -> MultiGauge.Row.of(e.getKey(), e.getValue()))
+        .toList();
   }
 
   private void backups(LocalBackups backups) {

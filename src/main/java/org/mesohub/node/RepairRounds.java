@@ -108,7 +108,7 @@ final class RepairRounds implements AutoCloseable {
   }
 
   private static Set<ChunkId> named(CatalogueState state, ChunkSource chunks) {
-    Inventory inventory = Inventory.of(state, chunks);
+    Inventory inventory = Inventory.readable(state, chunks);
     var ids = new HashSet<>(inventory.chunkBytes().keySet());
     ids.addAll(inventory.manifests());
     return ids;

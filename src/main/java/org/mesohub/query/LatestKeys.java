@@ -16,6 +16,9 @@ import org.mesohub.segment.Chunk;
  * latest times first, for stations that may have a later row there than was seen before.
  */
 final class LatestKeys {
+  /** Most named stations, and networks of a chunk, for which it is decided without opening it. */
+  private static final int NAMED_MAX = 256;
+
   private final Scan scan;
   private final NewestTimes newest = new NewestTimes();
 
@@ -27,8 +30,24 @@ final class LatestKeys {
     List<Slice> slices = new ArrayList<>();
     plan.units().forEach(unit -> slices.addAll(unit.slices()));
     slices.sort(Comparator.comparingLong(Slice::lastMicros).reversed());
-    slices.forEach(this::search);
+    for (Slice slice : slices) {
+      if (!isSettled(slice)) {
+        search(slice);
+      }
+    }
     return newest.found();
+  }
+
+  /**
+   * Whether every named station that a slice may hold has a row at least as late: its chunk is not
+   * needed, and may be lost.
+   */
+  private boolean isSettled(Slice slice) {
+    return scan.scope().stations() instanceof Stations.Selected named
+        && named.count() <= NAMED_MAX
+        && slice.part().summary().networks().size() <= NAMED_MAX
+        && named.candidates(slice.part().summary().networks()).stream()
+            .allMatch(key -> newest.timeOf(key) >= slice.lastMicros());
   }
 
   private void search(Slice slice) {

@@ -62,6 +62,12 @@ final class NewestTimes {
     newest = times;
   }
 
+  /** The newest time seen of a station; Long.MIN_VALUE for none. */
+  long timeOf(StationKey station) {
+    int position = Arrays.binarySearch(stations, station);
+    return position < 0 ? NEVER : newest[position];
+  }
+
   boolean isBelow(int position, long timeMicros) {
     return newest[position] < timeMicros;
   }

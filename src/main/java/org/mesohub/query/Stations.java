@@ -191,7 +191,7 @@ sealed interface Stations {
       return (long) selectors.size() * networks.size() > CANDIDATES_MAX;
     }
 
-    private List<StationKey> candidates(List<String> networks) {
+    List<StationKey> candidates(List<String> networks) {
       var keys = new ArrayList<StationKey>();
       for (StationSelector selector : selectors) {
         if (selector.network().isEmpty()) {

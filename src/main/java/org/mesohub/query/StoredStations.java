@@ -6,12 +6,15 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
@@ -20,6 +23,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkSummary;
+import org.mesohub.segment.Manifest;
 import org.mesohub.segment.Tombstone;
 
 /**
@@ -44,6 +48,24 @@ public final class StoredStations {
 
   /** Those that a selection covers, ascending. */
   public SortedMap<StationKey, StationSummary> of(CatalogueState state, Selection selection) {
+    return of(
+        state,
+        selection,
+        (failure, days) -> {
+          throw failure;
+        });
+  }
+
+  /**
+   * The same from the chunks that can be read.
+   *
+   * @param unreadable takes the failure of a read and the days that it affects; may rethrow it
+   */
+  public SortedMap<StationKey, StationSummary> of(
+      CatalogueState state,
+      Selection selection,
+      BiConsumer<RuntimeException, Set<Day>> unreadable) {
+    KeyScope scope = KeyScope.of(selection);
     Map<RunRef, Set<Day>> listed = new HashMap<>();
     for (Map.Entry<Day, DayEntry> day : state.days().entrySet()) {
       for (RunRef run : day.getValue().runs()) {
@@ -60,19 +82,49 @@ public final class StoredStations {
     // In the order of commits, as later rows correct those before.
     listed.entrySet().stream()
         .sorted(Comparator.comparingLong(run -> run.getKey().commit()))
-        .forEach(run -> read(state, run.getKey(), run.getValue(), add));
+        .filter(
+            run ->
+                run.getValue().stream()
+                    .anyMatch(
+                        day ->
+                            scope.mayMatchNetworks(
+                                Objects.requireNonNull(state.days().get(day)).networks())))
+        .forEach(run -> read(state, run.getKey(), run.getValue(), scope, add, unreadable));
     return stations;
   }
 
-  private void read(CatalogueState state, RunRef run, Set<Day> days, Consumer<StationSummary> add) {
+  private void read(
+      CatalogueState state,
+      RunRef run,
+      Set<Day> days,
+      KeyScope scope,
+      Consumer<StationSummary> add,
+      BiConsumer<RuntimeException, Set<Day>> unreadable) {
     if (run.body() instanceof RunRef.Body.Inline inline) {
       read(state, run, days, inline.id(), () -> Chunk.open(inline.chunk()), add);
       return;
     }
     var stored = (RunRef.Body.Stored) run.body();
-    for (List<ChunkSummary> chunkRun : chunks.manifest(stored.manifest()).runs()) {
+    Manifest manifest;
+    try {
+      manifest = chunks.manifest(stored.manifest());
+    } catch (RuntimeException e) {
+      unreadable.accept(e, days);
+      return;
+    }
+    for (List<ChunkSummary> chunkRun : manifest.runs()) {
       for (ChunkSummary chunk : chunkRun) {
-        read(state, run, days, chunk.id(), () -> chunks.chunk(chunk.id()), add);
+        Set<Day> needing =
+            days.stream()
+                .filter(day -> scope.mayMatch(chunk, day.range()))
+                .collect(Collectors.toSet());
+        try {
+          if (!needing.isEmpty()) {
+            read(state, run, days, chunk.id(), () -> chunks.chunk(chunk.id()), add);
+          }
+        } catch (RuntimeException e) {
+          unreadable.accept(e, needing);
+        }
       }
     }
   }

@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.placement.Member;
@@ -25,6 +26,7 @@ import org.mesohub.placement.Membership;
 import org.mesohub.placement.Placement;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;
+import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.StoreException;
 import org.mesohub.store.StoreException.Reason;
 
@@ -237,14 +239,23 @@ public final class ReplicatedChunkStore implements ChunkStore {
   /** Those of the ids that are known to be durable: a quorum of members has them. */
   @Override
   public Future<Set<ChunkId>> present(Collection<ChunkId> ids) {
-    Map<ChunkId, Integer> counts = new HashMap<>();
     Set<String> holding = holders.all().stream().map(Member::id).collect(Collectors.toSet());
-    int quorum = limits.quorum(holding);
+    return present(ids, holding::contains, limits.quorum(holding));
+  }
+
+  /** Those of the ids that some member has which answers. */
+  public Future<Set<ChunkId>> presentAnywhere(Collection<ChunkId> ids) {
+    return present(ids, member -> true, 1);
+  }
+
+  private Future<Set<ChunkId>> present(
+      Collection<ChunkId> ids, Predicate<String> asked, int quorum) {
+    Map<ChunkId, Integer> counts = new HashMap<>();
     return onCaller(
         askAll(
                 lane ->
                     oneByOne(
-                        holding.contains(lane.id()) ? Batches.ofIds(ids) : List.of(),
+                        asked.test(lane.id()) ? Batches.ofIds(ids) : List.of(),
                         part ->
                             lane.replica()
                                 .present(part)

@@ -9,9 +9,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi.ListedPlace;
+import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.StationDescription;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.ChunkSource;
@@ -19,6 +21,7 @@ import org.mesohub.query.ChunkStations;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationSummary;
 import org.mesohub.query.StoredStations;
+import org.mesohub.store.StoreException;
 
 /** The stations that have rows, and those that station lists describe, with rows or without. */
 public final class StationDirectory {
@@ -85,12 +88,39 @@ public final class StationDirectory {
         : read(state, selection);
   }
 
+  /** The same as {@link #list}, from the chunks that are not lost. */
+  public ReadableStations readable(CatalogueState state, Selection selection) {
+    var gaps = new TreeMap<Day, String>();
+
+    List<StationInfo> stations =
+        read(
+            state,
+            selection,
+            stored.of(
+                state,
+                selection,
+                (failure, days) -> {
+                  rethrowUnlessDamage(failure);
+                  days.forEach(day -> gaps.putIfAbsent(day, String.valueOf(failure.getMessage())));
+                }));
+    return new ReadableStations(stations, gaps);
+  }
+
+  private static void rethrowUnlessDamage(RuntimeException failure) {
+    if (!StoreException.isDamage(failure)) {
+      throw failure;
+    }
+  }
+
   private List<StationInfo> read(CatalogueState state, Selection selection) {
+    return read(state, selection, stored.of(state, selection));
+  }
+
+  private List<StationInfo> read(
+      CatalogueState state, Selection selection, Map<StationKey, StationSummary> seen) {
     Map<StationKey, StationInfo> infos = new TreeMap<>();
     Map<StationKey, StationDescription> described = register.of(state);
-    stored
-        .of(state, selection)
-        .forEach((key, rows) -> infos.put(key, info(rows, described.get(key))));
+    seen.forEach((key, rows) -> infos.put(key, info(rows, described.get(key))));
     described.forEach(
         (key, station) -> {
           if (selection.covers(key)) {

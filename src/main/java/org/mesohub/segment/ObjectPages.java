@@ -57,6 +57,15 @@ public final class ObjectPages {
     return pages;
   }
 
+  /** Number of blocks below a full page of some height; 1 for height 0, a block. */
+  public static long blocksBelow(int height) {
+    long blocks = 1;
+    for (int level = 0; level < height; level++) {
+      blocks *= PAGE_IDS_MAX;
+    }
+    return blocks;
+  }
+
   /** Adds the next block. */
   public void add(ChunkId block) {
     add(0, block);

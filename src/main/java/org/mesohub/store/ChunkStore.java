@@ -24,7 +24,7 @@ public interface ChunkStore {
 
   /**
    * Stores chunks; when the future succeeds every one of them survives kill -9 and power loss.
-   * Storing one again changes nothing.
+   * Storing one again changes nothing, unless the stored one is corrupt: that is replaced.
    */
   Future<Void> put(List<Blob> chunks);
 

@@ -1,5 +1,7 @@
 package org.mesohub.store;
 
+import com.mongodb.MongoBulkWriteException;
+import com.mongodb.bulk.BulkWriteError;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -13,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,18 +45,29 @@ final class Database {
 
   /** Inserts those documents whose ids are not there. The ids of all are durable afterwards. */
   Future<Void> insertAbsent(String collection, List<JsonObject> documents) {
+    return insertAbsentFinding(collection, documents).mapEmpty();
+  }
+
+  /** The same; gives the positions of the documents whose ids were there. */
+  Future<List<Integer>> insertAbsentFinding(String collection, List<JsonObject> documents) {
     List<BulkOperation> inserts = documents.stream().map(BulkOperation::createInsert).toList();
     return gate.run(
         "a write of " + documents.size() + " documents to " + collection,
         () ->
             client
                 .bulkWriteWithOptions(collection, inserts, new BulkWriteOptions().setOrdered(false))
-                .<Void>mapEmpty()
+                .map(List.<Integer>of())
                 .recover(
                     cause ->
                         Failures.isOnlyDuplicates(cause)
-                            ? Future.succeededFuture()
+                            ? Future.succeededFuture(duplicates(cause, documents.size()))
                             : Future.failedFuture(cause)));
+  }
+
+  private static List<Integer> duplicates(Throwable cause, int documents) {
+    return cause instanceof MongoBulkWriteException bulk
+        ? bulk.getWriteErrors().stream().map(BulkWriteError::getIndex).toList()
+        : IntStream.range(0, documents).boxed().toList();
   }
 
   /** Writes a document in place of one with its id, or anew. */

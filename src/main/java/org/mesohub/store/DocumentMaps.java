@@ -4,6 +4,7 @@ import de.bwaldvogel.mongo.bson.Document;
 import java.util.stream.Stream;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
+import org.h2.mvstore.MVStoreException;
 import org.h2.mvstore.type.LongDataType;
 import org.jspecify.annotations.Nullable;
 
@@ -32,8 +33,8 @@ final class DocumentMaps {
 
   private static final Document EMPTY = new Document();
 
-  private final MVMap<Long, Document> small;
-  private final MVMap<Long, Document> large;
+  private final PrunableMap<Long, Document> small;
+  private final PrunableMap<Long, Document> large;
   private long next;
 
   DocumentMaps(MVStore store, String name) {
@@ -47,12 +48,27 @@ final class DocumentMaps {
     store.removeMap(largeName(name));
   }
 
-  private static MVMap<Long, Document> open(MVStore store, String mapName) {
-    return store.openMap(
-        mapName,
-        new MVMap.Builder<Long, Document>()
-            .keyType(LongDataType.INSTANCE)
-            .valueType(DocumentType.INSTANCE));
+  private static PrunableMap<Long, Document> open(MVStore store, String mapName) {
+    PrunableMap<Long, Document> map =
+        PrunableMap.open(store, mapName, LongDataType.INSTANCE, DocumentType.INSTANCE);
+    try {
+      map.lastKey();
+    } catch (MVStoreException e) { // new documents go to the last page
+      if (!PrunableMap.isDamage(e)) {
+        throw e;
+      }
+      prune(map);
+    }
+    return map;
+  }
+
+  /** Reads every document and cuts damaged pages; gives whether there were any. */
+  boolean prune() {
+    return prune(small) | prune(large);
+  }
+
+  private static boolean prune(PrunableMap<Long, Document> map) {
+    return map.prune((position, document) -> true);
   }
 
   private static String smallName(String name) {

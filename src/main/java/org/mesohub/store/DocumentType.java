@@ -9,6 +9,8 @@ import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import org.bson.BsonBinaryReader;
+import org.bson.BsonType;
 import org.h2.mvstore.WriteBuffer;
 import org.h2.mvstore.type.BasicDataType;
 
@@ -46,9 +48,35 @@ final class DocumentType extends BasicDataType<Document> {
   public Document read(ByteBuffer buffer) {
     int start = buffer.position();
     int length = Integer.reverseBytes(buffer.getInt(start));
-    Document document = BsonDecoder.decodeBson(Unpooled.wrappedBuffer(buffer.slice(start, length)));
+    ByteBuffer bson = buffer.slice(start, length);
     buffer.position(start + length);
-    return document;
+    // A damaged document reads as an empty one, so that its neighbours on the page stay readable.
+    try {
+      checkLengths(bson.duplicate());
+      return BsonDecoder.decodeBson(Unpooled.wrappedBuffer(bson));
+    } catch (RuntimeException e) {
+      return new Document();
+    }
+  }
+
+  /** The decoder allocates what a length field says, which may be gigabytes after a flipped bit. */
+  private static void checkLengths(ByteBuffer bson) {
+    try (var reader = new BsonBinaryReader(bson)) {
+      checkDocument(reader);
+    }
+  }
+
+  private static void checkDocument(BsonBinaryReader reader) {
+    reader.readStartDocument();
+    while (reader.readBsonType() != BsonType.END_OF_DOCUMENT) {
+      reader.skipName();
+      if (reader.getCurrentBsonType() == BsonType.DOCUMENT) {
+        checkDocument(reader);
+      } else {
+        reader.skipValue();
+      }
+    }
+    reader.readEndDocument();
   }
 
   @Override

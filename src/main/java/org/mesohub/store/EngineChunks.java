@@ -85,7 +85,7 @@ final class EngineChunks {
             List<Document> documents = chunks.stream().map(EngineChunks::document).toList();
             backend.holding(
                 () -> {
-                  opened().addAbsent(documents);
+                  opened().addAbsent(documents, MongoChunkStore.BYTES);
                   return null;
                 });
           } catch (RuntimeException | Error e) { // a write that began must end, whatever happens

@@ -10,9 +10,12 @@ import de.bwaldvogel.mongo.backend.Index;
 import de.bwaldvogel.mongo.backend.QueryResult;
 import de.bwaldvogel.mongo.bson.Document;
 import de.bwaldvogel.mongo.oplog.Oplog;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.h2.mvstore.MVStoreException;
@@ -40,6 +43,9 @@ final class EngineCollection extends AbstractMongoCollection<Object> {
   private final DocumentMaps documents;
   private @Nullable EngineIndex idIndex;
 
+  /** Number of times that {@link #salvage} has run. */
+  private volatile long salvages;
+
   EngineCollection(
       MongoDatabase database,
       String name,
@@ -62,15 +68,19 @@ final class EngineCollection extends AbstractMongoCollection<Object> {
   private void forgetLost(EngineIndex ids) {
     try {
       ids.removeNewest(position -> documents.isBeyond((Long) position));
-    } catch (MVStoreException e) { // a damaged page: what is on others can be read all the same
+    } catch (MVStoreException | ClassCastException e) { // a damaged page: the first use salvages it
       LOG.warn("the ids of {} could not be compared with their documents", getCollectionName(), e);
     }
   }
 
   @Override
   public synchronized void addDocument(Document document) {
-    forgetLost(document);
-    super.addDocument(document);
+    salvaging(
+        () -> {
+          forgetLost(document);
+          super.addDocument(document);
+          return null;
+        });
   }
 
   @Override
@@ -80,7 +90,11 @@ final class EngineCollection extends AbstractMongoCollection<Object> {
 
   @Override
   public synchronized List<Document> insertDocuments(List<Document> added, boolean isOrdered) {
-    added.forEach(this::forgetLost);
+    salvaging(
+        () -> {
+          added.forEach(this::forgetLost);
+          return null;
+        });
     return super.insertDocuments(added, isOrdered);
   }
 
@@ -97,19 +111,99 @@ final class EngineCollection extends AbstractMongoCollection<Object> {
     }
   }
 
+  /** Runs an operation; if it meets damage in the store file, once more after {@link #salvage}. */
+  private <T extends @Nullable Object> T salvaging(Supplier<T> operation) {
+    long before = salvages;
+    try {
+      return operation.get();
+    } catch (RuntimeException e) {
+      if (!PrunableMap.isDamage(e) && !(e instanceof ClassCastException)) {
+        throw e;
+      }
+      salvage(before, e.toString());
+      return operation.get();
+    }
+  }
+
+  /**
+   * Cuts damaged pages and makes the index agree with the documents that are left. It reads every
+   * document, and writers wait meanwhile. Afterwards what was damaged is absent and can be stored
+   * again.
+   *
+   * @param seen {@link #salvages} before the damage was met; nothing is done if another thread has
+   *     run one since
+   */
+  private synchronized void salvage(long seen, String cause) {
+    if (salvages != seen) {
+      return;
+    }
+    LOG.error(
+        "the store file is damaged in collection {} ({}); unreadable documents are removed. Check the disk",
+        getCollectionName(),
+        cause);
+    documents.prune();
+    EngineIndex index = idIndex;
+    if (index != null) {
+      Map<Long, Object> ids = new HashMap<>();
+      for (long position : documents.positions().toList()) {
+        @Nullable Document document = documents.get(position);
+        @Nullable Object id = document == null ? null : document.get(ID);
+        if (id == null) {
+          documents.remove(position);
+        } else {
+          ids.put(position, id);
+        }
+      }
+      index.prune((id, position) -> id.equals(ids.get(position)));
+      ids.forEach((position, id) -> index.restore(id, position));
+    }
+    salvages++;
+  }
+
   /** The document with an id, which nobody may change. */
   @Nullable Document find(String id) {
+    long before = salvages;
+    @Nullable Document document = salvaging(() -> lookUp(id));
+    if (document == null && salvaging(() -> isMisindexed(id))) {
+      salvage(before, "the index does not lead to document " + id);
+      return lookUp(id);
+    }
+    return document;
+  }
+
+  /** Whether the index has an id whose document is another one, or none. */
+  private boolean isMisindexed(String id) {
+    EngineIndex index = idIndex;
+    if (index == null || index.getPosition(new Document(ID, id)) == null) {
+      return false;
+    }
+    synchronized (this) { // a writer changes the one after the other
+      return index.getPosition(new Document(ID, id)) != null && lookUp(id) == null;
+    }
+  }
+
+  private @Nullable Document lookUp(String id) {
     EngineIndex index = idIndex;
     @Nullable Object position = index == null ? null : index.getPosition(new Document(ID, id));
     @Nullable Document document = position == null ? null : documents.get((Long) position);
     return document != null && id.equals(document.get(ID)) ? document : null;
   }
 
-  /** Adds those documents whose ids, which are strings, are not there. */
-  synchronized void addAbsent(List<Document> added) {
+  /**
+   * Adds those documents whose ids, which are strings, are not there, or hold other bytes in a
+   * field.
+   */
+  synchronized void addAbsent(List<Document> added, String field) {
     for (Document document : added) {
-      if (document.get(ID) instanceof String id && find(id) == null) {
+      if (!(document.get(ID) instanceof String id)) {
+        continue;
+      }
+      @Nullable Document stored = find(id);
+      EngineIndex index = idIndex;
+      if (stored == null) {
         addDocument(document);
+      } else if (index != null && !Objects.equals(stored.get(field), document.get(field))) {
+        handleUpdate(Objects.requireNonNull(index.getPosition(stored)), stored, document);
       }
     }
   }
@@ -121,7 +215,7 @@ final class EngineCollection extends AbstractMongoCollection<Object> {
 
   @Override
   public synchronized Document findAndModify(Document query) {
-    return super.findAndModify(query);
+    return salvaging(() -> super.findAndModify(query));
   }
 
   @Override
@@ -132,11 +226,16 @@ final class EngineCollection extends AbstractMongoCollection<Object> {
       boolean isMulti,
       boolean isUpsert,
       Oplog oplog) {
-    return super.updateDocuments(selector, update, filters, isMulti, isUpsert, oplog);
+    return salvaging(
+        () -> super.updateDocuments(selector, update, filters, isMulti, isUpsert, oplog));
   }
 
   @Override
   public synchronized int deleteDocuments(Document selector, int limit, Oplog oplog) {
+    return salvaging(() -> deleteMatching(selector, limit, oplog));
+  }
+
+  private int deleteMatching(Document selector, int limit, Oplog oplog) {
     EngineIndex index = idIndex;
     Document named = new Document(ID, selector.get(ID));
     if (index == null || !index.isCovered(named) || limit > 0) {
@@ -176,6 +275,16 @@ final class EngineCollection extends AbstractMongoCollection<Object> {
 
   @Override
   protected QueryResult queryDocuments(
+      Document query,
+      @Nullable Document orderBy,
+      int skip,
+      int limit,
+      int batchSize,
+      @Nullable Document projection) {
+    return salvaging(() -> query(query, orderBy, skip, limit, batchSize, projection));
+  }
+
+  private QueryResult query(
       Document query,
       @Nullable Document orderBy,
       int skip,

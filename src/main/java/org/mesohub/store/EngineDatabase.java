@@ -11,6 +11,7 @@ import de.bwaldvogel.mongo.oplog.Oplog;
 import java.util.List;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
+import org.h2.mvstore.type.ObjectDataType;
 
 /** A database of the embedded engine: per collection maps of documents and one of ids. */
 final class EngineDatabase extends AbstractSynchronizedMongoDatabase<Object> {
@@ -32,7 +33,9 @@ final class EngineDatabase extends AbstractSynchronizedMongoDatabase<Object> {
       throw new MongoServerException(
           "the embedded engine has unique indexes of one field only; use a real MongoDB server");
     }
-    MVMap<Object, Object> map = store.openMap(indexMapName(collection, indexName));
+    MVMap<Object, Object> map =
+        PrunableMap.open(
+            store, indexMapName(collection, indexName), new ObjectDataType(), new ObjectDataType());
     return new EngineIndex(map, indexName, keys);
   }
 

@@ -57,6 +57,19 @@ final class EngineFile extends SingleFileStore {
     }
   }
 
+  /** A damaged page cannot be moved; the failure would close the store. */
+  @Override
+  protected boolean rewriteChunks(int writeLimit, int targetFillRate) {
+    try {
+      return super.rewriteChunks(writeLimit, targetFillRate);
+    } catch (MVStoreException e) {
+      if (!PrunableMap.isDamage(e)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
   @Override
   public void close() {
     try {

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -141,6 +142,25 @@ final class EngineIndex extends AbstractUniqueIndex<Object> {
         gather(page.getChildPage(i), part, which, values);
       }
     }
+  }
+
+  /** Cuts damaged pages, and the entries that fail a test; gives whether there were any. */
+  boolean prune(BiPredicate<Object, Long> valid) {
+    boolean cut =
+        positions instanceof PrunableMap<Object, Object> map
+            && map.prune((value, position) -> position instanceof Long);
+    for (Map.Entry<Object, Object> entry : positions.entrySet()) {
+      if (!valid.test(entry.getKey(), (Long) entry.getValue())) {
+        positions.remove(entry.getKey());
+        cut = true;
+      }
+    }
+    return cut;
+  }
+
+  /** Adds a value unless it is there; gives whether it was added. */
+  boolean restore(Object value, long position) {
+    return positions.putIfAbsent(value, position) == null;
   }
 
   private String field() {

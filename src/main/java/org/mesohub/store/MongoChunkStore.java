@@ -12,8 +12,11 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.StoreException.Reason;
 
 /**
@@ -23,8 +26,8 @@ import org.mesohub.store.StoreException.Reason;
  * seen: a removal that was given up may still be carried out by the database later, and must not
  * take what has been stored anew since.
  *
- * <p>Storing a chunk again leaves the document as it is, even a corrupt one; {@link #replace}
- * writes it anew.
+ * <p>Storing a chunk again leaves an intact document as it is and replaces a corrupt one; {@link
+ * #replace} always writes it.
  */
 final class MongoChunkStore implements ChunkStore {
   static final String COLLECTION = "chunks";
@@ -52,6 +55,8 @@ final class MongoChunkStore implements ChunkStore {
    * Smaller chunks are verified on the event loop: that takes less time than the way to a worker.
    */
   private static final int VERIFY_INLINE_BYTES_MAX = 32 << 10;
+
+  private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
   private final Database database;
   private final @Nullable EngineChunks engine;
@@ -97,11 +102,22 @@ final class MongoChunkStore implements ChunkStore {
   private Future<Void> insert(List<Blob> part) {
     EngineChunks near = engine;
     if (near == null || !near.isOpen()) {
-      return database.insertAbsent(
-          COLLECTION, part.stream().map(MongoChunkStore::document).toList());
+      return database
+          .insertAbsentFinding(COLLECTION, part.stream().map(MongoChunkStore::document).toList())
+          .compose(
+              there -> oneByOne(there.stream().map(part::get).toList(), this::replaceIfCorrupt));
     }
     return database.run(
         "a write of " + part.size() + " documents to " + COLLECTION, () -> near.put(part));
+  }
+
+  /** A commit is about to rely on the document that was there already. */
+  private Future<Void> replaceIfCorrupt(Blob chunk) {
+    return get(chunk.id())
+        .<Void>mapEmpty()
+        .recover(
+            failure ->
+                StoreException.isDamage(failure) ? replace(chunk) : Future.failedFuture(failure));
   }
 
   @Override
@@ -170,9 +186,25 @@ final class MongoChunkStore implements ChunkStore {
     if (limit < 1 || limit > LIST_MAX) {
       throw new IllegalArgumentException("limit " + limit + " is not in 1.." + LIST_MAX);
     }
+    return list(after == null ? "" : after.hex(), limit);
+  }
+
+  /** An id that is no hash is damage, and is passed over. */
+  private Future<List<ChunkId>> list(String after, int limit) {
     return database
-        .ids(COLLECTION, after == null ? "" : after.hex(), null, false, limit)
-        .map(ids -> ids.stream().map(ChunkId::ofHex).toList());
+        .ids(COLLECTION, after, null, false, limit)
+        .compose(
+            ids -> {
+              List<ChunkId> valid =
+                  ids.stream().filter(HASH.asMatchPredicate()).map(ChunkId::ofHex).toList();
+              if (valid.size() == ids.size()) {
+                return Future.succeededFuture(valid);
+              }
+              return ids.size() < limit
+                  ? Future.succeededFuture(valid)
+                  : list(ids.get(ids.size() - 1), limit - valid.size())
+                      .map(more -> Stream.concat(valid.stream(), more.stream()).toList());
+            });
   }
 
   @Override
@@ -248,8 +280,7 @@ final class MongoChunkStore implements ChunkStore {
         Reason.CORRUPT,
         "chunk "
             + id
-            + " does not have the content it is named after. Check the disk; scrub fetches it from"
-            + " another node.",
+            + " is corrupt: it does not have the content it is named after. Check the disk",
         null);
   }
 

@@ -1,6 +1,7 @@
 package org.mesohub.store;
 
 import org.jspecify.annotations.Nullable;
+import org.mesohub.segment.CorruptChunkException;
 
 /** An expected failure of the store. */
 public final class StoreException extends RuntimeException {
@@ -28,6 +29,13 @@ public final class StoreException extends RuntimeException {
   public StoreException(Reason reason, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.reason = reason;
+  }
+
+  /** Whether a failure means that a chunk is missing or corrupt, which a retry does not cure. */
+  public static boolean isDamage(@Nullable Throwable failure) {
+    return failure instanceof CorruptChunkException
+        || (failure instanceof StoreException store
+            && (store.reason == Reason.NOT_FOUND || store.reason == Reason.CORRUPT));
   }
 
   public Reason reason() {

@@ -23,12 +23,10 @@ import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkLimits;
-import org.mesohub.segment.CorruptChunkException;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.store.ChunkStore;
-import org.mesohub.store.StoreException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -145,14 +143,6 @@ final class Compaction {
 
   private static boolean isOf(CompactionPlan.Task task, RowKey key) {
     return task.inputs().containsKey(Day.of(key.timeMicros()));
-  }
-
-  /** Whether what was to be read is lost or corrupt, which does not pass. */
-  static boolean isDamage(RuntimeException failure) {
-    return failure instanceof CorruptChunkException
-        || (failure instanceof StoreException store
-            && (store.reason() == StoreException.Reason.NOT_FOUND
-                || store.reason() == StoreException.Reason.CORRUPT));
   }
 
   /** Gives the days of which nothing is left. */

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.mesohub.catalog.CatalogueState;
@@ -75,6 +76,44 @@ public record Inventory(
       }
     }
     return new Inventory(chunkBytes, manifests, inlineBytes);
+  }
+
+  /** The same as {@link #of}, without the children of lost manifests and pages. */
+  public static Inventory readable(CatalogueState state, ChunkSource chunks) {
+    return readable(state, chunks, References::all, lost -> {});
+  }
+
+  /** The same as {@link #ofRows}, without the children of lost manifests. */
+  public static Inventory readableRows(CatalogueState state, ChunkSource chunks) {
+    return readable(state, chunks, References::rows, lost -> {});
+  }
+
+  static Inventory readable(
+      CatalogueState state,
+      ChunkSource chunks,
+      BiConsumer<References, CatalogueState> walk,
+      Consumer<Reference> unreadable) {
+    var inventory =
+        new Inventory(
+            new HashMap<>(),
+            new HashSet<>(),
+            state.days().values().stream()
+                .flatMap(day -> day.runs().stream())
+                .distinct()
+                .mapToLong(
+                    run ->
+                        run.body() instanceof RunRef.Body.Inline inline ? inline.chunk().length : 0)
+                .sum());
+    walk.accept(new References(chunks, inventory::add, unreadable), state);
+    return inventory;
+  }
+
+  private void add(Reference reference) {
+    if (reference.isData()) {
+      chunkBytes.put(reference.id(), reference.bytes());
+    } else {
+      manifests.add(reference.id());
+    }
   }
 
   /** Whether the state refers to an id. */

@@ -9,6 +9,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkSummary;
+import org.mesohub.store.StoreException;
 
 /** Rows of runs by day, from manifests: those of a chunk of several days are divided evenly. */
 final class RunSizes implements CompactionPlan.RunRows {
@@ -52,7 +53,7 @@ final class RunSizes implements CompactionPlan.RunRows {
     try {
       return chunks.manifest(manifest).runs();
     } catch (RuntimeException e) {
-      if (Compaction.isDamage(e)) {
+      if (StoreException.isDamage(e)) {
         lost.add(manifest);
         return List.of();
       }

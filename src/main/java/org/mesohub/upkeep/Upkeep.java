@@ -26,6 +26,7 @@ import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.store.ChunkStore;
+import org.mesohub.store.StoreException;
 import org.mesohub.upkeep.CollectionSchedule.Load;
 import org.mesohub.upkeep.CompactionPlan.Needs;
 import org.slf4j.Logger;
@@ -173,6 +174,16 @@ public final class Upkeep implements AutoCloseable {
     return done;
   }
 
+  /** Collects garbage now and compacts repaired days again; completes when that was tried. */
+  public CompletableFuture<Void> afterRepair() {
+    return CompletableFuture.runAsync(
+        () -> {
+          damaged.forget();
+          attempt(this::collect);
+        },
+        thread);
+  }
+
   private static ApiException shuttingDown() {
     return new ApiException(
         ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one");
@@ -187,7 +198,7 @@ public final class Upkeep implements AutoCloseable {
     collected(collection.resume());
     dropOld();
     history.raiseFloor();
-    Inventory before = Inventory.ofRows(catalogue.state(), chunks);
+    Inventory before = Inventory.readableRows(catalogue.state(), chunks);
     int days = 0;
     boolean isCut = true;
     for (int round = 0; round < ROUNDS_MAX && isCut; round++) {
@@ -201,7 +212,7 @@ public final class Upkeep implements AutoCloseable {
     history.dropTombstones();
     collect();
     Blocking.await(store.compact(), STORE_TIMEOUT_MS, "the store");
-    Inventory after = Inventory.ofRows(catalogue.state(), chunks);
+    Inventory after = Inventory.readableRows(catalogue.state(), chunks);
     return new CompactOutcome(
         days, before.chunkBytes().size(), after.chunkBytes().size(), before.bytes(), after.bytes());
   }
@@ -330,11 +341,11 @@ public final class Upkeep implements AutoCloseable {
         if (Thread.currentThread().isInterrupted()) {
           throw e;
         }
-        if (Compaction.isDamage(e) && task.inputs().size() > 1) {
+        if (StoreException.isDamage(e) && task.inputs().size() > 1) {
           days += compact(task.halves(), minor); // it holds up its own day alone
           continue;
         }
-        if (Compaction.isDamage(e)) {
+        if (StoreException.isDamage(e)) {
           damaged.add(task.inputs().keySet());
         }
         LOG.warn("{} could not be compacted and is tried again later", task, e);

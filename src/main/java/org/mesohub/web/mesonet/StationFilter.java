@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.query.BoundingBox;
@@ -150,6 +151,16 @@ public record StationFilter(
       found.sort(Comparator.comparingDouble(Found::miles));
     }
     return found;
+  }
+
+  /** Whether it names stations by id, and each id has rows among some sites. */
+  public boolean namesOnlyKnown(List<Site> sites) {
+    Set<String> known =
+        sites.stream()
+            .filter(site -> site.rows() > 0)
+            .map(site -> Choice.fold(site.key().station()))
+            .collect(Collectors.toSet());
+    return !stations.wanted().isEmpty() && known.containsAll(stations.wanted());
   }
 
   /** As many of them as are wanted. */

@@ -15,7 +15,7 @@ export function hideCluster() {
 export async function showCluster(page) {
   if (visit) return;
   const mine = (visit = Symbol());
-  const parts = Object.fromEntries(["notice", "summary", "members", "peers", "days", "networks", "silent", "rejects"].map((name) => [name, h("section", { id: `part-${name}` })]));
+  const parts = Object.fromEntries(["notice", "summary", "damage", "members", "peers", "days", "networks", "silent", "rejects"].map((name) => [name, h("section", { id: `part-${name}` })]));
   page.replaceChildren(...Object.values(parts));
   for (let round = 0; visit === mine; round++) {
     try {
@@ -23,6 +23,7 @@ export async function showCluster(page) {
       if (visit !== mine) return;
       parts.notice.replaceChildren();
       parts.summary.replaceChildren(...summary(state));
+      parts.damage.replaceChildren(...damage(state.damage));
       parts.members.replaceChildren(...members(state));
       parts.peers.replaceChildren(...peers(state));
       if (round % HOLDINGS_EVERY === 0) await holdings(parts);
@@ -60,6 +61,18 @@ function summary(state) {
     h("h1", { title: state.cluster }, /^[0-9a-f-]{36}$/.test(state.cluster) ? "This cluster" : state.cluster, " ", h("small", {}, `answered by ${state.node}, Mesohub ${state.version}`)),
     h("dl", { className: "facts" }, fact(count(state.rows), "rows"), fact(count(state.days), "days"), fact(bytes(state.chunkBytes), "stored once"), fact(bytes(state.diskBytes), "on this node's disk"), fact(count(state.commit), "commits"), fact(span(state.uptime), "up")),
   ];
+}
+
+function damage(lost) {
+  if (!lost || lost.missing + lost.corrupt === 0) return [];
+  const rows = lost.days.map((day) => [h("strong", {}, day.day), count(day.missing), count(day.corrupt), day.networks.join(", ")]);
+  return [
+    h("h2", {}, "Lost chunks"),
+    h("p", { className: "bad" }, `${count(lost.missing)} chunks are missing and ${count(lost.corrupt)} corrupt: ${lost.affected} cannot be read.`),
+    h("p", {}, "Refill them with ", h("code", {}, "mesohub repair --from BACKUP_DIR"), ", or run ", h("code", {}, "mesohub repair --drop-damaged"), " and put the source files again."),
+    rows.length ? table(["Day", "#Missing", "#Corrupt", "Networks"], rows) : null,
+    lost.dayCount > rows.length ? h("p", { className: "fine" }, `${count(lost.dayCount - rows.length)} more days are affected.`) : null,
+  ].filter(Boolean);
 }
 
 function members(state) {

@@ -1,0 +1,28 @@
+package org.mesohub.cli;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+
+/** A yes-or-no question to the person at the terminal. */
+final class Confirmation {
+  private Confirmation() {}
+
+  /** Whether the answer is yes; no answer means no. */
+  static boolean ask(Console console, String question) {
+    console.err().print("mesohub: " + question + " [y/N] ");
+    console.err().flush();
+    try {
+      String answer =
+          new BufferedReader(new InputStreamReader(console.in(), StandardCharsets.UTF_8))
+              .readLine();
+      if (answer == null) {
+        console.err().println(); // the question's line has no end of its own then
+      }
+      return answer != null && answer.strip().matches("(?i)y|yes");
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package org.mesohub.upkeep.damage;
+
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Damage;
+import org.mesohub.api.Repairs;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.Snapshots;
+import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.cluster.LogException;
+import org.mesohub.ingest.Committer;
+import org.mesohub.ingest.Leases;
+import org.mesohub.ingest.RunUpload;
+import org.mesohub.proto.internal.v1.DayDrop;
+import org.mesohub.proto.internal.v1.DropDamaged;
+import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.query.ChunkSource;
+import org.mesohub.query.Selection;
+import org.mesohub.retrieval.Blocking;
+import org.mesohub.retrieval.Pins;
+import org.mesohub.segment.ChunkId;
+import org.mesohub.store.ChunkStore;
+import org.mesohub.store.ChunkStore.Blob;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Refills lost chunks, or commits a {@link DropPlan}. For the leader; every method blocks. */
+public final class Repairer {
+  private static final Logger LOG = LoggerFactory.getLogger(Repairer.class);
+
+  private static final long STORE_TIMEOUT_MS = 60_000;
+
+  /** Attempts beside the puts, and as many again while puts wait. */
+  private static final int ATTEMPTS = 3;
+
+  /**
+   * What repairs work with.
+   *
+   * @param featureLevel what every voter knows of the catalogue
+   */
+  public record Parts(
+      CatalogueLog catalogue,
+      ChunkSource chunks,
+      ChunkStore store,
+      Leases leases,
+      Pins pins,
+      Committer committer,
+      IntSupplier featureLevel) {}
+
+  private final Parts parts;
+  private final DamageMonitor monitor;
+
+  public Repairer(Parts parts, DamageMonitor monitor) {
+    this.parts = parts;
+    this.monitor = monitor;
+  }
+
+  public DamageMonitor monitor() {
+    return monitor;
+  }
+
+  /** See {@link Repairs#refill}. */
+  public void refill(List<Blob> chunks) {
+    for (Blob chunk : chunks) {
+      if (!ChunkId.of(chunk.bytes()).equals(chunk.id())) {
+        throw new ApiException(
+            ApiException.Reason.INVALID,
+            "chunk " + chunk.id() + " does not have that hash; nothing was changed");
+      }
+    }
+    List<Blob> lost = chunks.stream().filter(chunk -> monitor.isLost(chunk.id())).toList();
+    Blocking.await(parts.store.put(lost), STORE_TIMEOUT_MS, "the store");
+    LOG.info("{} lost chunks were stored again", lost.size());
+  }
+
+  /** See {@link Repairs#drop}. */
+  public Repairs.Dropped drop(Set<ChunkId> ids, boolean dryRun) {
+    return drop((state, damage) -> DropPlan.of(state, parts.chunks, damage, ids), dryRun);
+  }
+
+  /** The plan for the known lost rows that a deletion covers; null when there are none. */
+  public @Nullable DropPlan planDeletion(CatalogueState pinned, Selection deleted) {
+    if (monitor.latest().days().keySet().stream()
+        .allMatch(day -> day.range().intersect(deleted.range()).isEmpty())) {
+      return null;
+    }
+    DropPlan plan = DropPlan.ofDeletion(pinned, parts.chunks, monitor.check(), deleted);
+    if (plan.entries().isEmpty()) {
+      return null;
+    }
+    requireFeatureLevel();
+    return plan;
+  }
+
+  /** Gives up the lost rows that a committed deletion covers. */
+  public void dropDeleted(Selection deleted) {
+    if (!monitor.latest().isEmpty()) {
+      drop((state, damage) -> DropPlan.ofDeletion(state, parts.chunks, damage, deleted), false);
+    }
+  }
+
+  private Repairs.Dropped drop(
+      BiFunction<CatalogueState, Damage, DropPlan> planner, boolean dryRun) {
+    parts.catalogue.confirmed();
+    List<Repairs.DayLoss> days = new ArrayList<>();
+    for (int attempt = 0; attempt < 2 * ATTEMPTS; attempt++) {
+      Damage damage = monitor.check();
+      Repairs.Dropped dropped =
+          attempt < ATTEMPTS
+              ? attempt(planner, damage, dryRun, days)
+              : exclusively(() -> attempt(planner, damage, dryRun, days));
+      if (dropped != null) {
+        monitor.check();
+        return dropped;
+      }
+    }
+    throw new ApiException(
+        ApiException.Reason.OVERLOADED,
+        "other commits kept changing the damaged days; run 'mesohub repair --drop-damaged' again");
+  }
+
+  private Repairs.@Nullable Dropped exclusively(Callable<Repairs.@Nullable Dropped> work) {
+    return Blocking.await(
+        Future.fromCompletionStage(parts.committer.exclusively(work)),
+        Long.MAX_VALUE,
+        "the committer");
+  }
+
+  /**
+   * @param days gathers the days that are dropped, over all attempts
+   * @return null when another commit came between
+   */
+  private Repairs.@Nullable Dropped attempt(
+      BiFunction<CatalogueState, Damage, DropPlan> planner,
+      Damage damage,
+      boolean dryRun,
+      List<Repairs.DayLoss> days) {
+    try (Pins.Pinned pinned = parts.pins.pin(parts.catalogue::rows)) {
+      DropPlan plan = planner.apply(pinned.state(), damage);
+      Repairs.Dropped all = plan.dropped();
+      if (dryRun || plan.entries().isEmpty()) {
+        return all;
+      }
+      requireFeatureLevel();
+      return commit(plan, days)
+          ? new Repairs.Dropped(
+              List.copyOf(days),
+              all.stationPages(),
+              all.objectCount(),
+              all.objects(),
+              all.uploads())
+          : null;
+    }
+  }
+
+  private boolean commit(DropPlan plan, List<Repairs.DayLoss> days) {
+    var upload = new RunUpload(parts.store, parts.leases, parts.catalogue::state, Runnable::run);
+    boolean settled = true;
+    try {
+      plan.made().values().forEach(upload::addPage);
+      upload.settle();
+      Iterator<Repairs.DayLoss> losses = plan.dropped().days().iterator();
+      for (DropDamaged entry : plan.entries()) {
+        if (!parts.catalogue.propose(Entry.newBuilder().setDropDamaged(entry)).hasDone()) {
+          return false;
+        }
+        for (DayDrop day : entry.getDaysList()) {
+          if (day.getChanged()) {
+            Repairs.DayLoss loss = losses.next();
+            days.add(loss);
+            LOG.warn(
+                "lost chunks of {} were dropped: {} rows are gone, {} are left",
+                loss.day(),
+                loss.rowsLost(),
+                loss.rowsLeft());
+          }
+        }
+        if (entry.getDaysCount() == 0) {
+          LOG.warn(
+              "lost chunks were dropped: {} station pages and {} objects are gone",
+              entry.getStationPagesCount(),
+              entry.hasObjects() ? plan.dropped().objectCount() : 0);
+        }
+      }
+      return true;
+    } catch (LogException e) {
+      settled = e.reason() != LogException.Reason.INDETERMINATE;
+      throw e;
+    } finally {
+      // An entry that may still be applied keeps its manifests until the node restarts and knows.
+      if (settled) {
+        upload.release();
+      }
+    }
+  }
+
+  private void requireFeatureLevel() {
+    if (parts.featureLevel.getAsInt() < Snapshots.WITH_DROPPED_DAMAGE) {
+      throw new ApiException(
+          ApiException.Reason.UNAVAILABLE,
+          "some member is away, or runs a release that cannot drop lost chunks; try again when all run this release");
+    }
+  }
+}

@@ -1,0 +1,101 @@
+package org.mesohub.upkeep.damage;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.Damage;
+import org.mesohub.segment.ChunkId;
+import org.mesohub.store.ChunkStore;
+import org.mesohub.store.ChunkStore.Blob;
+import org.mesohub.store.StoreException;
+
+/**
+ * A store that reports failed reads to the {@link DamageMonitor}, and whose failures name what is
+ * lost and the remedy.
+ */
+public record ReportingStore(ChunkStore store, DamageMonitor monitor) implements ChunkStore {
+  @Override
+  public Future<byte[]> get(ChunkId id) {
+    return store
+        .get(id)
+        .recover(
+            failure ->
+                failure instanceof StoreException lost && StoreException.isDamage(lost)
+                    ? explained(id, lost)
+                    : Future.failedFuture(failure));
+  }
+
+  private Future<byte[]> explained(ChunkId id, StoreException failure) {
+    Future<?> known = Future.succeededFuture();
+    if (!monitor.isLost(id)) {
+      monitor.suspect(id);
+      known = refreshed();
+    }
+    return known.transform(
+        done -> {
+          String text = monitor.explain(id);
+          return Future.failedFuture(
+              new StoreException(
+                  failure.reason(),
+                  text != null
+                      ? text
+                      : failure.getMessage()
+                          + "; 'mesohub status' lists lost chunks by day, 'mesohub repair' repairs them",
+                  failure));
+        });
+  }
+
+  /** Storing a lost chunk again repairs it. */
+  @Override
+  public Future<Void> put(List<Blob> chunks) {
+    return chunks.stream().map(Blob::id).noneMatch(monitor::isLost)
+        ? store.put(chunks)
+        : store.put(chunks).compose(stored -> refreshed().mapEmpty());
+  }
+
+  private Future<Damage> refreshed() {
+    Context caller = Vertx.currentContext();
+    return caller == null || !Context.isOnEventLoopThread()
+        ? Future.fromCompletionStage(monitor.refresh())
+        : Future.fromCompletionStage(monitor.refresh(), caller);
+  }
+
+  @Override
+  public Future<Void> replace(Blob chunk) {
+    return store.replace(chunk);
+  }
+
+  @Override
+  public Future<Set<ChunkId>> present(Collection<ChunkId> ids) {
+    return store.present(ids);
+  }
+
+  @Override
+  public Future<Void> delete(Collection<ChunkId> ids) {
+    return store.delete(ids);
+  }
+
+  @Override
+  public Future<List<ChunkId>> list(@Nullable ChunkId after, int limit) {
+    return store.list(after, limit);
+  }
+
+  @Override
+  public Future<Long> count() {
+    return store.count();
+  }
+
+  @Override
+  public Future<Void> compact() {
+    return store.compact();
+  }
+
+  @Override
+  public Future<Void> probe() {
+    return store.probe();
+  }
+}
