@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.Refusal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.TimeRange;
@@ -180,7 +181,8 @@ final class ErddapRoutes {
    *
    * @param places for rows that do not tell theirs
    */
-  private record Asked(Dataset dataset, List<TableColumn> columns, Places places) {}
+  private record Asked(
+      Dataset dataset, List<TableColumn> columns, Places places, ReadableStations readable) {}
 
   private void dataset(Exchange exchange, String id, Consumer<Asked> action) {
     exchange.then(
@@ -200,7 +202,10 @@ final class ErddapRoutes {
                       });
           exchange.then(
               columns.columns(dataset.networks()),
-              answer -> action.accept(new Asked(dataset, dataset.columns(answer), known.places())));
+              answer ->
+                  action.accept(
+                      new Asked(
+                          dataset, dataset.columns(answer), known.places(), known.readable())));
         });
   }
 
@@ -214,6 +219,22 @@ final class ErddapRoutes {
         + (format.isDescribing() ? " " + request.dataset() : "");
   }
 
+  /** {@code min(time)} and {@code max(time)} are unknown when lost rows may lie beyond them. */
+  private static void requireTimeBounds(Asked asked, @Nullable String query) {
+    if (asked.readable.gaps().isEmpty()) {
+      return;
+    }
+    String constraints = String.join("&", DapText.parts(query));
+    if (constraints.contains("min(time)")) {
+      asked.readable.requireComplete(
+          new TimeRange(TimeRange.ALL.fromMicros(), asked.dataset.firstMicros()));
+    }
+    if (constraints.contains("max(time)")) {
+      asked.readable.requireComplete(
+          new TimeRange(asked.dataset.lastMicros(), TimeRange.ALL.toMicros()));
+    }
+  }
+
   private void table(Exchange exchange, Asked asked, String type, @Nullable String query) {
     Dataset dataset = asked.dataset;
     if (type.isEmpty() || type.equals("html")) {
@@ -225,6 +246,7 @@ final class ErddapRoutes {
           exchange, "/tabledap/" + dataset.id() + ".htmlTable?" + TableRequest.stations(query));
       return;
     }
+    requireTimeBounds(asked, query);
     FileType format = FileType.parse(type);
     TableRequest request =
         TableRequest.parse(dataset, asked.columns, query, exchange.nowMicros()).at(asked.places);

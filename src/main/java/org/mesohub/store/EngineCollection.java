@@ -46,6 +46,8 @@ final class EngineCollection extends AbstractMongoCollection<Object> {
   /** Number of times that {@link #salvage} has run. */
   private volatile long salvages;
 
+  private volatile boolean indexChecked;
+
   EngineCollection(
       MongoDatabase database,
       String name,
@@ -154,7 +156,8 @@ final class EngineCollection extends AbstractMongoCollection<Object> {
           ids.put(position, id);
         }
       }
-      index.prune((id, position) -> id.equals(ids.get(position)));
+      index.prune();
+      index.retain((id, position) -> id.equals(ids.get(position)));
       ids.forEach((position, id) -> index.restore(id, position));
     }
     salvages++;
@@ -164,11 +167,26 @@ final class EngineCollection extends AbstractMongoCollection<Object> {
   @Nullable Document find(String id) {
     long before = salvages;
     @Nullable Document document = salvaging(() -> lookUp(id));
+    if (document == null && !indexChecked) {
+      checkIndex();
+      return find(id);
+    }
     if (document == null && salvaging(() -> isMisindexed(id))) {
       salvage(before, "the index does not lead to document " + id);
       return lookUp(id);
     }
     return document;
+  }
+
+  /**
+   * One damaged key hides its intact neighbours from a search, so the first miss checks the order.
+   */
+  private synchronized void checkIndex() {
+    EngineIndex index = idIndex;
+    if (!indexChecked && index != null && index.prune()) {
+      salvage(salvages, "a page of the index is damaged");
+    }
+    indexChecked = true;
   }
 
   /** Whether the index has an id whose document is another one, or none. */

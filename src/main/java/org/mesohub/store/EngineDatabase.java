@@ -11,7 +11,6 @@ import de.bwaldvogel.mongo.oplog.Oplog;
 import java.util.List;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
-import org.h2.mvstore.type.ObjectDataType;
 
 /** A database of the embedded engine: per collection maps of documents and one of ids. */
 final class EngineDatabase extends AbstractSynchronizedMongoDatabase<Object> {
@@ -35,7 +34,7 @@ final class EngineDatabase extends AbstractSynchronizedMongoDatabase<Object> {
     }
     MVMap<Object, Object> map =
         PrunableMap.open(
-            store, indexMapName(collection, indexName), new ObjectDataType(), new ObjectDataType());
+            store, indexMapName(collection, indexName), new IndexEntryType(), new IndexEntryType());
     return new EngineIndex(map, indexName, keys);
   }
 

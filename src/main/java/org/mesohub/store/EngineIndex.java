@@ -144,18 +144,19 @@ final class EngineIndex extends AbstractUniqueIndex<Object> {
     }
   }
 
-  /** Cuts damaged pages, and the entries that fail a test; gives whether there were any. */
-  boolean prune(BiPredicate<Object, Long> valid) {
-    boolean cut =
-        positions instanceof PrunableMap<Object, Object> map
-            && map.prune((value, position) -> position instanceof Long);
+  /** Reads the whole index and cuts damaged pages; gives whether there were any. */
+  boolean prune() {
+    return positions instanceof PrunableMap<Object, Object> map
+        && map.prune((value, position) -> position instanceof Long);
+  }
+
+  /** Removes the entries that fail a test. */
+  void retain(BiPredicate<Object, Long> valid) {
     for (Map.Entry<Object, Object> entry : positions.entrySet()) {
       if (!valid.test(entry.getKey(), (Long) entry.getValue())) {
         positions.remove(entry.getKey());
-        cut = true;
       }
     }
-    return cut;
   }
 
   /** Adds a value unless it is there; gives whether it was added. */

@@ -258,6 +258,11 @@ class LostChunksIT {
       Set<ChunkId> chunks = at.addedBy(() -> at.node.put(file));
       List<String> intact = at.rows(1);
       at.remove(at.largest(chunks));
+      assertThat(at.cli("repair").expect(1).out()).contains("2018-03-19");
+      assertThat(at.node.page(ERDDAP + "&time%3E=min(time)&time%3Cmin(time)%2B1minute"))
+          .contains("B1");
+      assertThat(at.node.page(ERDDAP + "&time%3E=max(time)"))
+          .contains("2018-03-19", "mesohub repair");
 
       assertThat(at.cli("repair", "--drop-damaged", "--yes").expect(0).out())
           .doesNotContain(LOST_DAY);

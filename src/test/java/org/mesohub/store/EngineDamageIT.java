@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,6 +42,27 @@ class EngineDamageIT {
   @Test
   void damagedPagesCostTheirChunksAndNothingElse() throws Exception {
     damage(0, SEEDS);
+  }
+
+  @Test
+  void aDamagedKeyOrTypeInTheIndexLosesNoChunk() throws Exception {
+    List<Blob> blobs = blobs();
+    String hex = blobs.stream().map(Blob::id).sorted().toList().get(blobs.size() / 3).hex();
+    // An index entry is a type tag, a length and the id; in a document the id follows four bytes of
+    // length.
+    for (int offset : new int[] {0, -2}) {
+      Path data = folder.resolve("offset" + offset);
+      try (EmbeddedMongo engine = EmbeddedMongo.open(data, 0)) {
+        with(engine, store -> await(store.put(blobs)));
+      }
+      byte[] file = Files.readAllBytes(data.resolve("store.mv"));
+      int key = new String(file, StandardCharsets.ISO_8859_1).lastIndexOf("@" + hex) + 1;
+      assertThat(key).isPositive();
+      file[key + offset] = offset == 0 ? (byte) 'z' : (byte) -12;
+      Files.write(data.resolve("store.mv"), file);
+
+      assertThat(repair(data, blobs)).isZero();
+    }
   }
 
   @Tag("slow")

@@ -65,7 +65,7 @@ function summary(state) {
 
 function damage(lost) {
   if (!lost || lost.missing + lost.corrupt === 0) return [];
-  const rows = lost.days.map((day) => [h("strong", {}, day.day), count(day.missing), count(day.corrupt), day.networks.join(", ")]);
+  const rows = lost.days.map((day) => [h("strong", {}, day.day.replaceAll("-", "\u2011")), count(day.missing), count(day.corrupt), day.networks.join(", ")]);
   return [
     h("h2", {}, "Lost chunks"),
     h("p", { className: "bad" }, `${count(lost.missing)} chunks are missing and ${count(lost.corrupt)} corrupt: ${lost.affected} cannot be read.`),
