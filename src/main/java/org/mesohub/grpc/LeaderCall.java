@@ -45,6 +45,7 @@ record LeaderCall(Right right, boolean changes, int stalenessField) {
           object("Delete", Right.DELETE, 0),
           Map.entry("/mesohub.v1.BackupService/Backup", new LeaderCall(Right.ADMIN, false, 0)),
           Map.entry("/mesohub.v1.BackupService/Restore", new LeaderCall(Right.ADMIN, true, 0)),
+          Map.entry("/mesohub.v1.BackupService/Repair", new LeaderCall(Right.ADMIN, true, 0)),
           Map.entry("/mesohub.v1.FederationService/Digests", new LeaderCall(Right.PEER, false, 0)),
           Map.entry("/mesohub.v1.FederationService/Query", new LeaderCall(Right.PEER, false, 0)),
           Map.entry("/mesohub.v1.FederationService/Stations", new LeaderCall(Right.PEER, false, 0)),
