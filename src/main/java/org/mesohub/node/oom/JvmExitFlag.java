@@ -37,14 +37,13 @@ final class JvmExitFlag {
                     memory.staticFieldBase(trusted), memory.staticFieldOffset(trusted)));
   }
 
-  private static MethodHandle findSymbol(MethodHandles.Lookup lookup)
-      throws ReflectiveOperationException {
-    MethodType type = MethodType.methodType(long.class, ClassLoader.class, String.class);
-    try {
-      return lookup.findStatic(ClassLoader.class, "findNative", type);
-    } catch (NoSuchMethodException e) { // renamed in later releases
-      return lookup.findStatic(ClassLoader.class, "findNativeInternal", type);
-    }
+  /** Looks a name up in the JDK's own native libraries, and so in the JVM that they link to. */
+  private static MethodHandle findSymbol(MethodHandles.Lookup lookup) throws ReflectiveOperationException {
+    Class<?> loader = Class.forName("jdk.internal.loader.BootLoader");
+    Class<?> libraries = Class.forName("jdk.internal.loader.NativeLibraries");
+    return MethodHandles.foldArguments(
+        lookup.findVirtual(libraries, "find", MethodType.methodType(long.class, String.class)),
+        lookup.findStatic(loader, "getNativeLibraries", MethodType.methodType(libraries)));
   }
 
   /** Does nothing when the flag is set; throws when this JVM is not as expected. */
@@ -116,7 +115,7 @@ final class JvmExitFlag {
   private long constant(String symbol) {
     long address;
     try {
-      address = (long) findSymbol.invokeExact((ClassLoader) null, symbol);
+      address = (long) findSymbol.invokeExact(symbol);
     } catch (Throwable e) {
       throw new IllegalStateException("cannot look up " + symbol, e);
     }
