@@ -78,8 +78,12 @@ class SendBudgetTest {
           }
         }
         var seen = new HashSet<Object>();
-        long expected = held.stream().filter(one -> seen.add(one.memory)).mapToLong(Held::bytes).sum();
-        assertThat(budget.usedBytes()).as("seed %d", seed).isEqualTo(expected).isLessThanOrEqualTo(budget.limitBytes());
+        long expected =
+            held.stream().filter(one -> seen.add(one.memory)).mapToLong(Held::bytes).sum();
+        assertThat(budget.usedBytes())
+            .as("seed %d", seed)
+            .isEqualTo(expected)
+            .isLessThanOrEqualTo(budget.limitBytes());
       }
     }
   }

@@ -222,26 +222,28 @@ class ResultCacheTest {
   }
 
   @Test
-void retainsOnlySoManyEndedResultsForThoseWhoDoNotRead() throws Exception {
-var small = new ResultCache(vertx, new ResultCache.Settings("1", 0, 100_000, 0), null);
-for (int round = 0; round < 2; round++) {
-var questions = new ArrayList<NumberedRead>();
-var slow = new ArrayList<Pages>();
-for (int i = 0; i < 3; i++) {
-var question = new NumberedRead(80, 1_000);
-questions.add(question);
-slow.add(small.open(question.read(NAME), question.form()));
-assertThat(await(drain(small.open(question.read(NAME), question.form())))).isEqualTo(question.expected());
-}
-for (int i = 0; i < 3; i++) {
-assertThat(await(drain(slow.get(i)))).isEqualTo(questions.get(i).expected());
-assertThat(questions.get(i).begun).as("result %d", i).hasValue(i < 2 ? 1 : 2);
-}
-onContext(() -> slow.forEach(Pages::close));
-}
-}
+  void retainsOnlySoManyEndedResultsForThoseWhoDoNotRead() throws Exception {
+    var small = new ResultCache(vertx, new ResultCache.Settings("1", 0, 100_000, 0), null);
+    for (int round = 0; round < 2; round++) {
+      var questions = new ArrayList<NumberedRead>();
+      var slow = new ArrayList<Pages>();
+      for (int i = 0; i < 3; i++) {
+        var question = new NumberedRead(80, 1_000);
+        questions.add(question);
+        slow.add(small.open(question.read(NAME), question.form()));
+        assertThat(await(drain(small.open(question.read(NAME), question.form()))))
+            .isEqualTo(question.expected());
+      }
+      for (int i = 0; i < 3; i++) {
+        assertThat(await(drain(slow.get(i)))).isEqualTo(questions.get(i).expected());
+        assertThat(questions.get(i).begun).as("result %d", i).hasValue(i < 2 ? 1 : 2);
+      }
+      onContext(() -> slow.forEach(Pages::close));
+    }
+  }
 
-@Test void goesOnWhileAnybodyReadsAndStopsWhenNobodyDoes() throws Exception {
+  @Test
+  void goesOnWhileAnybodyReadsAndStopsWhenNobodyDoes() throws Exception {
     var question = new NumberedRead(100, 100);
     Promise<Void> gate = Promise.promise();
     question.gate = gate.future();

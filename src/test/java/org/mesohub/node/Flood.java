@@ -15,8 +15,6 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.StreamResetException;
 import io.vertx.core.internal.buffer.BufferInternal;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -66,7 +64,8 @@ final class Flood implements AutoCloseable {
     }
   }
 
-  private final Vertx vertx = Vertx.vertx(new VertxOptions().setMaxEventLoopExecuteTime(Long.MAX_VALUE));
+  private final Vertx vertx =
+      Vertx.vertx(new VertxOptions().setMaxEventLoopExecuteTime(Long.MAX_VALUE));
   private final Context context = vertx.getOrCreateContext();
 
   /** Held, or Vert.x would close it when it is collected. */
@@ -79,7 +78,14 @@ final class Flood implements AutoCloseable {
   private final CountDownLatch sent;
 
   /** Returns when as many requests are sent as the connections carry at once. */
-  Flood(int port, HttpVersion version, int connections, int calls, Reading reading, IntFunction<Ask> asks) throws InterruptedException {
+  Flood(
+      int port,
+      HttpVersion version,
+      int connections,
+      int calls,
+      Reading reading,
+      IntFunction<Ask> asks)
+      throws InterruptedException {
     this.reading = reading;
     this.ended = new CountDownLatch(calls);
     boolean http2 = version == HttpVersion.HTTP_2;
@@ -93,13 +99,16 @@ final class Flood implements AutoCloseable {
             .setHttp2ConnectionWindowSize(1 << 30)
             .setMaxChunkSize(1 << 16)
             .setReceiveBufferSize(reading == Reading.FAST ? -1 : 1 << 16);
-    this.client = vertx.createHttpClient(options, new PoolOptions().setHttp1MaxSize(connections).setHttp2MaxSize(connections));
+    this.client =
+        vertx.createHttpClient(
+            options, new PoolOptions().setHttp1MaxSize(connections).setHttp2MaxSize(connections));
     context.runOnContext(
         start -> {
           for (int i = 0; i < calls; i++) {
             Ask ask = asks.apply(i);
             client
-                .request(ask.type == null ? HttpMethod.GET : HttpMethod.POST, port, "127.0.0.1", ask.uri)
+                .request(
+                    ask.type == null ? HttpMethod.GET : HttpMethod.POST, port, "127.0.0.1", ask.uri)
                 .compose(request -> call(request, ask))
                 .otherwise(Flood::outcome)
                 .onSuccess(this::count);
@@ -169,18 +178,27 @@ final class Flood implements AutoCloseable {
   }
 
   private static String outcome(HttpClientResponse response, Ask ask, Body body) {
-    String status = response.getHeader("grpc-status") == null ? response.getTrailer("grpc-status") : response.getHeader("grpc-status");
-    if (response.statusCode() == 429 || "8".equals(status) || body.tail.toString().contains("grpc-status: 8\r\n")) {
+    String status =
+        response.getHeader("grpc-status") == null
+            ? response.getTrailer("grpc-status")
+            : response.getHeader("grpc-status");
+    if (response.statusCode() == 429
+        || "8".equals(status)
+        || body.tail.toString().contains("grpc-status: 8\r\n")) {
       return EXHAUSTED;
     }
-    if (response.statusCode() != 200 || ("application/grpc".equals(ask.type) && !"0".equals(status))) {
-      return "HTTP %d, gRPC %s %s".formatted(response.statusCode(), status, response.getHeader("grpc-message"));
+    if (response.statusCode() != 200
+        || ("application/grpc".equals(ask.type) && !"0".equals(status))) {
+      return "HTTP %d, gRPC %s %s"
+          .formatted(response.statusCode(), status, response.getHeader("grpc-message"));
     }
     return "ok: %d bytes, crc %x".formatted(body.length, body.checksum.getValue());
   }
 
   private static String outcome(Throwable failure) {
-    return failure instanceof StreamResetException reset && reset.getCode() == ENHANCE_YOUR_CALM ? EXHAUSTED : BROKEN;
+    return failure instanceof StreamResetException reset && reset.getCode() == ENHANCE_YOUR_CALM
+        ? EXHAUSTED
+        : BROKEN;
   }
 
   void resume() {

@@ -5,9 +5,6 @@ import static io.vertx.core.http.HttpVersion.HTTP_2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.MessageLite;
-import org.mesohub.proto.contract.GetRequest;
-import org.mesohub.proto.contract.QueryParams;
-import org.mesohub.proto.contract.Request;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpVersion;
 import java.nio.file.Path;
@@ -20,12 +17,14 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -34,6 +33,9 @@ import org.mesohub.node.Flood.Ask;
 import org.mesohub.node.Flood.Reading;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
+import org.mesohub.proto.contract.GetRequest;
+import org.mesohub.proto.contract.QueryParams;
+import org.mesohub.proto.contract.Request;
 import org.mesohub.proto.v1.GetObjectRequest;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
@@ -43,6 +45,7 @@ import org.mesohub.proto.v1.StationsRequest;
  * 2,000 simultaneous requests for megabytes each, to a node with 512 MB of heap: each gets its
  * whole response or RESOURCE_EXHAUSTED, others are served meanwhile, and no buffer is left over.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SendBuffersIT {
   private static final int CALLS = 2_000;
   private static final int STATIONS = 10_174;
@@ -55,17 +58,40 @@ class SendBuffersIT {
   private static final String OBSERVATIONS = "/mesohub.v1.ObservationService/";
   private static final String GRPC = "application/grpc";
   private static final QueryRequest ROWS =
-      QueryRequest.newBuilder().setSelection(Selection.newBuilder().setFromUs(FROM_MICROS).setToUs(TO_MICROS)).build();
+      QueryRequest.newBuilder()
+          .setSelection(Selection.newBuilder().setFromUs(FROM_MICROS).setToUs(TO_MICROS))
+          .build();
 
   private static final Ask CONTRACT = contract("external-client");
   private static final Ask QUERY = new Ask(OBSERVATIONS + "Query", GRPC, framed(ROWS), true);
-  private static final Ask LIST = new Ask(OBSERVATIONS + "Stations", GRPC, framed(StationsRequest.getDefaultInstance()), true);
-  private static final Ask OBJECT = new Ask("/mesohub.v1.ObjectService/Get", GRPC, framed(GetObjectRequest.newBuilder().setId("radar").build()), true);
-  private static final Ask WEB = new Ask(CONTRACT.uri(), "application/grpc-web", CONTRACT.body(), true);
-  private static final Ask WEB_TEXT = new Ask(CONTRACT.uri(), "application/grpc-web-text", Buffer.buffer(Base64.getEncoder().encode(CONTRACT.body().getBytes())), true);
-  private static final Ask JSON = new Ask(QUERY.uri(), "application/json", Buffer.buffer("{\"selection\":{\"fromUs\":%d,\"toUs\":%d}}".formatted(FROM_MICROS, TO_MICROS)), true);
-  private static final Ask ERDDAP = get("/erddap/tabledap/observations.json?&time%3E=2018-03-16T22:00:00Z&time%3C2018-03-16T22:05:00Z");
-  private static final Ask MESONET = get("/v2/stations/timeseries?bbox=-180,-90,180,90&start=201803162200&end=201803162204");
+  private static final Ask LIST =
+      new Ask(OBSERVATIONS + "Stations", GRPC, framed(StationsRequest.getDefaultInstance()), true);
+  private static final Ask OBJECT =
+      new Ask(
+          "/mesohub.v1.ObjectService/Get",
+          GRPC,
+          framed(GetObjectRequest.newBuilder().setId("radar").build()),
+          true);
+  private static final Ask WEB =
+      new Ask(CONTRACT.uri(), "application/grpc-web", CONTRACT.body(), true);
+  private static final Ask WEB_TEXT =
+      new Ask(
+          CONTRACT.uri(),
+          "application/grpc-web-text",
+          Buffer.buffer(Base64.getEncoder().encode(CONTRACT.body().getBytes())),
+          true);
+  private static final Ask JSON =
+      new Ask(
+          QUERY.uri(),
+          "application/json",
+          Buffer.buffer(
+              "{\"selection\":{\"fromUs\":%d,\"toUs\":%d}}".formatted(FROM_MICROS, TO_MICROS)),
+          true);
+  private static final Ask ERDDAP =
+      get(
+          "/erddap/tabledap/observations.json?&time%3E=2018-03-16T22:00:00Z&time%3C2018-03-16T22:05:00Z");
+  private static final Ask MESONET =
+      get("/v2/stations/timeseries?bbox=-180,-90,180,90&start=201803162200&end=201803162204");
   private static final Ask DESCRIPTION = get("/openapi.json");
 
   @TempDir static Path folder;
@@ -95,22 +121,20 @@ class SendBuffersIT {
     process.close();
   }
 
+  /** First, because after a rejection the node disconnects clients that read slowly. */
+  @Order(1)
   @Test
   void calls_for_one_result_share_its_memory_and_all_finish() throws Exception {
     var load = new Load("getHandler", CONTRACT, HTTP_2, 1, Reading.STALLED);
     assertThat(flood(node, load, 400)).doesNotContainKey(Flood.EXHAUSTED);
   }
 
-  static Stream<Load> sample() {
-    return Stream.of(
-        new Load("getHandler", CONTRACT, HTTP_2, 2, Reading.NEVER),
-        new Load("JSON", JSON, HTTP_2, 2, Reading.NEVER));
-  }
-
-  @ParameterizedTest
-  @MethodSource("sample")
-  void unread_responses_leave_room_for_others(Load load) throws Exception {
-    flood(node, load, CALLS);
+  @Test
+  void unread_responses_that_share_nothing_leave_room_for_others() throws Exception {
+    flood(node, new Load("JSON", JSON, HTTP_2, 2, Reading.NEVER), CALLS);
+    NodeFixture.eventually(
+        "some were rejected",
+        () -> assertThat(metric(node, "mesohub_send_rejected_total")).isPositive());
   }
 
   static Stream<Load> all() {
@@ -131,7 +155,7 @@ class SendBuffersIT {
     loads.add(new Load("uncached ERDDAP", ERDDAP.uncached(), HTTP_2, 2, Reading.STALLED));
     loads.add(new Load("Mesonet API", MESONET, HTTP_2, 2, Reading.NEVER));
     loads.add(new Load("a static file", DESCRIPTION, HTTP_2, 2, Reading.NEVER));
-    return loads.stream().filter(l -> l.toString().matches(System.getProperty("only", ".*")));
+    return loads.stream();
   }
 
   @Tag("slow")
@@ -162,10 +186,18 @@ class SendBuffersIT {
     for (int n = 0; n < 2; n++) {
       members.append(
           "    - {id: node%d, number: %d, host: 127.0.0.1, discoveryPort: %d, busPort: %d, internalPort: %d, public: \"127.0.0.1:%d\"}%n"
-              .formatted(n + 1, n + 1, ports.get(4 * n), ports.get(4 * n + 1), ports.get(4 * n + 2), ports.get(4 * n + 3)));
+              .formatted(
+                  n + 1,
+                  n + 1,
+                  ports.get(4 * n),
+                  ports.get(4 * n + 1),
+                  ports.get(4 * n + 2),
+                  ports.get(4 * n + 3)));
     }
     // At once: the first time they wait for each other.
-    var starting = CompletableFuture.supplyAsync(() -> member(1, ports.get(3), members), work -> new Thread(work).start());
+    var starting =
+        CompletableFuture.supplyAsync(
+            () -> member(1, ports.get(3), members), work -> new Thread(work).start());
     try (var second = member(2, ports.get(7), members);
         var first = starting.join();
         var one = new NodeFixture(first.port());
@@ -182,40 +214,51 @@ class SendBuffersIT {
 
   private static NodeProcess member(int number, int port, CharSequence members) {
     try {
-      return new NodeProcess(folder.resolve("node" + number), port, "node: {id: node%d, number: %d}%n%s".formatted(number, number, members));
+      return new NodeProcess(
+          folder.resolve("node" + number),
+          port,
+          "node: {id: node%d, number: %d}%n%s".formatted(number, number, members));
     } catch (Exception e) {
       throw new CompletionException(e);
     }
   }
 
   /** Runs a load and checks what must hold under any; how its requests ended. */
-  private static Map<String, Integer> flood(NodeFixture node, Load load, int calls) throws Exception {
+  private static Map<String, Integer> flood(NodeFixture node, Load load, int calls)
+      throws Exception {
     String whole = Flood.one(node.port(), load.version, load.ask);
     assertThat(whole).startsWith("ok");
     Ask another = load.ask.uri().equals(QUERY.uri()) ? CONTRACT : QUERY;
     String anothers = Flood.one(node.port(), HTTP_2, another);
     Map<String, Integer> outcomes = Map.of();
     long began = System.nanoTime();
-    try (var flood = new Flood(node.port(), load.version, load.connections, calls, load.reading, i -> load.ask)) {
+    try (var flood =
+        new Flood(
+            node.port(), load.version, load.connections, calls, load.reading, i -> load.ask)) {
       if (load.reading == Reading.STALLED || load.reading == Reading.NEVER) {
-        double b = settledBytes(node);
-        System.out.println("XX " + load + " buffered " + b / 1e6);
-        assertThat(b).as("%s", load).isLessThan(1.1 * metric(node, "mesohub_send_limit_bytes"));
+        assertThat(settledBytes(node))
+            .as("%s", load)
+            .isLessThan(1.1 * metric(node, "mesohub_send_limit_bytes"));
       }
       assertThat(node.page("/health/ready")).contains("true");
       assertThat(Flood.one(node.port(), HTTP_2, another)).as("another client").isEqualTo(anothers);
       if (load.reading != Reading.NEVER) {
         flood.resume();
         outcomes = flood.outcomes();
-        System.out.println("XX " + load + " " + outcomes + " " + (System.nanoTime() - began) / 1e9);
         var allowed = new ArrayList<>(List.of(whole, Flood.EXHAUSTED));
-        if (!GRPC.equals(load.ask.type()) && System.nanoTime() - began > TimeUnit.SECONDS.toNanos(STALL_SECONDS)) {
+        if (!GRPC.equals(load.ask.type())
+            && System.nanoTime() - began > TimeUnit.SECONDS.toNanos(STALL_SECONDS)) {
           allowed.add(Flood.BROKEN);
         }
-        assertThat(outcomes.keySet()).as("%s: %s", load, outcomes).contains(whole).isSubsetOf(allowed);
+        assertThat(outcomes.keySet())
+            .as("%s: %s", load, outcomes)
+            .contains(whole)
+            .isSubsetOf(allowed);
       }
     }
-    NodeFixture.eventually("buffers are released", () -> assertThat(metric(node, "mesohub_send_buffered_bytes")).isZero());
+    NodeFixture.eventually(
+        "buffers are released",
+        () -> assertThat(metric(node, "mesohub_send_buffered_bytes")).isZero());
     return outcomes;
   }
 
@@ -234,26 +277,34 @@ class SendBuffersIT {
   }
 
   private static double metric(NodeFixture node, String name) {
-    String line = node.page("/metrics").lines().filter(one -> one.startsWith(name)).findFirst().orElseThrow();
+    String line =
+        node.page("/metrics").lines().filter(one -> one.startsWith(name)).findFirst().orElseThrow();
     return Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1));
   }
 
   /** One row of each station, like five minutes of MesoWest. */
   private static byte[] generated() {
     var random = new Random(7);
-    List<String> labels = List.of("SLAT", "SLON", "SELV", "TMPF", "SKNT", "DRCT", "GUST", "DWPF", "RELH");
+    List<String> labels =
+        List.of("SLAT", "SLON", "SELV", "TMPF", "SKNT", "DRCT", "GUST", "DWPF", "RELH");
     var rows = new ArrayList<Row>();
     for (int station = 0; station < STATIONS; station++) {
       var cells = new HashMap<String, String>();
-      labels.forEach(label -> cells.put(label, random.nextInt(80) + "." + (10 + random.nextInt(90))));
+      labels.forEach(
+          label -> cells.put(label, random.nextInt(80) + "." + (10 + random.nextInt(90))));
       rows.add(new Row(new Key("1", "S" + station, FROM_MICROS), cells));
     }
     return OracleWorld.file(labels, rows);
   }
 
   private static Ask contract(String sender) {
-    var range = QueryParams.newBuilder().setFromUtc("2018-03-16 22:00:00").setToUtc("2018-03-16 22:05:00");
-    Request request = Request.newBuilder().setFromSender(sender).setGetRequest(GetRequest.newBuilder().setQueryParams(range)).build();
+    var range =
+        QueryParams.newBuilder().setFromUtc("2018-03-16 22:00:00").setToUtc("2018-03-16 22:05:00");
+    Request request =
+        Request.newBuilder()
+            .setFromSender(sender)
+            .setGetRequest(GetRequest.newBuilder().setQueryParams(range))
+            .build();
     return new Ask("/grpcComm.CommunicationService/getHandler", GRPC, framed(request), true);
   }
 

@@ -38,7 +38,8 @@ final class JvmExitFlag {
   }
 
   /** Looks a name up in the JDK's own native libraries, and so in the JVM that they link to. */
-  private static MethodHandle findSymbol(MethodHandles.Lookup lookup) throws ReflectiveOperationException {
+  private static MethodHandle findSymbol(MethodHandles.Lookup lookup)
+      throws ReflectiveOperationException {
     Class<?> loader = Class.forName("jdk.internal.loader.BootLoader");
     Class<?> libraries = Class.forName("jdk.internal.loader.NativeLibraries");
     return MethodHandles.foldArguments(

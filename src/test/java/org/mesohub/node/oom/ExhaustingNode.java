@@ -1,9 +1,9 @@
 package org.mesohub.node.oom;
 
 import java.nio.ByteBuffer;
-import java.util.function.Supplier;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.mesohub.Mesohub;
 import org.slf4j.LoggerFactory;
 
@@ -26,8 +26,15 @@ public final class ExhaustingNode {
     switch (args[0]) {
       case "heap" -> swallowed(() -> new long[1 << 30]);
       case "direct" -> swallowed(() -> ByteBuffer.allocateDirect(1 << 30));
-      case "logged" -> LoggerFactory.getLogger("io.netty").trace("{} failed", "a task", new CompletionException(error));
-      case "uncaught" -> new Thread(() -> { throw new IllegalStateException(error); }).start();
+      case "logged" ->
+          LoggerFactory.getLogger("io.netty")
+              .trace("{} failed", "a task", new CompletionException(error));
+      case "uncaught" ->
+          new Thread(
+                  () -> {
+                    throw new IllegalStateException(error);
+                  })
+              .start();
       case "none" -> {
         // Far more than fits at once: each allocation succeeds after an explicit collection.
         for (int i = 0; i < 8; i++) {

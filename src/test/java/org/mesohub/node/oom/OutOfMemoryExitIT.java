@@ -22,7 +22,10 @@ class OutOfMemoryExitIT {
   @ParameterizedTest
   @ValueSource(strings = {"heap", "direct"})
   void a_node_exits_on_an_error_that_a_future_swallows(String memory) throws Exception {
-    Path config = Files.writeString(folder.resolve("node.yaml"), "data: " + folder.resolve("data") + "\nlisten: 127.0.0.1:0\n");
+    Path config =
+        Files.writeString(
+            folder.resolve("node.yaml"),
+            "data: " + folder.resolve("data") + "\nlisten: 127.0.0.1:0\n");
 
     Ended ended = run(memory, config.toString());
 
@@ -48,10 +51,16 @@ class OutOfMemoryExitIT {
   }
 
   private Ended run(String... arguments) throws Exception {
-    var command = new ArrayList<>(List.of("-Xmx256m", "-XX:MaxDirectMemorySize=64m", ExhaustingNode.class.getName()));
+    var command =
+        new ArrayList<>(
+            List.of("-Xmx256m", "-XX:MaxDirectMemorySize=64m", ExhaustingNode.class.getName()));
     command.addAll(List.of(arguments));
     Path output = folder.resolve("output");
-    Process process = ChildJvm.withClassPath(command.toArray(String[]::new)).redirectErrorStream(true).redirectOutput(output.toFile()).start();
+    Process process =
+        ChildJvm.withClassPath(command.toArray(String[]::new))
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile())
+            .start();
     try {
       assertThat(process.waitFor(120, TimeUnit.SECONDS)).as("has ended").isTrue();
       return new Ended(process.exitValue(), Files.readString(output));
