@@ -4,6 +4,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException.Reason;
+import org.mesohub.observation.CellLimitException;
 import org.mesohub.query.InvalidQueryException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +34,12 @@ public record Refusal(Reason reason, String text) {
     }
     if (cause instanceof InvalidQueryException query) {
       return of(query.isTooLarge() ? Reason.TOO_LARGE : Reason.INVALID, query.getMessage());
+    }
+    // Raised below the API, and often wrapped as an internal failure on the way up.
+    for (Throwable inner = cause; inner != null; inner = inner.getCause()) {
+      if (inner instanceof CellLimitException) {
+        return of(Reason.TOO_LARGE, inner.getMessage());
+      }
     }
     String reference = "%08x".formatted(ThreadLocalRandom.current().nextInt());
     LOG.error("request failed reference={}", reference, cause);

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
@@ -22,7 +23,13 @@ final class BatchFiller {
   private static final int GROWTH = 4;
 
   /** Most cells of a batch, so that rows of a hundred columns take no more room than others. */
-  private static final int CELLS_MAX = 1 << 21;
+  private static final int CELLS_MAX = 1 << 20;
+
+  /** Heap of the distinct texts at which a batch is full, bytes. */
+  private static final int TEXT_BYTES_MAX = 4 << 20;
+
+  /** With more columns than this, a batch is smaller and omits those without a cell. */
+  private static final int COLUMNS_LISTED_MAX = 128;
 
   private final int rowsMax;
   private final RowSink sink;
@@ -33,6 +40,10 @@ final class BatchFiller {
   /** Rows that the next arrays have room for at first. */
   private int capacityNext = CAPACITY_FIRST;
 
+  /** Rows at which a batch is full; falls as columns are added. */
+  private int rowsFull;
+
+  private long textBytes;
   private int row;
 
   /** Whether the current row was begun and not ended, so that it may hold cells of a bad line. */
@@ -46,23 +57,63 @@ final class BatchFiller {
 
   BatchFiller(ReaderOptions options, RowSink sink) {
     this.rowsMax = options.batchRowsMax();
+    this.rowsFull = rowsMax;
     this.sink = sink;
     this.stations = new StationInterner(options.stations());
   }
 
-  /** Position of a column, added when new. */
+  /**
+   * Position of a column, added when new. Adding one may hand the completed rows over, so the
+   * station of the current row must be interned afterwards.
+   *
+   * @throws FormatException when the input has too many columns
+   */
   int column(Column column) {
-    return columnIndex.computeIfAbsent(
-        column,
-        c -> {
-          cells = Arrays.copyOf(cells, cells.length + 1);
-          cells[cells.length - 1] = new ColumnBuilder(c, capacity);
-          return cells.length - 1;
-        });
+    Integer known = columnIndex.get(column);
+    if (known != null) {
+      return known;
+    }
+    int index = cells.length;
+    checkColumns(index + 1);
+    int cellsMax = index < COLUMNS_LISTED_MAX ? CELLS_MAX : CellLimits.BATCH_CELLS_MAX;
+    rowsFull = Math.min(rowsMax, Integer.highestOneBit(cellsMax / (index + 1)));
+    if (capacity > rowsFull) {
+      shrink();
+    }
+    cells = Arrays.copyOf(cells, index + 1);
+    cells[index] = new ColumnBuilder(column, capacity);
+    columnIndex.put(column, index);
+    return index;
+  }
+
+  /** Throws {@link FormatException} when a put may not have this many columns. */
+  static void checkColumns(int count) {
+    if (count > CellLimits.PUT_COLUMNS_MAX) {
+      throw new FormatException(CellLimits.tooManyPutColumns(count), 0);
+    }
+  }
+
+  /** Hands the completed rows over and moves the current row into shorter arrays. */
+  private void shrink() {
+    ColumnBuilder[] before = cells.clone();
+    int current = begun ? row : -1;
+    flush();
+    capacity = 0;
+    Arrays.setAll(cells, i -> new ColumnBuilder(before[i].column(), 0));
+    if (current >= 0) {
+      grow();
+      for (int i = 0; i < cells.length; i++) {
+        cells[i].copy(0, before[i], current);
+      }
+      begun = true;
+    }
   }
 
   /** Makes room for a row in which every cell is absent so far. */
   void startRow() {
+    if (textBytes >= TEXT_BYTES_MAX) {
+      dropRejectedTexts();
+    }
     if (row == capacity) {
       grow();
     }
@@ -74,6 +125,15 @@ final class BatchFiller {
     begun = true;
   }
 
+  /**
+   * Drops the texts of rejected rows, which would otherwise pile up in a batch that never fills.
+   */
+  private void dropRejectedTexts() {
+    begun = false;
+    shrink();
+    textBytes = 0;
+  }
+
   void decimal(int column, long unscaled, int state) {
     cells[column].decimal(row, unscaled, state);
   }
@@ -83,7 +143,10 @@ final class BatchFiller {
   }
 
   void text(int column, String value) {
-    cells[column].text(row, value);
+    ColumnBuilder builder = cells[column];
+    long before = builder.textBytes();
+    builder.text(row, value);
+    textBytes += builder.textBytes() - before;
   }
 
   void missing(int column) {
@@ -96,7 +159,7 @@ final class BatchFiller {
     timeMicros[row] = micros;
     begun = false;
     row++;
-    if (row == rowsMax || (long) row * cells.length >= CELLS_MAX) {
+    if (row >= rowsFull || textBytes >= TEXT_BYTES_MAX) {
       flush();
     }
   }
@@ -107,8 +170,12 @@ final class BatchFiller {
       return;
     }
     List<ColumnVector> vectors = new ArrayList<>(cells.length);
-    for (ColumnBuilder c : cells) {
-      vectors.add(c.vector(row));
+    for (int i = 0; i < cells.length; i++) {
+      // An omitted column keeps its arrays for the next batch.
+      if (cells.length <= COLUMNS_LISTED_MAX || !cells[i].isEmptyThrough(row)) {
+        vectors.add(cells[i].vector(row));
+        cells[i] = new ColumnBuilder(cells[i].column(), 0);
+      }
     }
     var batch = new ObservationBatch(row, stations.take(), station, timeMicros, vectors);
     capacityNext = capacity;
@@ -123,13 +190,11 @@ final class BatchFiller {
     begun = false;
     station = new int[0];
     timeMicros = new long[0];
-    for (int i = 0; i < cells.length; i++) {
-      cells[i] = new ColumnBuilder(cells[i].column(), 0);
-    }
+    textBytes = 0;
   }
 
   private void grow() {
-    capacity = Math.min(rowsMax, Math.max(capacityNext, capacity * GROWTH));
+    capacity = Math.min(rowsFull, Math.max(capacityNext, capacity * GROWTH));
     station = Arrays.copyOf(station, capacity);
     timeMicros = Arrays.copyOf(timeMicros, capacity);
     for (ColumnBuilder c : cells) {

@@ -82,6 +82,7 @@ record CsvLayout(
               .formatted(String.join(",", fields)),
           0);
     }
+    BatchFiller.checkColumns(fields.size() - 3);
     List<@Nullable Column> columns = new ArrayList<>(Arrays.asList(null, null, null));
     for (String label : fields.subList(3, fields.size())) {
       Optional<Column> column = VariableDictionary.byLabel(label);

@@ -80,8 +80,9 @@ final class IemReader extends TableReader {
           "this IEM download does not tell the zone of its times, which is the tz it was asked for"
               + " with: name it, --zone=UTC or --zone=America/Chicago; nothing was stored");
     }
-    if (names.size() > TableCells.COLUMNS_MAX || new HashSet<>(names).size() != names.size()) {
-      throw bad("the IEM heading names a column twice, or too many");
+    BatchFiller.checkColumns(names.size() - 2); // without station and time
+    if (new HashSet<>(names).size() != names.size()) {
+      throw bad("the IEM heading names a column twice; name each once");
     }
     station = names.indexOf("station");
     time = names.indexOf("valid");

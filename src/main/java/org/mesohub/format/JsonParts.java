@@ -18,6 +18,9 @@ final class JsonParts {
 
     /** A member's value, or one of its elements. */
     void part(String name, byte[] b, int from, int to);
+
+    /** Called before the buffer for a part grows to this many bytes. */
+    default void growing(int bytes) {}
   }
 
   private final Parts parts;
@@ -156,6 +159,7 @@ final class JsonParts {
                 + " bytes: ask for fewer days at once",
             offset);
       }
+      parts.growing(length * 2);
       held = Arrays.copyOf(held, length * 2);
     }
     held[length++] = c;

@@ -143,10 +143,15 @@ final class MadisRows {
     }
     filler.startRow();
     for (Field field : fields) {
-      if (field.column.kind() == ValueKind.TEXT) {
-        text(field, b, off);
-      } else {
+      if (field.column.kind() != ValueKind.TEXT) {
         number(field, b, off);
+      } else if (!text(field, b, off)) {
+        reject(
+            b,
+            off,
+            number,
+            field.column.variable() + " is longer than " + TableCells.TEXT_BYTES_MAX + " bytes");
+        return;
       }
     }
     int stationAt = off + station.at();
@@ -165,15 +170,20 @@ final class MadisRows {
     }
   }
 
-  private void text(Field field, byte[] b, int off) {
+  /** Sets a text; false when it is too long to be stored. */
+  private boolean text(Field field, byte[] b, int off) {
     int at = off + field.at;
     int end = end(b, at, field.variable.elements());
+    if (end - at > TableCells.TEXT_BYTES_MAX) {
+      return false;
+    }
     if (end > at) {
       if (field.cells < 0) {
         field.cells = filler.column(field.column);
       }
       filler.text(field.cells, new String(b, at, end - at, StandardCharsets.UTF_8));
     }
+    return true;
   }
 
   /**

@@ -153,9 +153,7 @@ final class MappedReader extends TableReader {
   }
 
   private void columns(List<String> names) {
-    if (names.size() > TableCells.COLUMNS_MAX) {
-      throw bad("the table has more than " + TableCells.COLUMNS_MAX + " columns");
-    }
+
     columns = new TableCells.@Nullable Cell[names.size()];
     for (Map.Entry<String, Column> value : mapping.values().entrySet()) {
       if (names.indexOf(value.getKey()) != names.lastIndexOf(value.getKey())) {

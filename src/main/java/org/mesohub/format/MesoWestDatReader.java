@@ -90,9 +90,8 @@ final class MesoWestDatReader extends TableReader {
 
   private void heading(String line) {
     String[] names = line.substring(line.indexOf('=') + 1).strip().split(";", -1);
-    if (names.length > TableCells.COLUMNS_MAX) {
-      throw bad("PARM names " + names.length + " variables; at most 512 are read");
-    }
+    BatchFiller.checkColumns(names.length);
+
     columns = new TableCells.@Nullable Cell[FIRST_VARIABLE + names.length];
     columns[1] = cells.cell("latitude", column("SLAT"));
     columns[2] = cells.cell("longitude", column("SLON"));

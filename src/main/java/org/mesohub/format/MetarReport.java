@@ -43,7 +43,7 @@ final class MetarReport {
   private static final Pattern END =
       Pattern.compile(
           "TEMPO|BECMG|NOSIG|INTER|PROB[0-9]{2}|FM[0-9]{4}|FCST"
-              + "|(?:(?:BLACK|BLK)/?)?(?:(?:BLU\\+?|WHT|GRN|YLO[12]?|AMB|RED)/?)*(?:FCST)?");
+              + "|(?:(?:BLACK|BLK)/?)?(?:(?:BLU\\+?|WHT|GRN|YLO[12]?|AMB|RED)/?)*+(?:FCST)?");
 
   /** Groups of which a report has one; what follows it is of a forecast or of a part of the sky. */
   private enum Kind {

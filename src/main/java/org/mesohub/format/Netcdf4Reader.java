@@ -24,6 +24,16 @@ final class Netcdf4Reader implements FormatReader {
   /** Most that is held of chunks, bytes. */
   private static final long HELD_BYTES_MAX = 64 << 20;
 
+  /** Copies of a chunk that exist while it is unpacked. */
+  private static final int CHUNK_COPIES = 2;
+
+  /** Heap of a chunk in the library's index, bytes. */
+  private static final int INDEX_ENTRY_BYTES = 160;
+
+  /** Chunks of all variables that are read: their index may take half of the heap. */
+  private static final long CHUNKS_MAX = Runtime.getRuntime().maxMemory() / 2 / INDEX_ENTRY_BYTES;
+
+  private final RowSink sink;
   private final BatchFiller filler;
   private final Rejects rejects;
   private final long unpackedBytesMax;
@@ -31,6 +41,7 @@ final class Netcdf4Reader implements FormatReader {
   private long length;
 
   Netcdf4Reader(ReaderOptions options, RowSink sink) {
+    this.sink = sink;
     this.filler = new BatchFiller(options, sink);
     this.rejects = new Rejects(sink);
     this.unpackedBytesMax = options.unpackedBytesMax();
@@ -152,6 +163,16 @@ final class Netcdf4Reader implements FormatReader {
     }
 
     void read() {
+      long held = variables.stream().mapToLong(Netcdf4Variable::heldBytes).sum();
+      long largest = variables.stream().mapToLong(Netcdf4Variable::heldBytes).max().orElse(0);
+      long chunks = variables.stream().mapToLong(Netcdf4Variable::chunks).sum();
+      if (chunks > CHUNKS_MAX) {
+        throw new FormatException(
+            "the netCDF-4 file has %,d chunks, and this node has memory for %,d; make them larger (nccopy -c recNum/1000 IN OUT)"
+                .formatted(chunks, CHUNKS_MAX),
+            0);
+      }
+      sink.reserve(held + CHUNK_COPIES * largest + INDEX_ENTRY_BYTES * chunks);
       var rows = new MadisRows(described, filler, rejects);
       for (int number = 0; number < count; number++) {
         try {

@@ -22,6 +22,9 @@ import org.mesohub.format.NetcdfHeader.Cells;
  * as many records as a chunk of the file has.
  */
 final class Netcdf4Variable {
+  /** Largest attribute that is read, bytes; its stated size is allocated unchecked. */
+  private static final int ATTRIBUTE_BYTES_MAX = 1 << 16;
+
   private final DatasetBase data;
   private final NetcdfHeader.Type type;
   private final boolean littleEndian;
@@ -62,6 +65,9 @@ final class Netcdf4Variable {
     this.chunkElements = chunk == null || size.length == 1 ? elements : chunk[1];
     if (elementBytes < 1 || (chunk != null && (chunkRecords < 1 || chunkElements < 1))) {
       throw new HdfException("nothing in a chunk of " + data.getName());
+    }
+    if (elementBytes > NetcdfReader.RECORD_BYTES_MAX) {
+      throw new HdfException("a value of " + data.getName() + " has " + elementBytes + " bytes");
     }
     this.fill = fill(data, elementBytes);
   }
@@ -119,7 +125,21 @@ final class Netcdf4Variable {
   /** What is held while records are read one after the other. */
   long heldBytes() {
     return data instanceof ChunkedDataset
-        ? Math.max(elements, chunkElements) * (long) chunkRecords * elementBytes
+        ? (long)
+            Math.min(
+                Integer.MAX_VALUE,
+                (double) Math.max(elements, chunkElements) * chunkRecords * elementBytes)
+        : 0;
+  }
+
+  /** Chunks that its dimensions imply; the library indexes all of them at the first read. */
+  long chunks() {
+    return data instanceof ChunkedDataset && written > 0
+        ? (long)
+            Math.min(
+                Integer.MAX_VALUE,
+                Math.ceil((double) records / chunkRecords)
+                    * Math.ceil((double) elements / chunkElements))
         : 0;
   }
 
@@ -146,6 +166,10 @@ final class Netcdf4Variable {
     var attribute = data.getAttribute(name);
     if (attribute == null || attribute.isEmpty()) {
       return null;
+    }
+    if (attribute.getSize() > ATTRIBUTE_BYTES_MAX
+        || attribute.getSizeInBytes() > ATTRIBUTE_BYTES_MAX) {
+      throw new HdfException("the attribute " + name + " of " + data.getName() + " is too long");
     }
     Object value = attribute.getData();
     Object first = value.getClass().isArray() ? java.lang.reflect.Array.get(value, 0) : value;
@@ -179,6 +203,7 @@ final class Netcdf4Variable {
     if (data instanceof ChunkedDataset chunked) {
       heldFrom = number - number % chunkRecords;
       heldTo = Math.min(records, heldFrom + chunkRecords);
+      held = ByteBuffer.allocate(0); // frees the last chunk before the next is unpacked
       held = chunks(chunked);
     } else {
       heldFrom = 0;

@@ -103,10 +103,8 @@ final class OklahomaReader extends TableReader {
   private void names(List<String> found) {
     station = found.indexOf("STID");
     time = found.indexOf("TIME");
-    if (station < 0
-        || time < 0
-        || found.size() > TableCells.COLUMNS_MAX
-        || new HashSet<>(found).size() != found.size()) {
+    if (station < 0 || time < 0 || new HashSet<>(found).size() != found.size()) {
+
       throw bad("the third line of the Oklahoma file names no STID and TIME, or a column twice");
     }
     names = found;

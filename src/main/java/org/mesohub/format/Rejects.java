@@ -8,6 +8,9 @@ final class Rejects {
   /** Bytes of a bad field quoted in a reason. */
   private static final int QUOTED_BYTES_MAX = 40;
 
+  /** Longest reason kept, characters: some quote input of any length. */
+  private static final int REASON_CHARS_MAX = 1_000;
+
   private final RowSink sink;
 
   Rejects(RowSink sink) {
@@ -16,7 +19,11 @@ final class Rejects {
 
   void add(long line, String reason, byte[] b, int off, int len) {
     int kept = Math.min(len, Reject.TEXT_BYTES_MAX);
-    sink.reject(new Reject(line, reason, Arrays.copyOfRange(b, off, off + kept)));
+    String shown =
+        reason.length() <= REASON_CHARS_MAX
+            ? reason
+            : reason.substring(0, REASON_CHARS_MAX) + "...";
+    sink.reject(new Reject(line, shown, Arrays.copyOfRange(b, off, off + kept)));
   }
 
   void tooLong(long line, byte[] b, int off, int len) {

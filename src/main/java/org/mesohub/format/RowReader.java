@@ -1,7 +1,12 @@
 package org.mesohub.format;
 
+import java.nio.charset.StandardCharsets;
+import java.util.stream.IntStream;
+
 /** Reads one file of observations: MesoWest {@code .out} or CSV, as its first line decided. */
 final class RowReader implements FormatReader, LineSplitter.Lines {
+  private static final String HEADING = "network,station,time,";
+
   private final BatchFiller filler;
   private final Rejects rejects;
   private final MesoWestRows mesowest;
@@ -62,6 +67,15 @@ final class RowReader implements FormatReader, LineSplitter.Lines {
 
   @Override
   public void tooLong(byte[] b, int off, int len, long line) {
+    if (isCsv && first && new String(b, off, len, StandardCharsets.UTF_8).startsWith(HEADING)) {
+      int commas = (int) IntStream.range(off, off + len).filter(i -> b[i] == ',').count();
+      BatchFiller.checkColumns(commas - 2);
+      throw new FormatException(
+          "the CSV heading is longer than "
+              + LineSplitter.LINE_BYTES_MAX
+              + " bytes; nothing was stored: split the file by columns",
+          0);
+    }
     rejects.tooLong(line, b, off, len);
   }
 }

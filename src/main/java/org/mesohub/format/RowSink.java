@@ -11,6 +11,12 @@ public interface RowSink {
   /** A row that cannot be read; the rows around it are not affected. */
   void reject(Reject reject);
 
+  /**
+   * Announces that the reader is about to hold large buffers, of this many bytes in all, until its
+   * input ends. The sink may throw when it has no memory for them.
+   */
+  default void reserve(long bytes) {}
+
   /** Stations of a station list, in input order; never empty. */
   default void stations(List<StationRecord> stations) {
     throw new FormatException(

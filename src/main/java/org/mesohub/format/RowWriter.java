@@ -1,6 +1,10 @@
 package org.mesohub.format;
 
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -27,6 +31,10 @@ abstract class RowWriter implements BatchWriter {
   final byte[][] states;
 
   final long[][] digits;
+
+  /** Where each column is in the output. */
+  private final Map<Column, List<Integer>> positions = new HashMap<>();
+
   private @Nullable ObservationBatch bound;
   private byte[] @Nullable [] stations = new byte[0][];
   private byte[] @Nullable [] networks = new byte[0][];
@@ -39,6 +47,9 @@ abstract class RowWriter implements BatchWriter {
     this.vectors = new @Nullable ColumnVector[columns.size()];
     this.states = new byte[columns.size()][];
     this.digits = new long[columns.size()][];
+    for (int i = 0; i < columns.size(); i++) {
+      positions.computeIfAbsent(columns.get(i), column -> new ArrayList<>(1)).add(i);
+    }
   }
 
   @Override
@@ -118,10 +129,14 @@ abstract class RowWriter implements BatchWriter {
   }
 
   private void bind(ObservationBatch batch) {
+    Arrays.fill(vectors, null);
+    for (ColumnVector vector : batch.columns()) {
+      for (int position : positions.getOrDefault(vector.column(), List.of())) {
+        vectors[position] = vector;
+      }
+    }
     for (int i = 0; i < vectors.length; i++) {
-      int at = batch.indexOf(columns.get(i)).orElse(-1);
-      ColumnVector vector = at < 0 ? null : batch.columns().get(at);
-      vectors[i] = vector;
+      ColumnVector vector = vectors[i];
       if (vector instanceof ColumnVector.Decimals decimals) {
         states[i] = decimals.states();
         digits[i] = decimals.unscaled();

@@ -158,7 +158,7 @@ final class Sniffer {
     if (line.startsWith("[")) {
       return quoted + " (JSON)";
     }
-    return line.matches(".*[,;\t].*")
+    return line.matches("(?s).*[,;\t].*")
         ? quoted + " (a table: tell what its columns mean with --mapping)"
         : quoted;
   }

@@ -17,7 +17,8 @@ import org.mesohub.observation.ValueKind;
  * with {@code #}, a heading, a line of units, rows.
  */
 final class SynopticCsvReader extends TableReader {
-  private static final Pattern FACT = Pattern.compile("#\\s*([A-Z ]+?)\\s*(?:\\[(.*)])?\\s*:(.*)");
+  private static final Pattern FACT =
+      Pattern.compile("(?s)#\\s*+([A-Z]++(?: ++[A-Z]++)*+)\\s*+(?:\\[(.*)])?\\s*+:(.*)");
   private static final Pattern SENSOR = Pattern.compile("(.+)_set_([0-9]{1,3})d?");
 
   /** As older answers write times. */
@@ -107,7 +108,8 @@ final class SynopticCsvReader extends TableReader {
   }
 
   private void columns(List<String> units) {
-    if (names.size() > TableCells.COLUMNS_MAX || names.size() < FIRST_VALUE) {
+    BatchFiller.checkColumns(names.size() - FIRST_VALUE);
+    if (names.size() < FIRST_VALUE) {
       throw bad("the CSV of Synoptic has " + names.size() + " columns");
     }
     columns = new TableCells.@Nullable Cell[names.size()];

@@ -90,6 +90,12 @@ final class SynopticReader implements FormatReader, JsonParts.Parts {
     }
   }
 
+  /** A part is held with the index of its values or the texts made of it. */
+  @Override
+  public void growing(int bytes) {
+    sink.reserve(2L * bytes);
+  }
+
   private void station(byte[] b, int from, int to) {
     stations++;
     var station = new SynopticStation(b, from, to, units, filler, cells);

@@ -7,10 +7,12 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
@@ -30,6 +32,18 @@ final class SynopticStation {
   private static final String TIME = "date_time";
   private static final int NUMBER_DIGITS_MAX = 9;
 
+  /** Entries of UNITS, which may name variables that no station has. */
+  private static final int UNITS_MAX = 65_536;
+
+  /** Members of OBSERVATIONS or QC: each column may be given as measured and as derived. */
+  private static final int MEMBERS_MAX = 2 * CellLimits.PUT_COLUMNS_MAX + 1;
+
+  /** The values of a station up to this size are indexed all at once, bytes. */
+  private static final int INDEXED_BYTES_MAX = 1 << 20;
+
+  /** Values of a variable that are indexed at a time in a larger station. */
+  private static final int WINDOW_VALUES = 128;
+
   /** Units by variable, as an answer tells them. */
   record Units(Map<String, String> byVariable) {
     static final Units NONE = new Units(Map.of());
@@ -39,6 +53,13 @@ final class SynopticStation {
       if (json.enter('{')) {
         for (String name = json.name(); name != null; name = json.name()) {
           units.put(name, json.text());
+          if (units.size() > UNITS_MAX) {
+            throw new FormatException(
+                "UNITS names more than "
+                    + UNITS_MAX
+                    + " variables; nothing was stored: ask for fewer variables at once",
+                0);
+          }
         }
       }
       return new Units(units);
@@ -61,26 +82,74 @@ final class SynopticStation {
     }
   }
 
-  /** Values of one variable: where each begins and ends, in pairs. */
+  /**
+   * Values of one variable, read in ascending order. The index of where each begins and ends can be
+   * four times as large as the values, so it may cover only a window of them.
+   */
   private static final class Series {
+    private final int window;
     private int[] bounds = new int[32];
-    private int count;
 
-    void add(int from, int to) {
-      if (2 * count == bounds.length) {
+    /** Number of the first value in {@link #bounds}, and of the first one after them. */
+    private int first;
+
+    private int indexed;
+    private int count;
+    private boolean hasText;
+
+    /** Reads the array again for later windows. */
+    private @Nullable JsonCursor again;
+
+    Series(int window) {
+      this.window = window;
+    }
+
+    void add(byte[] b, int from, int to) {
+      hasText |= b[from] == '"' || b[from] == '{' || b[from] == '[';
+      if (count++ < window) {
+        index(from, to);
+      }
+    }
+
+    private void index(int from, int to) {
+      int at = 2 * (indexed++ - first);
+      if (at == bounds.length) {
         bounds = Arrays.copyOf(bounds, bounds.length * 2);
       }
-      bounds[2 * count] = from;
-      bounds[2 * count + 1] = to;
-      count++;
+      bounds[at] = from;
+      bounds[at + 1] = to;
+    }
+
+    /** Prepares the later windows; the cursor stands before the array. */
+    void continueWith(JsonCursor json) {
+      json.enter('[');
+      for (int i = 0; i < indexed && json.element(); i++) {
+        json.skip();
+      }
+      again = json;
     }
 
     int from(int i) {
-      return bounds[2 * i];
+      int at = slot(i);
+      return bounds[at];
     }
 
     int to(int i) {
-      return bounds[2 * i + 1];
+      int at = slot(i);
+      return bounds[at + 1];
+    }
+
+    private int slot(int i) {
+      while (i >= indexed) {
+        JsonCursor json = Objects.requireNonNull(again, "a value beyond the first window");
+        first = indexed;
+        while (indexed < count && indexed - first < window && json.element()) {
+          int from = json.start();
+          json.skip();
+          index(from, json.position());
+        }
+      }
+      return 2 * (i - first);
     }
   }
 
@@ -225,7 +294,9 @@ final class SynopticStation {
     }
     Map<String, Series> series = new LinkedHashMap<>();
     Map<String, List<Filled>> latest = new LinkedHashMap<>();
+    int members = 0;
     for (String name = json.name(); name != null; name = json.name()) {
+      checkMembers(++members);
       if (json.peek() == '{') {
         latest(name, json, latest);
       } else {
@@ -246,14 +317,14 @@ final class SynopticStation {
   private void latest(String name, JsonCursor json, Map<String, List<Filled>> rows) {
     json.enter('{');
     String time = "";
-    var value = new Series();
+    var value = new Series(1);
     for (String member = json.name(); member != null; member = json.name()) {
       if (member.equals(TIME)) {
         time = json.text();
       } else if (member.equals("value")) {
         int from = json.start();
         json.skip();
-        value.add(from, json.position());
+        value.add(b, from, json.position());
       } else {
         json.skip();
       }
@@ -267,14 +338,24 @@ final class SynopticStation {
     }
   }
 
-  private static Series series(JsonCursor json) {
-    var series = new Series();
+  private static void checkMembers(int count) {
+    if (count > MEMBERS_MAX) {
+      throw new FormatException(CellLimits.tooManyPutColumns(count - 1), 0);
+    }
+  }
+
+  private Series series(JsonCursor json) {
+    var series = new Series(end <= INDEXED_BYTES_MAX ? Integer.MAX_VALUE : WINDOW_VALUES);
+    int start = json.start();
     if (json.enter('[')) {
       while (json.element()) {
         int from = json.start();
         json.skip();
-        series.add(from, json.position());
+        series.add(b, from, json.position());
       }
+    }
+    if (series.indexed < series.count) {
+      series.continueWith(new JsonCursor(b, start, end));
     }
     return series;
   }
@@ -306,6 +387,7 @@ final class SynopticStation {
       if (json.enter('{')) {
         for (String name = json.name(); name != null; name = json.name()) {
           all.put(name, series(json));
+          checkMembers(all.size());
         }
       }
     }
@@ -316,14 +398,13 @@ final class SynopticStation {
     Matcher m = SENSOR.matcher(name);
     boolean numbered = m.matches();
     String variable = numbered ? m.group(1) : name;
-    boolean text = false;
-    for (int i = 0; i < values.count && !text; i++) {
-      byte first = b[values.from(i)];
-      text = first == '"' || first == '{' || first == '[';
-    }
+
     Column usual =
         TableCells.column(
-            SOURCE, variable, units.of(variable), text ? ValueKind.TEXT : ValueKind.DECIMAL);
+            SOURCE,
+            variable,
+            units.of(variable),
+            values.hasText ? ValueKind.TEXT : ValueKind.DECIMAL);
     return new Column(
         usual.variable(),
         usual.level(),

@@ -24,11 +24,8 @@ final class TableCells {
   /** Longest text value, in bytes. */
   static final int TEXT_BYTES_MAX = 1_024;
 
-  /** Most columns of a table. */
-  static final int COLUMNS_MAX = 512;
-
-  /** Columns of all rows together: more than a chunk takes could not be stored. */
-  private static final int CELLS_MAX = 4_096;
+  /** Longest name of a column in messages, characters. */
+  private static final int SHOWN_CHARS_MAX = 128;
 
   private static final Pattern NO_NAME = Pattern.compile("[^A-Za-z0-9_]+");
   private static final int NAME_CHARS_MAX = 64;
@@ -47,7 +44,7 @@ final class TableCells {
     private final int index;
 
     private Cell(String name, Column column, int index) {
-      this.name = name;
+      this.name = name.substring(0, Math.min(name.length(), SHOWN_CHARS_MAX));
       this.column = column;
       this.sentinels = Sentinels.of(column);
       this.index = index;
@@ -78,9 +75,7 @@ final class TableCells {
   Cell cell(String name, Column column) {
     Cell known = byColumn.get(column);
     if (known == null) {
-      if (byColumn.size() == CELLS_MAX) {
-        throw new FormatException("the input has more than " + CELLS_MAX + " columns", 0);
-      }
+
       known = new Cell(name, column, filler.column(column));
       byColumn.put(column, known);
     }

@@ -24,6 +24,9 @@ final class Toa5Reader extends TableReader {
   private static final String TIME = "TIMESTAMP";
   private static final String RECORD = "RECORD";
 
+  /** Longer names are not matched against the patterns, which take quadratic time. */
+  private static final int USUAL_NAME_CHARS_MAX = 256;
+
   /** Extremes, deviations and the speed of the mean vector are no samples of the variable. */
   private static final Pattern OTHER =
       Pattern.compile(".*_(?:Max|Min|Std|TMx|TMn|SD[0-9U]*(?:_WVT)?|U_WVT)(?:\\(.*\\))?");
@@ -107,9 +110,10 @@ final class Toa5Reader extends TableReader {
   }
 
   private void columns(List<String> units) {
-    if (!names.get(0).equals(TIME) || names.size() > TableCells.COLUMNS_MAX) {
-      throw bad("the second line of the TOA5 table does not begin with TIMESTAMP, or is too long");
+    if (!names.get(0).equals(TIME)) {
+      throw bad("the second line of the TOA5 table does not begin with TIMESTAMP");
     }
+    BatchFiller.checkColumns(names.size() - (names.contains(RECORD) ? 2 : 1));
     columns = new TableCells.@Nullable Cell[names.size()];
     var taken = new HashSet<Column>();
     for (int i = 1; i < columns.length; i++) {
@@ -135,6 +139,9 @@ final class Toa5Reader extends TableReader {
   }
 
   private static Column column(String name, String unit) {
+    if (name.length() > USUAL_NAME_CHARS_MAX) {
+      return own(name, unit);
+    }
     String folded = name.toLowerCase(Locale.ROOT);
     if (folded.matches("ws.*_max")) {
       return usual("wind_speed_of_gust", name, unit);

@@ -2,15 +2,15 @@ package org.mesohub.forward;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.CellState;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.Sorter;
@@ -31,12 +31,12 @@ final class EvenRows implements AutoCloseable {
   /**
    * @param rows in key order
    * @param columns of all of them
-   * @param length rows of a batch, but for the last
+   * @param length rows of a batch, but for the last; fewer if there are many columns
    */
   EvenRows(VersionCursor rows, List<Column> columns, int length) {
     this.rows = rows;
     this.columns = columns;
-    this.length = length;
+    this.length = CellLimits.batchRows(columns.size(), length);
   }
 
   /** The next batch, null at the end. */
@@ -70,20 +70,10 @@ final class EvenRows implements AutoCloseable {
     List<ColumnVector> all = new ArrayList<>();
     for (Column column : columns) {
       ColumnVector cells = there.get(column);
-      all.add(cells == null ? absent(column, batch.rows()) : cells);
+      all.add(cells == null ? EmptyVectors.absent(column, batch.rows()) : cells);
     }
     return new ObservationBatch(
         batch.rows(), batch.stations(), batch.station(), batch.timeMicros(), all);
-  }
-
-  private static ColumnVector absent(Column column, int rows) {
-    var states = new byte[rows];
-    Arrays.fill(states, CellState.ABSENT);
-    return switch (column.kind()) {
-      case DECIMAL -> new ColumnVector.Decimals(column, rows, states, new long[rows]);
-      case FLOAT32 -> new ColumnVector.Floats(column, rows, states, new float[rows]);
-      case TEXT -> new ColumnVector.Texts(column, rows, states, new int[rows], new String[0]);
-    };
   }
 
   @Override

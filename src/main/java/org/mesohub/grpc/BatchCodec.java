@@ -92,10 +92,15 @@ public final class BatchCodec {
 
   /** Rows that a client puts. */
   static ObservationBatch rows(WireBatch batch, List<Column> columns) {
+    checkPut(batch);
+    return BatchDecoder.rows(batch, columns);
+  }
+
+  /** Rejects the fields that a put may not have. */
+  static void checkPut(WireBatch batch) {
     if (batch.flags.length() > 0 || batch.commit.size() > 0 || batch.source.size() > 0) {
       throw invalid("batch: flags, commit and source belong to answers; leave them out of a put");
     }
-    return BatchDecoder.rows(batch, columns);
   }
 
   /** A batch of an answer. */

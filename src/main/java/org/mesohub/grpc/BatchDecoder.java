@@ -22,8 +22,8 @@ final class BatchDecoder {
 
   private BatchDecoder() {}
 
-  /** Rows of a batch whose columns are those of the header. */
-  static ObservationBatch rows(WireBatch batch, List<Column> columns) {
+  /** Stations and times of a batch whose columns are those of the header, without its cells. */
+  static ObservationBatch keys(WireBatch batch, List<Column> columns) {
     int rows = batch.rows;
     if (rows < 0 || rows > BatchCodec.ROWS_MAX) {
       throw invalid("batch.rows: " + rows + " is not in 0.." + BatchCodec.ROWS_MAX);
@@ -40,7 +40,16 @@ final class BatchDecoder {
     List<StationKey> stations = batch.stations;
     check(stations);
     int[] station = station(batch.station, rows, stations.size());
-    long[] times = times(batch.timeDelta, rows);
+    return new ObservationBatch(rows, stations, station, times(batch.timeDelta, rows), List.of());
+  }
+
+  /** Rows of a batch whose columns are those of the header. */
+  static ObservationBatch rows(WireBatch batch, List<Column> columns) {
+    ObservationBatch keys = keys(batch, columns);
+    int rows = keys.rows();
+    List<StationKey> stations = keys.stations();
+    int[] station = keys.station();
+    long[] times = keys.timeMicros();
     if (batch.hasColumnsAsBytes()) {
       return new ObservationBatch(
           rows,

@@ -8,6 +8,7 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.ValueKind;
 
 /** Reads and checks the cells of one column. */
@@ -30,6 +31,9 @@ final class CellsDecoder {
   private CellsDecoder() {}
 
   static ColumnVector vector(WireCells cells, Column column, int rows, String field) {
+    if (isEmpty(cells)) {
+      return EmptyVectors.of(column, rows, cells.state.array()[cells.state.from()]);
+    }
     byte[] states = states(cells.state, column.kind(), rows, field);
     int present = present(states);
     length(field, ".unscaled", cells.unscaled, column, ValueKind.DECIMAL, present);
@@ -40,6 +44,20 @@ final class CellsDecoder {
       case FLOAT32 -> floats(cells.float32, column, states, field);
       case TEXT -> texts(cells, column, states, field);
     };
+  }
+
+  /** Whether one byte says that all cells are absent, or all missing, and nothing else is given. */
+  private static boolean isEmpty(WireCells cells) {
+    if (cells.state.length() != 1) {
+      return false;
+    }
+    byte state = cells.state.array()[cells.state.from()];
+    return (state == CellState.ABSENT || state == CellState.MISSING)
+        && cells.unscaled.size()
+                + cells.float32.size()
+                + cells.text.size()
+                + cells.dictionary.size()
+            == 0;
   }
 
   private static void length(

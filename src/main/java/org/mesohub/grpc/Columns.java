@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
@@ -13,8 +14,8 @@ import org.mesohub.observation.VariableDictionary;
 
 /** Column identities between the wire and the domain. */
 final class Columns {
-  /** Most columns of one put; more would be a mistake of the sender. */
-  static final int COLUMNS_MAX = 512;
+  /** Most columns of an answer: room for the results of several clusters. */
+  private static final int ANSWER_COLUMNS_MAX = 4 * CellLimits.RESULT_COLUMNS_MAX;
 
   /** Longest variable id or unit, in characters. */
   private static final int NAME_LENGTH_MAX = 128;
@@ -44,11 +45,25 @@ final class Columns {
         .build();
   }
 
+  /** The columns of a put, checked. */
+  static List<Column> readPut(List<org.mesohub.proto.v1.Column> columns) {
+    if (columns.size() > CellLimits.PUT_COLUMNS_MAX) {
+      throw invalid("columns: " + CellLimits.tooManyPutColumns(columns.size()));
+    }
+    return read(columns);
+  }
+
   /** The columns of a header, checked. */
   static List<Column> read(List<org.mesohub.proto.v1.Column> columns) {
-    if (columns.size() > COLUMNS_MAX) {
-      throw invalid("columns: " + columns.size() + " are too many, at most " + COLUMNS_MAX);
+    if (columns.size() > ANSWER_COLUMNS_MAX) {
+      throw invalid(
+          "columns: "
+              + columns.size()
+              + " are too many, at most "
+              + ANSWER_COLUMNS_MAX
+              + "; name the variables");
     }
+
     var seen = new HashSet<Column>();
     var read = new ArrayList<Column>(columns.size());
     for (int i = 0; i < columns.size(); i++) {

@@ -66,10 +66,10 @@ final class ObservationPut {
     if (bytes.beginsWith(PutRequest.BATCH_FIELD_NUMBER)) {
       PutSession open = enter(State.BATCHES);
       return bytes.length() <= INLINE_BYTES_MAX
-          ? open.batch(rows(bytes))
+          ? putInline(open, slices(bytes))
           : open.announce(bytes.length())
-              .compose(admitted -> call.vertx().executeBlocking(() -> rows(bytes), false))
-              .compose(open::batch);
+              .compose(admitted -> call.vertx().executeBlocking(() -> first(bytes), false))
+              .compose(first -> put(open, first));
     }
     return part(Inbound.parse(PutRequest.parser(), bytes));
   }
@@ -78,7 +78,7 @@ final class ObservationPut {
     return switch (request.getPartCase()) {
       case HEADER -> header(request.getHeader());
       case DATA -> data(Inbound.Bytes.of(request.getData().toByteArray()));
-      case BATCH -> enter(State.BATCHES).batch(rows(request.getBatch()));
+      case BATCH -> putInline(enter(State.BATCHES), slices(request.getBatch()));
       case PART_NOT_SET ->
           throw invalid("a message holds a header, data or a batch; one held none");
     };
@@ -89,7 +89,7 @@ final class ObservationPut {
       throw invalid("header: a second one came; one header begins the stream");
     }
     PutOptions options = Requests.options(header, call.principal().name());
-    columns = Columns.read(header.getColumnsList());
+    columns = Columns.readPut(header.getColumnsList());
     dryRun = header.getDryRun();
     PutSession opened = node.put(options);
     call.cleanup(opened::cancel);
@@ -107,22 +107,47 @@ final class ObservationPut {
     return open.bytes(kept.array(), kept.from(), kept.length());
   }
 
+  /** A decoded slice of a message, and the rest of the message. */
+  private record Slice(ObservationBatch rows, PutSlices rest) {
+    static Slice next(PutSlices slices) {
+      return new Slice(slices.next(), slices);
+    }
+  }
+
+  private Slice first(Inbound.Bytes message) {
+    return Slice.next(slices(message));
+  }
+
+  private Future<Void> putInline(PutSession open, PutSlices slices) {
+    return put(open, Slice.next(slices));
+  }
+
+  /** Puts a slice, then decodes each further one when the session has room for it. */
+  private Future<Void> put(PutSession open, Slice slice) {
+    PutSlices rest = slice.rest();
+    Future<Void> taken = open.batch(slice.rows());
+    return !rest.hasMore()
+        ? taken
+        : taken
+            .compose(room -> call.vertx().executeBlocking(() -> Slice.next(rest), false))
+            .compose(next -> put(open, next));
+  }
+
   /** Rows of a message that begins with a batch; costs time by the cell. */
-  private ObservationBatch rows(Inbound.Bytes message) {
+  private PutSlices slices(Inbound.Bytes message) {
     Inbound.Bytes batch = message.onlyField(PutRequest.BATCH_FIELD_NUMBER);
     if (batch != null) {
-      return BatchCodec.rows(WireBatch.of(batch, columns.size()), columns);
+      return new PutSlices(batch, columns);
     }
     PutRequest request = Inbound.parse(PutRequest.parser(), message);
     if (!request.hasBatch()) {
       throw invalid("a message holds a header, data or a batch; one held several");
     }
-    return rows(request.getBatch());
+    return slices(request.getBatch());
   }
 
-  private ObservationBatch rows(ColumnBatch batch) {
-    var bytes = Inbound.Bytes.of(batch.toByteArray());
-    return BatchCodec.rows(WireBatch.of(bytes, columns.size()), columns);
+  private PutSlices slices(ColumnBatch batch) {
+    return new PutSlices(Inbound.Bytes.of(batch.toByteArray()), columns);
   }
 
   /** The session, now taking parts of a kind. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -22,6 +23,7 @@ import org.mesohub.proto.v1.PassedPolicies;
 import org.mesohub.proto.v1.PassedRows;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.routing.Sharing;
+import org.mesohub.segment.Batches;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.VersionBatch;
 
@@ -119,9 +121,19 @@ public final class PassedCodec {
 
   /** The same in as many messages as it takes. */
   public static List<PassedRows> messages(String cluster, AnswerBatch rows, Sharing sharing) {
-    PassedRows message = write(cluster, rows, sharing);
+    AnswerBatch sent =
+        rows.rows().columns().size() <= CellLimits.PUT_COLUMNS_MAX
+            ? rows
+            : new AnswerBatch(
+                Batches.withoutEmptyColumns(rows.rows()),
+                rows.flags(),
+                rows.origins(),
+                rows.origin());
+    PassedRows message = write(cluster, sent, sharing);
     int count = rows.rows().rows();
-    if (message.getSerializedSize() <= BYTES_MAX || count == 1) {
+    if ((message.getSerializedSize() <= BYTES_MAX
+            && message.getColumnsCount() <= CellLimits.PUT_COLUMNS_MAX)
+        || count == 1) {
       return List.of(message);
     }
     var messages = new ArrayList<>(messages(cluster, rows.part(0, count / 2), sharing));
@@ -131,7 +143,7 @@ public final class PassedCodec {
 
   /** Fails as INVALID with the field's name. */
   public static VersionBatch read(PassedRows passed) {
-    List<Column> columns = BatchCodec.columns(passed.getColumnsList());
+    List<Column> columns = Columns.readPut(passed.getColumnsList());
     var bytes = Inbound.Bytes.of(passed.getRows().toByteArray());
     AnswerBatch batch = BatchCodec.answer(WireBatch.of(bytes, columns.size()), columns);
     int[] origin = batch.origin();

@@ -27,6 +27,9 @@ final class WireBatch implements WireReader.Fields {
   private static final int ONE_SOURCE = WireReader.varint(ColumnBatch.SOURCE_FIELD_NUMBER);
   private static final int SOURCES = WireReader.bytes(ColumnBatch.SOURCES_FIELD_NUMBER);
 
+  /** Most entries of the station and source dictionaries: a few bytes make an object of each. */
+  private static final int ENTRIES_MAX = 4 * BatchCodec.ROWS_MAX;
+
   int rows;
   final List<StationKey> stations = new ArrayList<>();
   final WireNumbers station = new WireNumbers();
@@ -90,6 +93,7 @@ final class WireBatch implements WireReader.Fields {
       flags = in.bytes();
     } else if (tag == SOURCES) {
       sources.add(in.message(Source.parser()));
+      checkEntries("sources", sources.size());
     } else {
       return numbers(tag, in);
     }
@@ -144,5 +148,17 @@ final class WireBatch implements WireReader.Fields {
       network = given.network;
     }
     stations.add(new StationKey(network, given.id));
+    checkEntries("stations", stations.size());
+  }
+
+  private static void checkEntries(String field, int count) {
+    if (count > ENTRIES_MAX) {
+      throw Invalid.invalid(
+          "batch."
+              + field
+              + ": more than "
+              + ENTRIES_MAX
+              + " entries; list only those that rows use");
+    }
   }
 }

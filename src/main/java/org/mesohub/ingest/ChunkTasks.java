@@ -19,7 +19,8 @@ import org.mesohub.segment.VersionBatch;
 /**
  * Encodes sorted rows on several cores: cut where a chunk is full, the rest in pieces of equal
  * size, each encoded by itself. Chunks come out in order, on the thread that adds. Where rows are
- * cut depends on their number only, not on the machine. Not thread-safe.
+ * cut depends on the rows only (their number, and {@link ChunkBudget}), not on the machine. Not
+ * thread-safe.
  */
 final class ChunkTasks {
   /**
@@ -36,6 +37,7 @@ final class ChunkTasks {
   private final Deque<FutureTask<List<EncodedChunk>>> tasks = new ArrayDeque<>();
   private List<VersionBatch> gathered = new ArrayList<>();
   private int gatheredRows;
+  private final ChunkBudget budget = ChunkBudget.stored();
 
   ChunkTasks(Executor workers, Consumer<EncodedChunk> sink) {
     this.workers = workers;
@@ -46,16 +48,18 @@ final class ChunkTasks {
   void add(VersionBatch sorted) {
     int rows = sorted.rows().rows();
     int from = 0;
-    while (rows - from >= ChunkLimits.ROWS_MAX - gatheredRows) {
-      int to = from + ChunkLimits.ROWS_MAX - gatheredRows;
+    while (from < rows) {
+      int to =
+          budget.charge(
+              sorted.rows(), from, Math.min(rows, from + ChunkLimits.ROWS_MAX - gatheredRows));
       gather(Batches.slice(sorted, from, to));
       from = to;
-      start(gathered);
-      gathered = new ArrayList<>();
-      gatheredRows = 0;
-    }
-    if (from < rows) {
-      gather(Batches.slice(sorted, from, rows));
+      if (gatheredRows == ChunkLimits.ROWS_MAX || budget.isSpent()) {
+        start(gathered);
+        gathered = new ArrayList<>();
+        gatheredRows = 0;
+        budget.reset();
+      }
     }
   }
 

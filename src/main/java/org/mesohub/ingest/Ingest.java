@@ -76,6 +76,7 @@ public final class Ingest implements AutoCloseable {
   private final PutIds putIds;
   private final LentStations stations;
   private final AtomicLong rowsInMemory = new AtomicLong();
+  private final PutMemory memory;
   private final LargePuts largePuts;
   private final SurplusPut surplus;
   private final WorkerExecutor passing;
@@ -115,6 +116,7 @@ public final class Ingest implements AutoCloseable {
             encoders,
             settings.networks.licences(),
             clockMicros);
+    this.memory = new PutMemory(settings.limits.readerBytesMax());
     this.largePuts = new LargePuts(settings.limits.largePutsMax());
     this.surplus = new SurplusPut(catalogue, rejects);
     this.passing =
@@ -159,6 +161,7 @@ public final class Ingest implements AutoCloseable {
             settings.limits,
             settings.networks.naming(defaultNetwork(options)),
             rowsInMemory,
+            memory,
             settings.spillFolder,
             clockMicros);
     return new FilePut(this, options, putId, collector);
@@ -240,7 +243,7 @@ public final class Ingest implements AutoCloseable {
     return committer;
   }
 
-  /** Rows that puts hold in memory now. */
+  /** Rows that puts hold in memory now; a wide row counts as several. */
   public long rowsInMemory() {
     return rowsInMemory.get();
   }
@@ -338,7 +341,10 @@ public final class Ingest implements AutoCloseable {
       return null;
     }
     try {
-      return draftNow(rows, options);
+      // Rows in memory are counted already, and do not wait behind long puts.
+      return rows instanceof PutRows.Spilled
+          ? memory.process(rows.columns(), () -> draftNow(rows, options))
+          : draftNow(rows, options);
     } catch (StoreException e) {
       if (mayPass(options) && e.reason() == StoreException.Reason.FULL) {
         return null;

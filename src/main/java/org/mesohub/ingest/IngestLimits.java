@@ -1,7 +1,7 @@
 package org.mesohub.ingest;
 
 /**
- * Limits of the write path.
+ * Limits of the write path. Rows in memory count by their {@link #weight}.
  *
  * @param rowsInMemoryMax rows that all puts together may hold in memory; beyond it puts spill to
  *     disk
@@ -22,6 +22,9 @@ public record IngestLimits(
    * sorted copy, bytes.
    */
   private static final int ROW_BYTES = 320;
+
+  /** Cells of small puts that are committed together, unless they are narrow. */
+  static final int GROUP_CELLS_MAX = 1 << 19;
 
   /** Rejects of one put that are kept; the rest is only counted. */
   static final int REJECTS_KEPT_MAX = 1_000;
@@ -46,6 +49,19 @@ public record IngestLimits(
 
   /** Rows of a put that may always stay in memory, so that a tiny limit does not make tiny runs. */
   private static final long ROWS_PER_PUT_MIN = 16_384;
+
+  /**
+   * What buffered rows count towards the row limits: their number, or more if they are wide or have
+   * long texts. Sorting makes a copy, so their bytes count twice.
+   */
+  static long weight(long rows, long bytes) {
+    return Math.max(rows, 2 * bytes / ROW_BYTES);
+  }
+
+  /** Bytes of large buffers that all readers together may hold: half of what rows may take. */
+  long readerBytesMax() {
+    return rowsInMemoryMax * ROW_BYTES / 2;
+  }
 
   /**
    * Limits for a heap: a quarter of it for rows in memory.

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOutcome;
@@ -18,14 +19,17 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ConcatSize;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TextLengths;
+import org.mesohub.segment.Batches;
 import org.mesohub.segment.ChunkLimits;
-import org.mesohub.segment.Merge;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
@@ -39,6 +43,12 @@ import org.mesohub.store.RejectStore.Rejected;
 final class PutCollector implements RowSink {
   /** Puts up to this many rows are left unsorted, to be sorted with others of their commit. */
   private static final int FEW_ROWS_MAX = 2_048;
+
+  /** Heap of such a put, bytes; a larger one is committed alone. */
+  private static final int FEW_BYTES_MAX = 2 << 20;
+
+  /** Characters of texts and column names in such a put's largest row; it surely fits a chunk. */
+  private static final int FEW_ROW_CHARS_MAX = 128 << 10;
 
   /** Distinct stations of a put that spills, so that counting them takes bounded memory. */
   private static final int STATIONS_MAX = 500_000;
@@ -58,7 +68,13 @@ final class PutCollector implements RowSink {
   private final List<SpillRun> runs = new ArrayList<>();
   private List<ObservationBatch> batches = new ArrayList<>();
   private boolean staysInMemory;
-  private int buffered;
+  private final ConcatSize size = new ConcatSize();
+  private final PutMemory memory;
+  private final PutMemory.Reservation readerMemory;
+
+  /** What {@link #batches} count in {@link #rowsInMemory}. */
+  private long buffered;
+
   private int stationsInMemory;
   private long rows;
   private long rejected;
@@ -70,6 +86,7 @@ final class PutCollector implements RowSink {
       IngestLimits limits,
       NetworkRules networks,
       AtomicLong rowsInMemory,
+      PutMemory memory,
       Path spillFolder,
       LongSupplier clockMicros) {
     this.putId = putId;
@@ -77,22 +94,54 @@ final class PutCollector implements RowSink {
     this.limits = limits;
     this.networks = networks;
     this.rowsInMemory = rowsInMemory;
+    this.memory = memory;
+    this.readerMemory = memory.reservation();
     this.spillFolder = spillFolder;
     this.clockMicros = clockMicros;
   }
 
   @Override
   public void batch(ObservationBatch read) {
-    ObservationBatch batch = networks.canonical(read);
+    ObservationBatch batch =
+        networks.canonical(
+            read.stations().size() > read.rows() ? Batches.withOwnStations(read) : read);
+    noteColumns(batch);
     noteDays(batch);
     withoutPosition += withoutPosition(batch);
-    batches.add(batch);
-    buffered += batch.rows();
     rows += batch.rows();
-    long all = rowsInMemory.addAndGet(batch.rows());
+    if (!staysInMemory && widensTooMuch(batch)) {
+      spill();
+    }
+    batches.add(batch);
+    size.add(batch);
+    long weight = IngestLimits.weight(size.rows(), size.bytes());
+    long all = rowsInMemory.addAndGet(weight - buffered);
+    buffered = weight;
     if (!staysInMemory && (buffered >= limits.rowsPerPutMax() || all > limits.rowsInMemoryMax())) {
       spill();
     }
+  }
+
+  private void noteColumns(ObservationBatch batch) {
+    batch.columns().forEach(cells -> columns.add(cells.column()));
+    if (columns.size() > CellLimits.PUT_COLUMNS_MAX) {
+      throw new ApiException(
+          ApiException.Reason.INVALID, CellLimits.tooManyPutColumns(columns.size()));
+    }
+  }
+
+  /** Whether the columns of a batch would make the buffered rows exceed the limit. */
+  private boolean widensTooMuch(ObservationBatch batch) {
+    long together = size.rows() + batch.rows();
+    long weight = IngestLimits.weight(together, size.bytesWith(batch));
+    return weight > together
+        && (weight > limits.rowsPerPutMax()
+            || rowsInMemory.get() - buffered + weight > limits.rowsInMemoryMax());
+  }
+
+  @Override
+  public void reserve(long bytes) {
+    readerMemory.growTo(bytes);
   }
 
   /** Spills nothing from now on: for a small put that is read where nothing may block. */
@@ -198,10 +247,11 @@ final class PutCollector implements RowSink {
 
   /** Everything gathered, ready to be read in key order. Sorts or merges as needed. */
   PutRows rowsReady(Origin origin) {
+    readerMemory.release();
     if (runs.isEmpty()) {
       ObservationBatch all = joined();
       stationsInMemory = all.stations().size();
-      return rows <= FEW_ROWS_MAX
+      return isFew(all)
           ? new PutRows.Few(all)
           : new PutRows.Sorted(Sorter.sort(all, origin).batch());
     }
@@ -217,15 +267,32 @@ final class PutCollector implements RowSink {
         false);
   }
 
+  /** Whether rows may share a commit: they are few, and cannot fail it for the other puts. */
+  private boolean isFew(ObservationBatch all) {
+    if (rows > FEW_ROWS_MAX || size.bytes() > FEW_BYTES_MAX) {
+      return false;
+    }
+    int names = 0;
+    for (Column column : columns) {
+      names += column.variable().length() + column.unit().length();
+    }
+    var texts = new TextLengths(all);
+    int longest =
+        texts.isEmpty() ? 0 : IntStream.range(0, all.rows()).map(texts::of).max().orElse(0);
+    return names + longest <= FEW_ROW_CHARS_MAX;
+  }
+
   /** Gives back the memory that was counted; the rows may live on with the commit. */
   void releaseMemory() {
     rowsInMemory.addAndGet(-buffered);
     buffered = 0;
+    size.clear();
     batches = new ArrayList<>();
   }
 
   /** Forgets everything. */
   void discard() {
+    readerMemory.release();
     releaseMemory();
     runs.forEach(SpillRun::delete);
     runs.clear();
@@ -243,7 +310,6 @@ final class PutCollector implements RowSink {
     }
     ObservationBatch all = joined();
     stations.addAll(all.stations());
-    all.columns().forEach(cells -> columns.add(cells.column()));
     if (stations.size() > STATIONS_MAX) {
       throw new ApiException(
           ApiException.Reason.INVALID,
@@ -253,8 +319,11 @@ final class PutCollector implements RowSink {
               + " it in parts");
     }
     VersionBatch sorted = Sorter.sort(all, Origin.local(source, "")).batch();
-    releaseMemory();
+    if (buffered == size.rows()) {
+      releaseMemory(); // wide rows stay counted while they are encoded, which takes as much again
+    }
     runs.add(SpillRun.write(spillFolder, once(sorted)));
+    releaseMemory();
   }
 
   /**
@@ -267,7 +336,7 @@ final class PutCollector implements RowSink {
           runs.subList(first, Math.min(first + ChunkLimits.FAN_IN_MAX, runs.size()));
       if (oldest.size() > 1) {
         SpillRun merged =
-            SpillRun.write(spillFolder, new Merge(oldest.stream().map(SpillRun::open).toList()));
+            memory.process(columns, () -> SpillRun.write(spillFolder, SpillRun.merge(oldest)));
         oldest.forEach(SpillRun::delete);
         oldest.clear();
         runs.add(first, merged);

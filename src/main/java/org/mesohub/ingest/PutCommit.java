@@ -15,6 +15,8 @@ import org.mesohub.catalog.TokenWindow;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.LogException;
 import org.mesohub.ingest.Committer.PutJob;
+import org.mesohub.observation.CellLimitException;
+import org.mesohub.observation.ConcatSize;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.CommitRows;
@@ -76,6 +78,37 @@ final class PutCommit {
   }
 
   void commit(List<PutJob> group) {
+    int from = 0;
+    try {
+      while (from < group.size()) {
+        int start = from;
+        from = endOfCommit(group, start);
+        commitTogether(group.subList(start, from));
+      }
+    } catch (RuntimeException | Error e) {
+      var failure = new IllegalStateException("a commit before this one failed: " + e, e);
+      group.subList(from, group.size()).forEach(job -> job.turnAway(failure));
+      throw e;
+    }
+  }
+
+  /** Where the puts end that share a commit: their rows are joined over all their columns. */
+  private static int endOfCommit(List<PutJob> group, int from) {
+    if (from == group.size() - 1) {
+      return group.size();
+    }
+    var size = new ConcatSize();
+    int end = from;
+    while (end < group.size()
+        && group.get(end).rows() instanceof PutRows.Few few
+        && size.fits(few.batch(), IngestLimits.GROUP_CELLS_MAX)) {
+      size.add(few.batch());
+      end++;
+    }
+    return Math.max(from + 1, end);
+  }
+
+  private void commitTogether(List<PutJob> group) {
     List<PutJob> open = group;
     try {
       for (int attempt = 0; attempt < IngestLimits.ATTEMPTS_MAX && !open.isEmpty(); attempt++) {
@@ -87,13 +120,25 @@ final class PutCommit {
               ApiException.Reason.OVERLOADED,
               "other commits to the same days kept coming between; nothing was stored, try again"));
     } catch (RuntimeException e) {
-      fail(open, e);
+      if (open.size() > 1 && isLocal(e)) {
+        open.stream().filter(job -> !job.done().isDone()).forEach(job -> commit(List.of(job)));
+      } else {
+        fail(open, e);
+      }
     } catch (Error e) {
       fail(open, new IllegalStateException("the commit failed: " + e, e));
       throw e;
     } finally {
       group.forEach(job -> job.rows().close());
     }
+  }
+
+  /** Whether only some puts of a group may have caused a failure, by the stored rows they need. */
+  private static boolean isLocal(RuntimeException failure) {
+    return failure instanceof CellLimitException
+        || (failure instanceof StoreException store
+            && (store.reason() == StoreException.Reason.NOT_FOUND
+                || store.reason() == StoreException.Reason.CORRUPT));
   }
 
   /** The refusal of whatever needs room while there is none. */

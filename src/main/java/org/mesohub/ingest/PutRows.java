@@ -9,7 +9,6 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.FoundRows;
-import org.mesohub.segment.Merge;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
@@ -113,7 +112,7 @@ sealed interface PutRows extends AutoCloseable {
    */
   default VersionCursor windows(Origin origin) {
     if (this instanceof Spilled spilled) {
-      return new Windows(new Merge(spilled.runs.stream().map(SpillRun::open).toList()), origin);
+      return new Windows(SpillRun.merge(spilled.runs), origin);
     }
     if (this instanceof Stamped) {
       throw new IllegalStateException("stamped rows have origins of their own");

@@ -9,12 +9,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.segment.Batches;
+import org.mesohub.segment.BlockPieces;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkEncoder;
+import org.mesohub.segment.Merge;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
@@ -37,8 +43,9 @@ record SpillRun(Path file, long rows) {
       try (var out =
           new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file), 1 << 16))) {
         var encoder = new ChunkEncoder(chunk -> append(out, chunk.bytes()));
+        ChunkBudget budget = ChunkBudget.spilled();
         for (VersionBatch batch = sorted.next(); batch != null; batch = sorted.next()) {
-          encoder.add(batch);
+          add(batch, encoder, budget);
           rows += batch.rows().rows();
         }
         encoder.finish();
@@ -52,6 +59,20 @@ record SpillRun(Path file, long rows) {
       sorted.close();
       if (begun != null && !whole) {
         begun.toFile().delete(); // as good as it gets: the folder is emptied at the next start
+      }
+    }
+  }
+
+  private static void add(VersionBatch batch, ChunkEncoder encoder, ChunkBudget budget) {
+    int rows = batch.rows().rows();
+    int from = 0;
+    while (from < rows) {
+      int to = budget.charge(batch.rows(), from, rows);
+      encoder.add(Batches.slice(batch, from, to));
+      from = to;
+      if (budget.isSpent()) {
+        encoder.finish();
+        budget.reset();
       }
     }
   }
@@ -70,10 +91,20 @@ record SpillRun(Path file, long rows) {
     file.toFile().delete();
   }
 
-  /** Reads the run, a block at a time. */
-  VersionCursor open() {
+  /** Merges some runs, at most {@link ChunkLimits#FAN_IN_MAX}. */
+  static VersionCursor merge(List<SpillRun> runs) {
+    return new Merge(runs.stream().map(run -> run.open(runs.size())).toList());
+  }
+
+  /**
+   * Reads the run, a block or a piece of one at a time.
+   *
+   * @param inputs how many runs are read at once
+   */
+  private VersionCursor open(int inputs) {
     try {
       return new Reader(
+          inputs,
           new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16)));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the temporary run " + file, e);
@@ -84,13 +115,21 @@ record SpillRun(Path file, long rows) {
     private final DataInputStream in;
     private @Nullable Chunk chunk;
     private int block;
+    private final int inputs;
 
-    Reader(DataInputStream in) {
+    /** The rest of a block that is too wide for one batch. */
+    private Iterator<VersionBatch> pieces = Collections.emptyIterator();
+
+    Reader(int inputs, DataInputStream in) {
+      this.inputs = inputs;
       this.in = in;
     }
 
     @Override
     public @Nullable VersionBatch next() {
+      if (pieces.hasNext()) {
+        return pieces.next();
+      }
       Chunk current = chunk;
       if (current == null || block == current.blocks()) {
         current = read();
@@ -100,7 +139,23 @@ record SpillRun(Path file, long rows) {
           return null;
         }
       }
-      return blockOf(current, block++);
+      Chunk.Block next = current.block(block);
+      if (BlockPieces.isUnnecessary(next, next.rows(), current.columns().size(), inputs)) {
+        return blockOf(current, block++);
+      }
+      pieces = piecesOf(current, current.block(block++));
+      return pieces.next();
+    }
+
+    private Iterator<VersionBatch> piecesOf(Chunk of, Chunk.Block wide) {
+      var keys =
+          new VersionBatch(
+              new ObservationBatch(
+                  wide.rows(), of.stations(), wide.station(), wide.timeMicros(), List.of()),
+              of.origins(),
+              wide.origin());
+      return new BlockPieces(
+          wide, IntStream.range(0, of.columns().size()).toArray(), null, keys, inputs);
     }
 
     private @Nullable Chunk read() {

@@ -3,6 +3,7 @@ package org.mesohub.ingest;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.ConcatSize;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
@@ -17,8 +18,14 @@ final class Windows implements VersionCursor {
   /** Rows of a window, at least, but for the last. */
   private static final int ROWS_MIN = 32_768;
 
+  /** Cells of a window that is not narrow, unless its first batch has more. */
+  private static final int CELLS_MAX = 1 << 19;
+
   private final VersionCursor merged;
   private final Origin origin;
+
+  /** The batch that did not fit into the last window. */
+  private @Nullable VersionBatch carried;
 
   Windows(VersionCursor merged, Origin origin) {
     this.merged = merged;
@@ -28,15 +35,21 @@ final class Windows implements VersionCursor {
   @Override
   public @Nullable VersionBatch next() {
     List<ObservationBatch> parts = new ArrayList<>();
-    int rows = 0;
-    while (rows < ROWS_MIN) {
-      VersionBatch part = merged.next();
+    var size = new ConcatSize();
+    while (size.rows() < ROWS_MIN) {
+      VersionBatch part = carried == null ? merged.next() : carried;
+      carried = null;
       if (part == null) {
         break;
       }
+      if (!size.fits(part.rows(), CELLS_MAX)) {
+        carried = part;
+        break;
+      }
       parts.add(part.rows());
-      rows += part.rows().rows();
+      size.add(part.rows());
     }
+
     return parts.isEmpty() ? null : Sorter.sort(Sorter.concat(parts), origin).batch();
   }
 

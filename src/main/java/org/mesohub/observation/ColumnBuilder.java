@@ -15,6 +15,7 @@ public final class ColumnBuilder {
   private long[] longs = new long[0];
   private float[] floats = new float[0];
   private int[] ints = new int[0];
+  private long textBytes;
 
   public ColumnBuilder(Column column, int capacity) {
     this.column = column;
@@ -25,11 +26,14 @@ public final class ColumnBuilder {
     return column;
   }
 
-  /** Makes room for so many rows. */
+  /** Sets the capacity, in rows. */
   public void grow(int capacity) {
     int from = states.length;
+    if (capacity == from) {
+      return;
+    }
     states = Arrays.copyOf(states, capacity);
-    Arrays.fill(states, from, capacity, CellState.ABSENT);
+    Arrays.fill(states, Math.min(from, capacity), capacity, CellState.ABSENT);
     switch (column.kind()) {
       case DECIMAL -> longs = Arrays.copyOf(longs, capacity);
       case FLOAT32 -> floats = Arrays.copyOf(floats, capacity);
@@ -49,8 +53,43 @@ public final class ColumnBuilder {
   }
 
   public void text(int row, String value) {
-    ints[row] = dictionary.computeIfAbsent(value, v -> dictionary.size());
+    int known = dictionary.size();
+    int code = dictionary.computeIfAbsent(value, v -> dictionary.size());
+    textBytes += code == known ? CellLimits.TEXT_OVERHEAD_BYTES + value.length() : 0;
+    ints[row] = code;
     states[row] = 0;
+  }
+
+  /** Heap of the distinct texts so far, an estimate. */
+  public long textBytes() {
+    return textBytes;
+  }
+
+  /** Whether nothing is held: no text, and no cell up to and including a row. */
+  public boolean isEmptyThrough(int row) {
+    for (int i = Math.min(row, states.length - 1); i >= 0; i--) {
+      if (states[i] != CellState.ABSENT) {
+        return false;
+      }
+    }
+    return dictionary.isEmpty();
+  }
+
+  /** Sets a cell to the one that another builder of the same column has. */
+  public void copy(int row, ColumnBuilder source, int sourceRow) {
+    byte state = source.states[sourceRow];
+    if (state < 0) {
+      states[row] = state;
+      return;
+    }
+    ColumnVector cells = source.vector(sourceRow + 1);
+    if (cells instanceof ColumnVector.Decimals decimals) {
+      decimal(row, decimals.unscaled()[sourceRow], state);
+    } else if (cells instanceof ColumnVector.Floats values) {
+      float32(row, values.values()[sourceRow]);
+    } else if (cells instanceof ColumnVector.Texts texts) {
+      text(row, texts.dictionary()[texts.codes()[sourceRow]]);
+    }
   }
 
   public void missing(int row) {

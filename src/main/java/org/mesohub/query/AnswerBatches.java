@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -22,6 +23,11 @@ final class AnswerBatches {
   private static final int ROWS_FEW = 1_024;
 
   private AnswerBatches() {}
+
+  /** Most rows of a batch with this many columns. */
+  static int rowsMax(int columns) {
+    return CellLimits.batchRows(columns, ROWS_MAX);
+  }
 
   /** Projects hits into batches of 1 to {@link #ROWS_MAX} rows. */
   static List<AnswerBatch> of(List<Hits> hits, Projection projection) {
@@ -124,7 +130,7 @@ final class AnswerBatches {
 
   /** Per column its position in a header, -1 when it is not there. */
   static int[] positions(List<Column> columns, List<Column> header) {
-    return columns.stream().mapToInt(header::indexOf).toArray();
+    return columns.stream().mapToInt(ColumnList.of(header)::indexOf).toArray();
   }
 
   /** The same rows under other columns, of which some may be absent; see {@link #positions}. */

@@ -40,6 +40,7 @@ public final class AnswerMerge {
 
   private final Order order;
   private final List<Column> columns;
+  private final int rowsMax;
   private final VersionRank rank;
   private final List<MergeSource> sources = new ArrayList<>();
 
@@ -62,6 +63,7 @@ public final class AnswerMerge {
       int rivals) {
     this.order = order;
     this.columns = union(headers, variables);
+    this.rowsMax = AnswerBatches.rowsMax(columns.size());
     this.rank = new VersionRank(owned);
     for (List<Column> header : headers) {
       sources.add(new MergeSource(AnswerBatches.positions(columns, header), false));
@@ -146,7 +148,7 @@ public final class AnswerMerge {
       return untouched;
     }
     int picked = 0;
-    for (int first = first(); first >= 0 && picked < ROWS_MAX; first = first()) {
+    for (int first = first(); first >= 0 && picked < rowsMax; first = first()) {
       picked = pick(first, picked);
     }
     return picked == 0 ? null : build(picked);
@@ -160,7 +162,7 @@ public final class AnswerMerge {
     }
     MergeSource from = sources.get(first);
     int last = from.rows().rows() - 1;
-    if (from.rival || from.at > 0 || last >= ROWS_MAX) {
+    if (from.rival || from.at > 0 || last >= rowsMax) {
       return null;
     }
     for (int i = 0; i < sources.size(); i++) {
@@ -227,7 +229,7 @@ public final class AnswerMerge {
       advance(from, run);
       return picked;
     }
-    int count = Math.min(run, ROWS_MAX - picked);
+    int count = Math.min(run, rowsMax - picked);
     for (int i = 0; i < count; i++) {
       add(first, from.at + i, picked + i);
     }

@@ -61,7 +61,7 @@ final class BlockScan implements HitCursor {
         }
       } else if (scan.predicate().mayMatch(new BlockStats(open, first, next))) {
         var versions =
-            new SliceCursor(open, first, next, scan.columns(), null, scan.foldOfAnswer());
+            new SliceCursor(open, first, next, scan.columns(), null, scan.foldOfAnswer(), 1);
         repeated = new MergeScan(scan, new Merge(List.of(versions)));
       }
     }

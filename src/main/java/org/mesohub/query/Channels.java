@@ -3,8 +3,10 @@ package org.mesohub.query;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
@@ -41,10 +43,14 @@ public final class Channels {
   public Channels(List<Column> answer, List<Column> targets) {
     this.targets = List.copyOf(targets);
     this.sources = new int[targets.size()][];
+    var positions = new HashMap<Column, List<Integer>>();
+    for (int j = 0; j < answer.size(); j++) {
+      positions.computeIfAbsent(quantity(answer.get(j)), key -> new ArrayList<>(1)).add(j);
+    }
     for (int i = 0; i < sources.length; i++) {
       Column target = targets.get(i);
       var found = new ArrayList<Integer>();
-      for (int j = 0; j < answer.size(); j++) {
+      for (int j : positions.getOrDefault(quantity(target), List.of())) {
         if (feeds(answer.get(j), target)) {
           found.add(j);
         }
@@ -57,24 +63,32 @@ public final class Channels {
    * The quantities of an answer, in its order: columns as they would be in the dictionary's unit.
    */
   public static List<Column> quantities(List<Column> answer) {
-    var distinct = new LinkedHashSet<Column>();
-    for (Column column : answer) {
-      distinct.add(
-          new Column(
-              column.variable(),
-              column.level(),
-              column.sensor(),
-              column.intervalSeconds(),
-              "",
-              column.kind() == ValueKind.TEXT ? ValueKind.TEXT : ValueKind.DECIMAL));
-    }
-    return List.copyOf(distinct);
+    return List.copyOf(byQuantity(answer).keySet());
+  }
+
+  /** The {@link #quantities} of an answer, each with its columns. */
+  public static Map<Column, List<Column>> byQuantity(List<Column> answer) {
+    var columns = new LinkedHashMap<Column, List<Column>>();
+    answer.forEach(
+        column -> columns.computeIfAbsent(quantity(column), key -> new ArrayList<>(1)).add(column));
+    return columns;
+  }
+
+  private static Column quantity(Column column) {
+    return new Column(
+        column.variable(),
+        column.level(),
+        column.sensor(),
+        column.intervalSeconds(),
+        "",
+        column.kind() == ValueKind.TEXT ? ValueKind.TEXT : ValueKind.DECIMAL);
   }
 
   /**
    * A quantity of an answer in the unit wanted; in the first one that it is stored in where the
    * dictionary does not know it, or where none of its values can be converted.
    *
+   * @param answer columns of the answer; those of the quantity are enough
    * @param unit code of the unit wanted of a variable
    */
   public static Column inUnit(

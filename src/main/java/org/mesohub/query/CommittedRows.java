@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
+import org.mesohub.observation.ConcatSize;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -22,7 +23,7 @@ import org.mesohub.segment.VersionCursor;
  * may block on storage.
  */
 public final class CommittedRows implements AutoCloseable {
-  /** Batches have at least so many rows, but for the last, and at most a block more. */
+  /** Batches of narrow rows have at least so many, but for the last, and at most a block more. */
   public static final int ROWS_MIN = 24_576;
 
   /**
@@ -36,8 +37,14 @@ public final class CommittedRows implements AutoCloseable {
    */
   public record Span(long after, long upTo, Predicate<String> networks, String from, String to) {}
 
+  /** Cells of a batch that is not narrow. */
+  private static final int CELLS_MAX = 1 << 20;
+
   private final Span span;
   private final VersionCursor versions;
+
+  /** The rows that did not fit into the last batch. */
+  private @Nullable AnswerBatch carried;
 
   /** Opens no chunk before it is pulled. */
   public CommittedRows(QueryEngine engine, CatalogueState at, Day day, Span span) {
@@ -57,19 +64,31 @@ public final class CommittedRows implements AutoCloseable {
   /** The next rows, stamped; null at the end. */
   public @Nullable AnswerBatch next() {
     var parts = new ArrayList<AnswerBatch>();
-    int rows = 0;
-    while (rows < ROWS_MIN) {
-      VersionBatch batch = versions.next();
-      if (batch == null) {
+    var size = new ConcatSize();
+    while (size.rows() < ROWS_MIN) {
+      AnswerBatch part = carried == null ? nextWanted() : carried;
+      carried = null;
+      if (part == null) {
         break;
       }
-      AnswerBatch wanted = wanted(batch);
-      if (wanted != null) {
-        parts.add(wanted);
-        rows += wanted.rows().rows();
+      if (!size.fits(part.rows(), CELLS_MAX)) {
+        carried = part;
+        break;
       }
+      parts.add(part);
+      size.add(part.rows());
     }
     return parts.isEmpty() ? null : parts.size() == 1 ? parts.get(0) : AnswerBatches.concat(parts);
+  }
+
+  private @Nullable AnswerBatch nextWanted() {
+    for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
+      AnswerBatch wanted = wanted(batch);
+      if (wanted != null) {
+        return wanted;
+      }
+    }
+    return null;
   }
 
   private @Nullable AnswerBatch wanted(VersionBatch batch) {

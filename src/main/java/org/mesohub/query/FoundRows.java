@@ -28,6 +28,9 @@ public final class FoundRows {
   /** Rows of a put for which anything is kept, and rows that are kept for it. */
   private static final int ROWS_MAX = 1 << 16;
 
+  /** Cells that are kept for a put. */
+  private static final int CELLS_MAX = 1 << 21;
+
   /** Exactly what was stored of the put's keys at {@link #commit}, each once; null: not known. */
   private @Nullable List<FoldedBatch> known;
 
@@ -84,6 +87,7 @@ public final class FoundRows {
     private @Nullable List<FoldedBatch> kept;
 
     private long keptRows;
+    private long keptCells;
 
     Comparing(QueryEngine engine, CatalogueState at, ObservationBatch put) {
       this.engine = engine;
@@ -123,6 +127,10 @@ public final class FoundRows {
       if (kept != null) {
         kept = without(kept, keys);
         keptRows = kept.stream().mapToLong(batch -> batch.rows().rows()).sum();
+        keptCells =
+            kept.stream()
+                .mapToLong(batch -> (long) batch.rows().rows() * batch.rows().columns().size())
+                .sum();
       }
       return keeping(List.of(), engine.stored(at, new KeyFilter(keys), columns));
     }
@@ -136,7 +144,8 @@ public final class FoundRows {
           if (batch != null && kept != null) {
             kept.add(batch);
             keptRows += batch.rows().rows();
-            kept = keptRows <= ROWS_MAX ? kept : null;
+            keptCells += (long) batch.rows().rows() * batch.rows().columns().size();
+            kept = keptRows <= ROWS_MAX && keptCells <= CELLS_MAX ? kept : null;
           }
           return batch;
         }

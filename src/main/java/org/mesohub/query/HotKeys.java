@@ -36,6 +36,9 @@ public final class HotKeys {
   private static final int KEYS_MAX = 1_024;
   private static final int CELLS_MAX = 1 << 18;
 
+  /** Cells at which reading the hot keys is abandoned; they are read like others then. */
+  private static final int READ_CELLS_MAX = 1 << 21;
+
   private final QueryEngine engine;
   private final Consumer<RuntimeException> unreadable;
   private final int hotFrom;
@@ -126,11 +129,14 @@ public final class HotKeys {
     if (count == others.length) {
       return cold.apply(asked);
     }
+    boolean caughtUp = false;
     try {
-      catchUp(at, heated);
+      caughtUp = catchUp(at, heated);
     } catch (RuntimeException e) {
       // What cannot be read may be of other keys; if it is of these, this fails as well.
       unreadable.accept(e);
+    }
+    if (!caughtUp) {
       forget();
       corrections.clear();
       return cold.apply(asked);
@@ -148,7 +154,9 @@ public final class HotKeys {
         && !at.mayHaveDeleted(commit, hot.stream().map(key -> Day.of(key.timeMicros())));
   }
 
-  private void catchUp(CatalogueState at, SortedSet<RowKey> heated) {
+  /** Reads what has come since; false when that is too much to hold. */
+  private boolean catchUp(CatalogueState at, SortedSet<RowKey> heated) {
+    long cells = 0;
     Iterator<VersionBatch> before = versions.iterator();
     VersionCursor kept = () -> before.hasNext() ? before.next() : null;
     var showing = new HistoryTrim(Long.MAX_VALUE, engine.rank());
@@ -159,6 +167,10 @@ public final class HotKeys {
             List.of(kept, engine.versions(at, hot, commit), engine.versions(at, heated, 0)))) {
       for (VersionBatch batch = all.next(); batch != null; batch = all.next()) {
         VersionBatch left = showing.apply(batch);
+        cells += (long) left.rows().rows() * left.rows().columns().size();
+        if (cells > READ_CELLS_MAX) {
+          return false;
+        }
         after.add(
             new VersionBatch(Batches.withOwnStations(left.rows()), left.origins(), left.origin()));
       }
@@ -167,6 +179,7 @@ public final class HotKeys {
     commit = at.commit();
     hot.addAll(heated);
     corrections.keySet().removeAll(heated);
+    return true;
   }
 
   private FoldedBatch folded(VersionBatch batch, ObservationBatch asked) {

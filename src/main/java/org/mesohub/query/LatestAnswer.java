@@ -1,33 +1,49 @@
 package org.mesohub.query;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 
 /**
  * One row per station, in order of the stations: found when first pulled, as the order is known
- * only then.
+ * only then. Wide rows are read in pages of stations.
  */
 final class LatestAnswer implements Answer {
+  /** Cells of the rows that are sorted at once, unless they are narrow. */
+  private static final int PAGE_CELLS_MAX = 1 << 20;
+
   private final AnswerHeader header;
   private final AnswerSources sources;
-  private final Supplier<Pipeline<AnswerBatch>> rows;
-  private final Deque<AnswerBatch> ready = new ArrayDeque<>();
-  private boolean collected;
+  private final Supplier<NavigableMap<StationKey, Long>> keys;
+  private final Function<NavigableMap<StationKey, Long>, Pipeline<AnswerBatch>> rows;
+
+  /** Keys whose rows are not read yet; null before the first pull. */
+  private @Nullable NavigableMap<StationKey, Long> left;
+
+  private @Nullable AnswerSlices slices;
   private volatile boolean closed;
 
   /**
-   * @param rows finds the rows and gives them in key order
+   * @param keys finds the time of the latest row of each station
+   * @param rows gives the rows of some of these keys in key order
    */
-  LatestAnswer(AnswerHeader header, AnswerSources sources, Supplier<Pipeline<AnswerBatch>> rows) {
+  LatestAnswer(
+      AnswerHeader header,
+      AnswerSources sources,
+      Supplier<NavigableMap<StationKey, Long>> keys,
+      Function<NavigableMap<StationKey, Long>, Pipeline<AnswerBatch>> rows) {
+    this.keys = keys;
     this.header = header;
     this.sources = sources;
     this.rows = rows;
@@ -45,34 +61,56 @@ final class LatestAnswer implements Answer {
 
   @Override
   public @Nullable AnswerBatch next() {
-    if (!collected) {
-      collected = true;
-      collect();
+    NavigableMap<StationKey, Long> pending = left == null ? keys.get() : left;
+    left = pending;
+    while (!closed) {
+      AnswerBatch batch = slices == null ? null : slices.next();
+      if (batch != null) {
+        return batch;
+      }
+      slices = null;
+      if (pending.isEmpty()) {
+        return null;
+      }
+      slices = collect(takePage(pending));
     }
-    if (closed) {
-      ready.clear();
-      throw new CancellationException("the answer was closed");
-    }
-    return ready.poll();
+    slices = null;
+    throw new CancellationException("the answer was closed");
   }
 
-  private void collect() {
+  /** Removes the first stations, as many as a page holds, and returns them. */
+  private NavigableMap<StationKey, Long> takePage(NavigableMap<StationKey, Long> pending) {
+    int columns = header.columns().size();
+    int size =
+        columns <= CellLimits.NARROW_COLUMNS_MAX
+            ? pending.size()
+            : Math.max(1, PAGE_CELLS_MAX / columns);
+    if (size >= pending.size()) {
+      var all = new TreeMap<>(pending);
+      pending.clear();
+      return all;
+    }
+    var page = new TreeMap<StationKey, Long>();
+    while (page.size() < size) {
+      Map.Entry<StationKey, Long> first = pending.pollFirstEntry();
+      page.put(first.getKey(), first.getValue());
+    }
+    return page;
+  }
+
+  private @Nullable AnswerSlices collect(NavigableMap<StationKey, Long> page) {
     List<AnswerBatch> batches = new ArrayList<>();
-    try (Pipeline<AnswerBatch> pipeline = rows.get()) {
+    try (Pipeline<AnswerBatch> pipeline = rows.apply(page)) {
       AnswerBatch batch;
       while (!closed && (batch = pipeline.next()) != null) {
         batches.add(batch);
       }
     }
     if (batches.isEmpty() || closed) {
-      return;
+      return null;
     }
     AnswerBatch joined = AnswerBatches.concat(batches);
-    AnswerBatch sorted = isSorted(joined.rows()) ? joined : sort(joined);
-    int rows = sorted.rows().rows();
-    for (int from = 0; from < rows; from += AnswerBatches.ROWS_MAX) {
-      ready.add(AnswerBatches.slice(sorted, from, Math.min(rows, from + AnswerBatches.ROWS_MAX)));
-    }
+    return new AnswerSlices(isSorted(joined.rows()) ? joined : sort(joined));
   }
 
   /** Whether stations ascend from row to row, as they do when all rows are of one day. */

@@ -3,6 +3,8 @@ package org.mesohub.query;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 
@@ -12,6 +14,13 @@ import org.mesohub.observation.ObservationBatch;
 public final class LatestFold {
   /** Rows held beyond those that are needed, before these are picked out. */
   private static final int SURPLUS_MAX = 1 << 16;
+
+  /**
+   * Cells held beyond those that are needed, and cells that may be needed, unless rows are narrow.
+   */
+  private static final int SURPLUS_CELLS_MAX = 1 << 20;
+
+  private static final long CELLS_MAX = Math.max(1 << 22, Runtime.getRuntime().maxMemory() / 128);
 
   private final List<Column> columns;
   private final List<AnswerBatch> held = new ArrayList<>();
@@ -34,8 +43,18 @@ public final class LatestFold {
     AnswerBatch last = AnswerBatches.gather(batch, lastOfStations(batch.rows()));
     held.add(AnswerBatches.align(last, columns, AnswerBatches.positions(columns, header)));
     rows += last.rows().rows();
-    if (rows - needed > SURPLUS_MAX) {
+    boolean wide = columns.size() > CellLimits.NARROW_COLUMNS_MAX;
+    if (rows - needed > (wide ? SURPLUS_CELLS_MAX / columns.size() : SURPLUS_MAX)) {
       pick();
+    }
+    if (wide && (long) needed * columns.size() > CELLS_MAX) {
+      throw InvalidQueryException.tooLarge(
+          String.format(
+              Locale.ROOT,
+              "the latest rows of another cluster are at least %,d stations by %,d columns, and this node has memory for %,d cells; name the variables, or select fewer stations",
+              needed,
+              columns.size(),
+              CELLS_MAX));
     }
   }
 
@@ -66,11 +85,12 @@ public final class LatestFold {
     var batches = new ArrayList<AnswerBatch>();
     if (rows > 0) {
       pick();
-      for (int from = 0; from < rows; from += AnswerBatches.ROWS_MAX) {
-        int to = Math.min(rows, from + AnswerBatches.ROWS_MAX);
-        batches.add(AnswerBatches.slice(held.get(0), from, to));
+      var slices = new AnswerSlices(held.get(0));
+      for (AnswerBatch slice = slices.next(); slice != null; slice = slices.next()) {
+        batches.add(slice);
       }
     }
+
     return batches;
   }
 }

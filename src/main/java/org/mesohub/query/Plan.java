@@ -1,8 +1,10 @@
 package org.mesohub.query;
 
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.QuantityIndex;
 
 /**
  * What is to be read for a query, known before any chunk is read.
@@ -11,10 +13,6 @@ import org.mesohub.observation.Column;
  * @param columns columns of all slices: MesoWest's in their order, then the others ascending
  */
 record Plan(List<Unit> units, List<Column> columns) {
-  /** Columns without which versions of some others cannot be folded. */
-  List<Column> superseding(Collection<Column> some) {
-    return columns.stream().filter(column -> some.stream().anyMatch(column::supersedes)).toList();
-  }
 
   /** What some columns are compared with: those of them that exist, and what supersedes them. */
   List<Column> counterparts(Collection<Column> some) {
@@ -23,8 +21,13 @@ record Plan(List<Unit> units, List<Column> columns) {
 
   /** The same among any columns. */
   static List<Column> counterparts(List<Column> columns, Collection<Column> some) {
-    return columns.stream()
-        .filter(column -> some.contains(column) || some.stream().anyMatch(column::supersedes))
-        .toList();
+    var index = new QuantityIndex(columns);
+    var found = new BitSet(columns.size());
+    for (Column column : some) {
+      for (int position : index.counterparts(column)) {
+        found.set(position);
+      }
+    }
+    return ColumnList.of(found.stream().mapToObj(columns::get).toList());
   }
 }

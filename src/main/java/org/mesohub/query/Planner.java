@@ -9,10 +9,10 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeSet;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
@@ -29,6 +29,10 @@ import org.mesohub.segment.ChunkSummary;
  * by other days.
  */
 final class Planner {
+  /** Distinct columns in the chunks of a plan; each takes some 300 bytes until the plan is done. */
+  private static final long COLUMNS_MAX =
+      Math.max(1 << 18, Runtime.getRuntime().maxMemory() / 1_024);
+
   private final ChunkSource source;
 
   Planner(ChunkSource source) {
@@ -126,6 +130,7 @@ final class Planner {
   private Plan assemble(Map<RunRef, BitSet> listedBy, List<Integer> days, KeyScope scope) {
     prefetchManifests(listedBy.keySet());
     var slices = new ArrayList<Slice>();
+    var columns = new ColumnUnion();
     int order = 0;
     for (RunRef ref : inCommitOrder(listedBy.keySet())) {
       BitSet listed = listedBy.getOrDefault(ref, new BitSet());
@@ -133,12 +138,16 @@ final class Planner {
       for (Part part : parts(ref)) {
         runsOfRef = Math.max(runsOfRef, part.run() + 1);
         if (scope.mayMatch(part.summary(), scope.range())) {
+          int before = slices.size();
           slice(part, order + part.run(), listed, days, scope, slices);
+          if (slices.size() > before) {
+            columns.add(part.summary().columns());
+          }
         }
       }
       order += runsOfRef;
     }
-    return new Plan(Unit.split(slices), columns(slices));
+    return new Plan(Unit.split(slices), columns.ordered());
   }
 
   /** Cuts a part into slices of catalogue days that list it, consecutive in the catalogue. */
@@ -218,21 +227,37 @@ final class Planner {
   }
 
   private static List<Column> columns(List<Slice> slices) {
-    var all = new TreeSet<Column>();
-    var seen = Collections.newSetFromMap(new IdentityHashMap<List<Column>, Boolean>());
-    for (Slice slice : slices) {
-      List<Column> columns = slice.part().summary().columns();
-      if (seen.add(columns)) {
-        all.addAll(columns);
+    var columns = new ColumnUnion();
+    slices.forEach(slice -> columns.add(slice.part().summary().columns()));
+    return columns.ordered();
+  }
+
+  /** The columns of a plan, collected while its manifests are read. */
+  private static final class ColumnUnion {
+    private final Set<Column> all = new HashSet<>();
+    private final Set<List<Column>> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    void add(List<Column> columns) {
+      if (seen.add(columns) && all.addAll(columns) && all.size() > COLUMNS_MAX) {
+        throw InvalidQueryException.tooLarge(
+            String.format(
+                Locale.ROOT,
+                "the selected days hold at least %,d distinct columns, and this node has memory for %,d; select fewer days, networks or stations",
+                all.size(),
+                COLUMNS_MAX));
       }
     }
-    var ordered = new ArrayList<Column>();
-    for (Column column : VariableDictionary.mesowest()) {
-      if (all.remove(column)) {
-        ordered.add(column);
+
+    /** MesoWest's columns in their order, then the others ascending. */
+    List<Column> ordered() {
+      var ordered = new ArrayList<Column>();
+      for (Column column : VariableDictionary.mesowest()) {
+        if (all.remove(column)) {
+          ordered.add(column);
+        }
       }
+      all.stream().sorted().forEach(ordered::add);
+      return ColumnList.of(ordered);
     }
-    ordered.addAll(all);
-    return List.copyOf(ordered);
   }
 }

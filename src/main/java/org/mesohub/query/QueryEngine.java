@@ -1,6 +1,5 @@
 package org.mesohub.query;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -90,7 +89,11 @@ public final class QueryEngine {
     Plan plan = planner.plan(at, scope);
     Predicate predicate = predicate(at, query.selection(), plan);
     planner.demandKnown(at, query.variables(), plan);
-    Projection projection = Projection.of(query, plan.columns());
+    // A single row is bounded by the plan; it is how callers list the columns of a selection.
+    Projection projection =
+        query.limit() == 1
+            ? Projection.of(query, plan.columns())
+            : ResultColumns.projection(query, plan, scope, chunks);
     Scan scan =
         query.history() && at.floor() > 0
             ? history(at, scope, predicate, plan, commit)
@@ -152,20 +155,18 @@ public final class QueryEngine {
     Plan plan = planner.plan(at, scope);
     Predicate predicate = predicate(at, selection, plan);
     planner.demandKnown(at, query.variables(), plan);
-    Projection projection = Projection.of(query, plan.columns());
+    Projection projection = ResultColumns.projection(query, plan, scope, chunks);
     boolean keeps = keeps(plan, scope, projection.stored().size());
     Scan keys = scan(at, scope, plan, predicate, Set.of(), at.commit(), false, keeps);
     var sources = new AnswerSources();
     return new LatestAnswer(
         new AnswerHeader(at.commit(), projection.columns()),
         sources,
-        () -> {
-          var latest =
-              predicate.isTrue()
-                  ? new LatestKeys(keys).find(plan)
-                  : new LatestScan(keys, stationsWanted(selection)).find(plan);
-          return rows(at, latest, projection, keeps, sources, query.stamped());
-        });
+        () ->
+            predicate.isTrue()
+                ? new LatestKeys(keys).find(plan)
+                : new LatestScan(keys, stationsWanted(selection)).find(plan),
+        page -> rows(at, page, projection, keeps, sources, query.stamped()));
   }
 
   /** The rows of some keys that are known to match. */
@@ -322,7 +323,7 @@ public final class QueryEngine {
       boolean keeps) {
     var columns = new LinkedHashSet<>(predicate.columns());
     columns.addAll(returned);
-    columns.addAll(plan.superseding(columns));
+    columns.addAll(plan.counterparts(columns));
     // The newest state needs no look at commits: the catalogue lists no run of a later one.
     long asOf = commit == at.commit() ? Long.MAX_VALUE : commit;
     Existence existence = Existence.of(asOf, at.tombstones(), scope);
@@ -335,7 +336,7 @@ public final class QueryEngine {
         existence,
         fold,
         trim,
-        new ArrayList<>(columns),
+        ColumnList.of(columns),
         history,
         false,
         keeps,

@@ -1,5 +1,6 @@
 package org.mesohub.query;
 
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /** The answer of a range query: what its pipeline gives, up to the limit. */
@@ -7,7 +8,9 @@ final class ScanAnswer implements Answer {
   private final AnswerHeader header;
   private final AnswerSources sources;
   private final Pipeline<AnswerBatch> pipeline;
+  private volatile boolean closed;
   private long left;
+  private @Nullable AnswerSlices slices;
 
   /**
    * @param limit most rows, 0 for no limit
@@ -35,7 +38,7 @@ final class ScanAnswer implements Answer {
     if (left == 0) {
       return null;
     }
-    AnswerBatch batch = pipeline.next();
+    AnswerBatch batch = nextSlice();
     if (batch == null) {
       return null;
     }
@@ -46,8 +49,23 @@ final class ScanAnswer implements Answer {
     return batch;
   }
 
+  private @Nullable AnswerBatch nextSlice() {
+    if (closed) {
+      throw new CancellationException("the answer was closed");
+    }
+    AnswerBatch slice = slices == null ? null : slices.next();
+    if (slice != null) {
+      return slice;
+    }
+    slices = null;
+    AnswerBatch whole = pipeline.next();
+    slices = whole == null ? null : new AnswerSlices(whole);
+    return slices == null ? null : slices.next();
+  }
+
   @Override
   public void close() {
+    closed = true;
     pipeline.close();
   }
 }

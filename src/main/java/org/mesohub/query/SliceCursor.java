@@ -3,13 +3,18 @@ package org.mesohub.query;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.segment.Batches;
+import org.mesohub.segment.BlockPieces;
 import org.mesohub.segment.Fold;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
@@ -40,6 +45,16 @@ final class SliceCursor implements VersionCursor {
   private final int @Nullable [] wanted;
 
   private final List<StationKey> stations;
+
+  /** Cursors that are merged with this one, itself included. */
+  private final int inputs;
+
+  /** Positions in the chunk of the columns to decode; null when these are narrow. */
+  private final int @Nullable [] wide;
+
+  /** The rest of a block that is too wide for one batch. */
+  private Iterator<VersionBatch> pieces = Collections.emptyIterator();
+
   private int next;
   private boolean begun;
 
@@ -49,10 +64,20 @@ final class SliceCursor implements VersionCursor {
       int toBlock,
       List<Column> columns,
       @Nullable SliceFilter filter,
-      @Nullable Fold fold) {
+      @Nullable Fold fold,
+      int inputs) {
+    this.inputs = inputs;
     this.fold = slice.slice().part().summary().singleVersions() ? null : fold;
     this.slice = slice;
-    this.columns = columns;
+    List<Column> stored = slice.chunk().columns();
+    if (columns.size() <= CellLimits.NARROW_COLUMNS_MAX) {
+      this.wide = null;
+      this.columns = columns;
+    } else {
+      this.wide =
+          IntStream.range(0, stored.size()).filter(c -> columns.contains(stored.get(c))).toArray();
+      this.columns = Arrays.stream(wide).mapToObj(stored::get).toList();
+    }
     this.filter = filter;
     this.next = fromBlock;
     this.end = toBlock;
@@ -70,7 +95,7 @@ final class SliceCursor implements VersionCursor {
 
   @Override
   public @Nullable VersionBatch next() {
-    while (next < end) {
+    while (!pieces.hasNext() && next < end) {
       int block = next++;
       boolean mayKeep = filter == null || filter.mayKeep(slice, block);
       BlockRows rows = mayKeep ? slice.rows(block) : null;
@@ -82,16 +107,35 @@ final class SliceCursor implements VersionCursor {
       }
       int[] picks = rows.picks();
       if (picks == null || picks.length > 0) {
-        VersionBatch batch = batch(rows, picks);
-        return fold == null ? batch : fold.withoutHidden(batch);
+        pieces = pieces(rows, picks);
       }
     }
-    return null;
+    if (!pieces.hasNext()) {
+      return null;
+    }
+    VersionBatch batch = pieces.next();
+    if (!pieces.hasNext()) {
+      pieces = Collections.emptyIterator();
+    }
+    return fold == null ? batch : fold.withoutHidden(batch);
   }
 
-  private VersionBatch batch(BlockRows rows, int @Nullable [] picks) {
+  /** Whether {@link #next} is known to have nothing more. */
+  boolean isDone() {
+    return next >= end && !pieces.hasNext();
+  }
+
+  private Iterator<VersionBatch> pieces(BlockRows rows, int @Nullable [] picks) {
+    int count = picks == null ? rows.rows() : picks.length;
+    return wide == null || BlockPieces.isUnnecessary(rows.block(), count, wide.length, inputs)
+        ? List.of(batch(rows, picks, columns)).iterator()
+        : new BlockPieces(rows.block(), wide, picks, batch(rows, picks, List.of()), inputs);
+  }
+
+  private VersionBatch batch(BlockRows rows, int @Nullable [] picks, List<Column> decoded) {
+
     var vectors = new ArrayList<ColumnVector>();
-    for (Column column : columns) {
+    for (Column column : decoded) {
       ColumnVector vector = rows.column(column, picks);
       if (vector != null) {
         vectors.add(vector);

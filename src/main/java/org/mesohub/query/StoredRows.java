@@ -46,6 +46,9 @@ final class StoredRows {
   }
 
   private static Work whole(Slice slice, Scan scan) {
+    if (Work.isWide(slice, scan)) {
+      return Work.pulled(new Unit(List.of(slice)), scan);
+    }
     List<ChunkId> chunk =
         slice.part().inline() == null ? List.of(slice.part().summary().id()) : List.of();
     return new Work(() -> new BlockScan(scan, slice, 0, Integer.MAX_VALUE), true, chunk);

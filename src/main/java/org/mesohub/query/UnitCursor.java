@@ -2,6 +2,7 @@ package org.mesohub.query;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
@@ -22,7 +23,7 @@ final class UnitCursor {
 
   /** All versions, for rewriting. */
   static VersionCursor of(Unit unit, Opener open, List<Column> columns) {
-    return of(unit, slice -> cursor(open.open(slice), columns, null, null));
+    return of(unit, (slice, inputs) -> cursor(open.open(slice), columns, null, null, inputs));
   }
 
   /**
@@ -32,10 +33,10 @@ final class UnitCursor {
     boolean filters = !scan.predicate().isTrue() && !scan.history();
     return of(
         unit,
-        slice -> {
+        (slice, inputs) -> {
           OpenSlice open = scan.open(slice);
           SliceFilter filter = filters && open != null ? SliceFilter.of(open, unit, scan) : null;
-          return cursor(open, scan.columns(), filter, scan.foldOfAnswer());
+          return cursor(open, scan.columns(), filter, scan.foldOfAnswer(), inputs);
         });
   }
 
@@ -43,16 +44,19 @@ final class UnitCursor {
       @Nullable OpenSlice slice,
       List<Column> columns,
       @Nullable SliceFilter filter,
-      @Nullable Fold fold) {
+      @Nullable Fold fold,
+      int inputs) {
     return slice == null || slice.isEmpty()
         ? null
-        : new SliceCursor(slice, 0, slice.chunk().blocks(), columns, filter, fold);
+        : new SliceCursor(slice, 0, slice.chunk().blocks(), columns, filter, fold, inputs);
   }
 
-  private static VersionCursor of(Unit unit, Function<Slice, @Nullable SliceCursor> open) {
+  private static VersionCursor of(
+      Unit unit, BiFunction<Slice, Integer, @Nullable SliceCursor> open) {
+    List<List<Slice>> inputs = unit.runs();
     List<VersionCursor> runs = new ArrayList<>();
-    for (List<Slice> slices : unit.runs()) {
-      runs.add(new RunCursor(slices, open));
+    for (List<Slice> slices : inputs) {
+      runs.add(new RunCursor(slices, slice -> open.apply(slice, inputs.size())));
     }
     while (runs.size() > ChunkLimits.FAN_IN_MAX) {
       runs = inGroups(runs);
@@ -87,6 +91,8 @@ final class UnitCursor {
         if (current != null) {
           VersionBatch batch = current.next();
           if (batch != null) {
+            // Releases the chunk early: a merge may have hundreds of small runs open.
+            current = current.isDone() ? null : current;
             return batch;
           }
           current = null;

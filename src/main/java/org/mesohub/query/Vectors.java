@@ -7,40 +7,17 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.segment.TextUnion;
 
 /** Operations on whole columns. */
 final class Vectors {
-  /** Rows up to which absent columns share their arrays. */
-  private static final int SHARED_ROWS = 8_192;
-
-  private static final byte[] ABSENT = absent(SHARED_ROWS);
-  private static final long[] LONGS = new long[SHARED_ROWS];
-  private static final float[] FLOATS = new float[SHARED_ROWS];
-  private static final int[] CODES = new int[SHARED_ROWS];
-
   private Vectors() {}
-
-  private static byte[] absent(int rows) {
-    var states = new byte[rows];
-    Arrays.fill(states, CellState.ABSENT);
-    return states;
-  }
 
   /** A column without any cell. */
   static ColumnVector absent(Column column, int rows) {
-    boolean shared = rows <= SHARED_ROWS;
-    byte[] states = shared ? ABSENT : absent(rows);
-    return switch (column.kind()) {
-      case DECIMAL ->
-          new ColumnVector.Decimals(column, rows, states, shared ? LONGS : new long[rows]);
-      case FLOAT32 ->
-          new ColumnVector.Floats(column, rows, states, shared ? FLOATS : new float[rows]);
-      case TEXT ->
-          new ColumnVector.Texts(
-              column, rows, states, shared ? CODES : new int[rows], new String[0]);
-    };
+    return EmptyVectors.absent(column, rows);
   }
 
   /**

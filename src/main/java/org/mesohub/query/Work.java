@@ -3,6 +3,7 @@ package org.mesohub.query;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkLimits;
 
@@ -34,12 +35,12 @@ record Work(Supplier<HitCursor> cursor, boolean independent, List<ChunkId> chunk
   }
 
   static void addUnit(Unit unit, Scan scan, List<Work> into) {
-    if (!unit.isSolo()) {
-      into.add(
-          new Work(() -> new MergeScan(scan, UnitCursor.of(unit, scan)), false, firstChunks(unit)));
+    Slice slice = unit.slices().get(0);
+    if (!unit.isSolo() || isWide(slice, scan)) {
+      into.add(pulled(unit, scan));
       return;
     }
-    Slice slice = unit.slices().get(0);
+
     int blocks = blocks(scan.scope().share(slice));
     int rowsEach = blocks * ChunkLimits.BLOCK_ROWS;
     int pieces = (slice.part().summary().rows() + rowsEach - 1) / rowsEach;
@@ -52,6 +53,29 @@ record Work(Supplier<HitCursor> cursor, boolean independent, List<ChunkId> chunk
               true,
               piece == 0 ? firstChunks(unit) : List.of()));
     }
+  }
+
+  /** Whether a scan decodes so many columns of a slice that its blocks are not computed ahead. */
+  static boolean isWide(Slice slice, Scan scan) {
+    return width(slice, scan) > CellLimits.NARROW_COLUMNS_MAX;
+  }
+
+  private static int width(Slice slice, Scan scan) {
+    return Math.min(scan.columns().size(), slice.part().summary().columns().size());
+  }
+
+  /** A unit as one piece of work that holds a block of each run, or a part of one, at a time. */
+  static Work pulled(Unit unit, Scan scan) {
+    Slice slice = unit.slices().get(0);
+    boolean byBlocks =
+        unit.isSolo() && width(slice, scan) <= CellLimits.BATCH_CELLS_MAX / ChunkLimits.BLOCK_ROWS;
+    return new Work(
+        () ->
+            byBlocks
+                ? new BlockScan(scan, slice, 0, Integer.MAX_VALUE)
+                : new MergeScan(scan, UnitCursor.of(unit, scan)),
+        false,
+        firstChunks(unit));
   }
 
   private static int blocks(double share) {

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.ObservationBatch;
 
 /**
@@ -113,9 +114,12 @@ public final class Batches {
 
   /** The versions without columns that have no cell. */
   static VersionBatch withoutEmptyColumns(VersionBatch batch) {
-    List<ColumnVector> telling =
-        batch.rows().columns().stream().filter(Batches::saysAnything).toList();
-    return new VersionBatch(withColumns(batch.rows(), telling), batch.origins(), batch.origin());
+    return new VersionBatch(withoutEmptyColumns(batch.rows()), batch.origins(), batch.origin());
+  }
+
+  /** The rows without columns in which every cell is absent. */
+  public static ObservationBatch withoutEmptyColumns(ObservationBatch batch) {
+    return withColumns(batch, batch.columns().stream().filter(Batches::saysAnything).toList());
   }
 
   /** Whether two batches have the same keys in the same order, and cells spelled the same. */
@@ -155,8 +159,10 @@ public final class Batches {
 
   /** Whether a column has a cell that is not absent. */
   static boolean saysAnything(ColumnVector vector) {
-    for (byte state : vector.states()) {
-      if (state != CellState.ABSENT) {
+    byte[] states = vector.states();
+    int size = EmptyVectors.isSharedAbsent(vector) ? 0 : vector.size();
+    for (int row = 0; row < size; row++) {
+      if (states[row] != CellState.ABSENT) {
         return true;
       }
     }
@@ -179,7 +185,15 @@ public final class Batches {
         batch.rows(), batch.stations(), batch.station(), batch.timeMicros(), columns);
   }
 
+  /** A copy of the cells of some rows. */
+  public static ColumnVector gather(ColumnVector vector, int[] rows) {
+    return ColumnGather.gather(vector, rows, rows.length);
+  }
+
   private static ColumnVector slice(ColumnVector vector, int from, int to) {
+    if (EmptyVectors.isSharedAbsent(vector) || EmptyVectors.isSharedMissing(vector)) {
+      return EmptyVectors.of(vector.column(), to - from, vector.states()[0]);
+    }
     boolean shared = from == 0;
     int size = to - from;
     byte[] states = shared ? vector.states() : Arrays.copyOfRange(vector.states(), from, to);

@@ -18,6 +18,11 @@ public final class Chunk {
   /** Heap that a station of the dictionary takes, its key aside, which chunks share. */
   private static final int STATION_BYTES = 24;
 
+  /** Heap of the header's objects for a column, and for a column in one block. */
+  private static final int COLUMN_BYTES = 512;
+
+  private static final int BLOCK_COLUMN_BYTES = 17;
+
   private final byte[] bytes;
   private final ChunkHeader header;
   private final Block[] blocks;
@@ -58,8 +63,18 @@ public final class Chunk {
    * Heap that the chunk takes once it has been read, an estimate: its bytes, ids and code tables.
    */
   public int heapBytes() {
-    int tables = header.identities.size() * Math.min(TABLE_BYTES_MAX, 2 * header.rows);
-    return bytes.length + STATION_BYTES * header.stationCount + tables;
+    int columns = header.identities.size();
+    int perColumn =
+        columns > ChunkHeader.CACHED_COLUMNS_MAX
+            ? COLUMN_BYTES
+                + header.patternCount
+                + BLOCK_COLUMN_BYTES * header.blocks
+                + 2 * bytes.length / columns
+            : Math.min(TABLE_BYTES_MAX, 2 * header.rows);
+    return bytes.length
+        + STATION_BYTES * header.stationCount
+        + columns * perColumn
+        + header.textBytes;
   }
 
   /** Station dictionary, ascending. */

@@ -2,6 +2,7 @@ package org.mesohub.segment;
 
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellLimitException;
 
 /**
  * Cuts sorted row versions into chunks. Rows must come in key order over all calls. Not
@@ -51,7 +52,9 @@ public final class ChunkEncoder {
       source.take(from, from + slice);
       from += slice;
       boolean sliceFull = buffer.rows % SLICE_ROWS == 0;
-      if (buffer.rows == ChunkLimits.ROWS_MAX || sliceFull && buffer.cells >= CELLS_MAX) {
+      if (buffer.rows == ChunkLimits.ROWS_MAX
+          || buffer.columns.size() > ChunkLimits.COLUMNS_MAX
+          || sliceFull && buffer.cells >= CELLS_MAX) {
         finish();
         source.forget();
       }
@@ -74,7 +77,7 @@ public final class ChunkEncoder {
     }
     int rows = to - from;
     if (rows == 1) {
-      throw new IllegalArgumentException(
+      throw new CellLimitException(
           "one row of "
               + buffer.stations.get(buffer.station[from])
               + " needs more than a chunk of "

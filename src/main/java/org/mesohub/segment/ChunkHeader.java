@@ -2,6 +2,7 @@ package org.mesohub.segment;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 
 /** The decoded header of a chunk, but for its station dictionary, which is only located. */
@@ -17,6 +18,9 @@ final class ChunkHeader {
 
   /** Bytes of a varint that holds a part's size. */
   private static final int SIZE_MAX = 3;
+
+  /** Chunks with more columns do not keep their decoding tables, which take up to 64 KB each. */
+  static final int CACHED_COLUMNS_MAX = 128;
 
   final int rows;
   final int blockRows;
@@ -35,6 +39,10 @@ final class ChunkHeader {
   final NumberColumn patterns;
   final NumberColumn originColumn;
   final int patternCount;
+
+  /** Heap of the text dictionaries, an estimate. */
+  final int textBytes;
+
   final List<ColumnReader> columns;
   final List<Column> identities;
 
@@ -59,6 +67,7 @@ final class ChunkHeader {
     var lanes = HeaderLanes.Reader.of(from);
     ByteReader table = from.section(PatternWriter.TABLE_CELLS_MAX);
     ByteReader texts = from.section(TEXTS_MAX);
+    int textLength = texts.remaining();
     origins = readOrigins(lanes.meta());
     blockInfos = readBlocks(lanes.meta());
     runStations = SymbolTable.read(lanes);
@@ -77,9 +86,16 @@ final class ChunkHeader {
         throw ByteReader.corrupt("columns do not ascend");
       }
     }
+    if (count > CACHED_COLUMNS_MAX) {
+      columns.forEach(ColumnReader::disableCache);
+    }
     lanes.expectEnd();
     table.expectEnd();
     texts.expectEnd();
+    textBytes =
+        textLength
+            + CellLimits.TEXT_OVERHEAD_BYTES
+                * columns.stream().mapToInt(c -> c.texts().length).sum();
     boundKind = new byte[blocks * count];
     lower = new float[boundKind.length];
     upper = new float[boundKind.length];

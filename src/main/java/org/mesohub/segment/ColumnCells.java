@@ -54,8 +54,10 @@ final class ColumnCells {
    * Appends rows {@code [from, to)} of a vector; {@code shift} leads from its rows to the buffer's.
    */
   void append(ColumnVector vector, int from, int to, int shift) {
-    ensure(size + to - from);
     byte[] states = vector.states();
+    if (size + to - from > row.length) {
+      ensure(size + count(states, from, to));
+    }
     if (vector instanceof ColumnVector.Decimals decimals) {
       appendDecimals(states, decimals.unscaled(), from, to, shift);
     } else if (vector instanceof ColumnVector.Floats floats) {
@@ -83,6 +85,15 @@ final class ColumnCells {
         value[size++] = unscaled[i];
       }
     }
+  }
+
+  /** Cells that are not absent. */
+  private static int count(byte[] states, int from, int to) {
+    int count = 0;
+    for (int i = from; i < to; i++) {
+      count += states[i] == CellState.ABSENT ? 0 : 1;
+    }
+    return count;
   }
 
   private static boolean isNoneAbsent(byte[] states, int from, int to) {

@@ -1,7 +1,9 @@
 package org.mesohub.segment;
 
+import java.util.Arrays;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.EmptyVectors;
 
 /** Picks cells of a column into a new vector. */
 final class ColumnGather {
@@ -9,6 +11,13 @@ final class ColumnGather {
 
   /** Cell {@code i} is that of row {@code rows[i]}, or absent where this is negative. */
   static ColumnVector gather(ColumnVector vector, int[] rows, int count) {
+    if (EmptyVectors.isSharedAbsent(vector)) {
+      return EmptyVectors.absent(vector.column(), count);
+    }
+    if (EmptyVectors.isSharedMissing(vector)
+        && Arrays.stream(rows, 0, count).allMatch(row -> row >= 0)) {
+      return EmptyVectors.of(vector.column(), count, CellState.MISSING);
+    }
     byte[] states = states(vector.states(), rows, count);
     if (vector instanceof ColumnVector.Decimals decimals) {
       return new ColumnVector.Decimals(

@@ -30,6 +30,17 @@ record ColumnReader(
   /** Columns whose header proves that no number reaches this need no look at each. */
   private static final double SURELY_IN_RANGE = 0.99e18;
 
+  /** See {@link SymbolTable#disableCache}. */
+  void disableCache() {
+    numbers.disableCache();
+    if (states != null) {
+      states.disableCache();
+    }
+    if (scales != null) {
+      scales.disableCache();
+    }
+  }
+
   /** A block in which every cell is absent. */
   ColumnVector absent(int rows) {
     var all = new byte[rows];

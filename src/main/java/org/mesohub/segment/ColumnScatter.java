@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.ObservationBatch;
 
 /**
@@ -65,12 +66,24 @@ final class ColumnScatter {
   }
 
   private ColumnVector scatter(Column column, @Nullable ColumnVector[] vectors) {
+    if (isAbsent(vectors)) {
+      return EmptyVectors.absent(column, rows);
+    }
     byte[] states = states(vectors);
     return switch (column.kind()) {
       case DECIMAL -> new ColumnVector.Decimals(column, rows, states, longs(vectors));
       case FLOAT32 -> new ColumnVector.Floats(column, rows, states, floats(vectors));
       case TEXT -> texts(column, states, vectors);
     };
+  }
+
+  private static boolean isAbsent(@Nullable ColumnVector[] vectors) {
+    for (ColumnVector vector : vectors) {
+      if (vector != null && !EmptyVectors.isSharedAbsent(vector)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private byte[] states(@Nullable ColumnVector[] vectors) {

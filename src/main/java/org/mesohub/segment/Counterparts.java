@@ -7,6 +7,7 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.QuantityIndex;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 
@@ -22,14 +23,15 @@ final class Counterparts {
   Counterparts(List<ColumnVector> incoming, List<ColumnVector> columns) {
     this.incoming = incoming;
     this.same = new @Nullable ColumnVector[incoming.size()];
+    var index = QuantityIndex.of(columns);
     for (int c = 0; c < same.length; c++) {
       ColumnVector in = incoming.get(c);
       var convertible = new ArrayList<OtherUnit>(0);
-      for (ColumnVector vector : columns) {
+      for (int position : index.counterparts(in.column())) {
+        ColumnVector vector = columns.get(position);
         if (vector.column().equals(in.column())) {
           same[c] = vector;
-        } else if (in.column().kind() != ValueKind.TEXT
-            && vector.column().supersedes(in.column())) {
+        } else if (in.column().kind() != ValueKind.TEXT) {
           convertible.add(OtherUnit.of(in, vector));
         }
       }

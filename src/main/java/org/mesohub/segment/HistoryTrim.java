@@ -122,7 +122,7 @@ public final class HistoryTrim {
         continue;
       }
       if (hasBetter(telling, better, row)) {
-        left = left == states ? states.clone() : left;
+        left = left == states ? Arrays.copyOf(states, keep.length) : left;
         left[row] = CellState.ABSENT;
       } else {
         keep[row] = true;
@@ -148,21 +148,21 @@ public final class HistoryTrim {
   private static ColumnVector withStates(ColumnVector vector, byte[] states) {
     int size = vector.size();
     if (vector instanceof ColumnVector.Decimals decimals) {
-      long[] unscaled = decimals.unscaled().clone();
+      long[] unscaled = Arrays.copyOf(decimals.unscaled(), size);
       for (int row = 0; row < size; row++) {
         unscaled[row] = states[row] < 0 ? 0 : unscaled[row];
       }
       return new ColumnVector.Decimals(decimals.column(), size, states, unscaled);
     }
     if (vector instanceof ColumnVector.Floats floats) {
-      float[] values = floats.values().clone();
+      float[] values = Arrays.copyOf(floats.values(), size);
       for (int row = 0; row < size; row++) {
         values[row] = states[row] < 0 ? 0 : values[row];
       }
       return new ColumnVector.Floats(floats.column(), size, states, values);
     }
     var texts = (ColumnVector.Texts) vector;
-    int[] codes = texts.codes().clone();
+    int[] codes = Arrays.copyOf(texts.codes(), size);
     for (int row = 0; row < size; row++) {
       codes[row] = states[row] < 0 ? 0 : codes[row];
     }

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellLimits;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TextLengths;
 
 /**
  * Merges at most {@link ChunkLimits#FAN_IN_MAX} sorted cursors into one: key order, and within a
@@ -36,6 +39,11 @@ public final class Merge implements VersionCursor {
   private final List<MergeInput> inputs = new ArrayList<>();
   private final MergeStations stations = new MergeStations();
   private @Nullable MergeStep step;
+
+  /** Cells of all batches read, and of those that are not narrow; long texts count as cells. */
+  private long cellsRead;
+
+  private long wideCellsRead;
 
   public Merge(List<? extends VersionCursor> inputs) {
     if (inputs.size() > ChunkLimits.FAN_IN_MAX) {
@@ -86,6 +94,7 @@ public final class Merge implements VersionCursor {
     for (MergeInput input : inputs) {
       VersionBatch batch = input.hasEnded() || !wants.test(input) ? null : input.read();
       if (batch != null) {
+        count(batch.rows());
         List<StationKey> dictionary = batch.rows().stations();
         MergeStations.Ranks last = input.ranks();
         boolean isKnown = last != null && last.isOf(dictionary);
@@ -101,6 +110,19 @@ public final class Merge implements VersionCursor {
       one.input.add(
           one.batch, one.dictionary < 0 && last != null ? last : added.get(one.dictionary));
     }
+  }
+
+  private void count(ObservationBatch rows) {
+    long cells = MergeStep.cells(rows.rows(), rows.columns().size());
+    cellsRead += cells;
+    wideCellsRead += rows.columns().size() > CellLimits.NARROW_COLUMNS_MAX ? cells : 0;
+    var texts = new TextLengths(rows);
+    long excess = 0;
+    for (int row = 0; !texts.isEmpty() && row < rows.rows(); row++) {
+      excess += TextLengths.excess(texts.of(row));
+    }
+    cellsRead += excess / CellLimits.CELL_BYTES;
+    wideCellsRead += excess / CellLimits.CELL_BYTES;
   }
 
   private Collection<MergeStations.Ranks> ranksInUse() {
@@ -160,14 +182,24 @@ public final class Merge implements VersionCursor {
   /** Reads until enough rows are safe to hand on; null at the end. */
   private @Nullable MergeStep collect() {
     int rows = 0;
+    long wideBefore = wideCellsRead;
+    long readAtProgress = cellsRead;
     while (true) {
       MergeSource bound = bound();
+      int before = rows;
       for (MergeInput input : inputs) {
         rows += input.advance(bound);
       }
-      if (bound == null || rows >= STEP_ROWS_MIN) {
+      if (bound == null
+          || rows >= STEP_ROWS_MIN
+          || (rows > 0 && wideCellsRead - wideBefore >= CellLimits.BATCH_CELLS_MAX)) {
         break;
       }
+      // What is read without making a row safe belongs to the key of the bound.
+      readAtProgress = rows > before ? cellsRead : readAtProgress;
+      MergeStep.checkKey(
+          cellsRead - readAtProgress, RowKey.of(bound.batch().rows(), bound.rows() - 1));
+
       load(input -> input.last().compareLast(bound) == 0);
     }
     if (rows == 0) {

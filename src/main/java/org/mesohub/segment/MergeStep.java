@@ -2,9 +2,16 @@ package org.mesohub.segment;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.mesohub.observation.CellLimitException;
+import org.mesohub.observation.CellLimits;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.Timestamps;
 
 /**
  * Ranges of rows from several sorted batches put in one order and handed out a batch at a time, cut
@@ -13,6 +20,13 @@ import org.mesohub.observation.StationKey;
 final class MergeStep {
   /** Rows of a batch handed out, except for a key that has more versions. */
   static final int BATCH_ROWS_MAX = 8_192;
+
+  /** Cells of all versions of one key, which cannot be split: at most a seventh of the heap. */
+  private static final long KEY_CELLS_MAX =
+      Math.max(1 << 23, Runtime.getRuntime().maxMemory() / 64);
+
+  /** Station, time and origin of a row take as much memory as this many cells. */
+  private static final int KEY_CELLS = 2;
 
   private final List<StationKey> stations;
   private final List<MergeSource> sources;
@@ -35,6 +49,9 @@ final class MergeStep {
   private final int[] first;
 
   private final int[] cursor;
+
+  /** Whether the sources together have more columns than a narrow batch. */
+  private final boolean wide;
 
   private int done;
 
@@ -60,6 +77,47 @@ final class MergeStep {
       place = flatten(s, place);
     }
     this.order = order();
+    this.wide = isWide(sources);
+  }
+
+  private static boolean isWide(List<MergeSource> sources) {
+    if (sources.stream().mapToInt(from -> from.batch().rows().columns().size()).sum()
+        <= CellLimits.NARROW_COLUMNS_MAX) {
+      return false;
+    }
+    var union = new HashSet<Column>();
+    for (MergeSource from : sources) {
+      addColumns(from, union);
+      if (union.size() > CellLimits.NARROW_COLUMNS_MAX) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static void addColumns(MergeSource from, Set<Column> union) {
+    from.batch().rows().columns().forEach(vector -> union.add(vector.column()));
+  }
+
+  /** Memory of some rows in cells, their keys included. */
+  static long cells(int rows, int columns) {
+    return (long) rows * (columns + KEY_CELLS);
+  }
+
+  /**
+   * Throws {@link CellLimitException} when the versions of a key have too many cells to be held.
+   */
+  static void checkKey(long cells, RowKey key) {
+    if (cells > KEY_CELLS_MAX) {
+      throw new CellLimitException(
+          String.format(
+              Locale.ROOT,
+              "station %s has so many versions of its row at %s that they take at least %,d cells, and the limit is %,d; in a put, remove the repeated rows; in a query, name fewer variables",
+              key.station(),
+              Timestamps.format(key.timeMicros()),
+              cells,
+              KEY_CELLS_MAX));
+    }
   }
 
   private int flatten(int s, int place) {
@@ -133,10 +191,33 @@ final class MergeStep {
     return end;
   }
 
+  /** Moves the end of a batch back to the last key at which its cells are within the limit. */
+  private int endWithinCells(int end) {
+    var union = new HashSet<Column>();
+    var seen = new boolean[sources.size()];
+    int keyStart = done;
+    for (int i = done; i < end; i++) {
+      int place = order[i];
+      keyStart = i > done && !isSameKey(order[i - 1], place) ? i : keyStart;
+      if (!seen[source[place]]) {
+        seen[source[place]] = true;
+        addColumns(sources.get(source[place]), union);
+      }
+      long cells = cells(i + 1 - done, union.size());
+      if (cells > CellLimits.BATCH_CELLS_MAX) {
+        if (keyStart > done) {
+          return keyStart;
+        }
+        checkKey(cells, new RowKey(stations.get(rank[place]), timeMicros[place]));
+      }
+    }
+    return end;
+  }
+
   /** The next batch; only while not done. */
   VersionBatch next() {
     int start = done;
-    int end = end();
+    int end = wide ? endWithinCells(end()) : end();
     done = end;
     var station = new int[end - start];
     var time = new long[end - start];
@@ -162,9 +243,9 @@ final class MergeStep {
       }
     }
     var scatter = new ColumnScatter(parts, target, end - start);
+    var merged = new ObservationBatch(end - start, stations, station, time, scatter.columns());
+    // Most columns of sparse inputs have no cell in a given range of rows.
     return new VersionBatch(
-        new ObservationBatch(end - start, stations, station, time, scatter.columns()),
-        origins.origins(),
-        origins.origin());
+        wide ? Batches.withoutEmptyColumns(merged) : merged, origins.origins(), origins.origin());
   }
 }

@@ -24,6 +24,12 @@ record NumberColumn(int mode, boolean sparse, SymbolTable first, SymbolTable lat
     return new NumberColumn(mode, form >= Prediction.SPARSE, first, later);
   }
 
+  /** See {@link SymbolTable#disableCache}. */
+  void disableCache() {
+    first.disableCache();
+    later.disableCache();
+  }
+
   /**
    * An upper bound of the absolute value of any number in a block.
    *

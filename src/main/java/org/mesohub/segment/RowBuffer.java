@@ -20,6 +20,9 @@ final class RowBuffer {
   /** Cells of a column there is room for at first, at least. */
   private static final int CELLS_MIN = 256;
 
+  /** The same for columns beyond {@link #COLUMNS_ROOMY}. */
+  private static final int CELLS_SPARSE = 16;
+
   /** Columns beyond these get little room at first: most cells of many columns are absent. */
   private static final int COLUMNS_ROOMY = 32;
 
@@ -132,7 +135,8 @@ final class RowBuffer {
 
   private ColumnCells room(ColumnVector vector) {
     boolean roomy = columns.size() < COLUMNS_ROOMY;
-    return new ColumnCells(vector.column(), roomy ? Math.max(CELLS_MIN, rowsExpected) : CELLS_MIN);
+    return new ColumnCells(
+        vector.column(), roomy ? Math.max(CELLS_MIN, rowsExpected) : CELLS_SPARSE);
   }
 
   private int addStation(StationKey key) {

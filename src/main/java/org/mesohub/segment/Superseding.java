@@ -1,8 +1,9 @@
 package org.mesohub.segment;
 
+import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.QuantityIndex;
 
 /** Which columns of a batch take the place of others by what is told later. */
 final class Superseding {
@@ -15,16 +16,15 @@ final class Superseding {
    */
   static int[][] of(List<ColumnVector> columns) {
     var superseding = new int[columns.size()][];
+    var index = QuantityIndex.of(columns);
     for (int i = 0; i < superseding.length; i++) {
       int older = i;
       superseding[i] =
-          IntStream.range(0, superseding.length)
-              .filter(
-                  newer ->
-                      newer != older
-                          && columns.get(newer).column().supersedes(columns.get(older).column()))
+          Arrays.stream(index.counterparts(columns.get(i).column()))
+              .filter(newer -> newer != older)
               .toArray();
     }
+
     return superseding;
   }
 }

@@ -36,6 +36,9 @@ final class SymbolTable {
   /** From this many numbers on, a coded stream has four parts that are decoded in step. */
   static final int FOUR_PARTS_MIN = 128;
 
+  private static final long[] NO_NUMBERS = {};
+  private static final byte[] NO_LENGTHS = {};
+
   final int kind;
   final long base;
   final long gcd;
@@ -47,20 +50,28 @@ final class SymbolTable {
 
   private long @Nullable [] table;
 
+  /** Cleared before the chunk is shared, if its tables together would take too much memory. */
+  private boolean cachesTable = true;
+
   SymbolTable(int kind, long base, long gcd, int width, long[] quotients, byte[] lengths) {
     this.kind = kind;
     this.base = base;
     this.gcd = gcd;
     this.width = width;
     this.lengths = lengths;
-    this.offsets = new long[quotients.length];
+    this.offsets = quotients.length == 0 ? NO_NUMBERS : new long[quotients.length];
     for (int i = 0; i < quotients.length; i++) {
       offsets[i] = gcd * quotients[i];
     }
   }
 
   static SymbolTable constant(int kind, long base) {
-    return new SymbolTable(kind, base, 1, 0, new long[0], new byte[0]);
+    return new SymbolTable(kind, base, 1, 0, NO_NUMBERS, NO_LENGTHS);
+  }
+
+  /** Has the decoding table built for each block instead of kept. */
+  void disableCache() {
+    cachesTable = false;
   }
 
   /** An upper bound of the absolute value of any number of the stream. */
@@ -92,7 +103,7 @@ final class SymbolTable {
     long gcd = lanes.meta().varint();
     int width = lanes.meta().varint(0, WIDTH_MAX, "a bit width");
     if (kind == PACKED) {
-      return new SymbolTable(kind, base, gcd, width, new long[0], new byte[0]);
+      return new SymbolTable(kind, base, gcd, width, NO_NUMBERS, NO_LENGTHS);
     }
     int count = lanes.meta().varint(kind == CODED ? 2 : 1, SYMBOLS_MAX, "a number of symbols");
     var quotients = new long[count];
@@ -197,7 +208,7 @@ final class SymbolTable {
     long[] built = table;
     if (built == null) {
       built = Huffman.decodeTable(lengths, offsets);
-      table = built;
+      table = cachesTable ? built : null;
     }
     return built;
   }

@@ -40,7 +40,15 @@ class PutCollectorTest {
   private PutCollector collector(AtomicLong inMemory, int rowsPerRun) {
     var limits = new IngestLimits(1_000_000, rowsPerRun, 10, Long.MAX_VALUE, 1);
     var rules = new NetworkRules("1", Map.of(), Map.of());
-    return new PutCollector("put", "test", limits, rules, inMemory, spill, () -> START);
+    return new PutCollector(
+        "put",
+        "test",
+        limits,
+        rules,
+        inMemory,
+        new PutMemory(limits.readerBytesMax()),
+        spill,
+        () -> START);
   }
 
   /** Rows of few keys, so that most come several times: of equal keys the later must stay later. */

@@ -99,14 +99,15 @@ record Sensor(String name, int number, boolean derived, Column column) {
   static List<Sensor> of(
       List<Column> answer, MesonetUnits units, Wanted wanted, Map<String, Column> told) {
     Map<String, List<Column>> byName = new LinkedHashMap<>();
-    for (Column quantity : Channels.quantities(answer)) {
+    for (Map.Entry<Column, List<Column>> stored : Channels.byQuantity(answer).entrySet()) {
+      Column quantity = stored.getKey();
       String name = name(quantity);
       if (!POSITION.contains(quantity.variable())
           && !quantity.variable().endsWith("_qc")
           && !quantity.equals(Quality.FAILED_CHECKS)
           && Provenance.COLUMNS.stream().noneMatch(c -> c.variable().equals(quantity.variable()))
           && wanted.has(name, quantity.variable())) {
-        Column own = Channels.inUnit(quantity, answer, units::of);
+        Column own = Channels.inUnit(quantity, stored.getValue(), units::of);
         Column usual = told.computeIfAbsent(name, any -> usual(name, units).orElse(own));
         boolean fits = own.kind() == usual.kind() && Units.convertible(own.unit(), usual.unit());
         byName

@@ -1,7 +1,9 @@
 package org.mesohub.web.pages;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.UnitSystem;
@@ -26,15 +28,15 @@ final class Quantities {
 
   /** The quantities of an answer, positions apart, in its order. */
   static List<Column> of(List<Column> answer, UnitSystem system) {
-    var targets = new ArrayList<Column>();
-    for (Column quantity : Channels.quantities(answer)) {
+    var targets = new LinkedHashSet<Column>();
+    for (Map.Entry<Column, List<Column>> stored : Channels.byQuantity(answer).entrySet()) {
+      Column quantity = stored.getKey();
       if (!POSITION.contains(quantity.variable())) {
-        Column target = Channels.inUnit(quantity, answer, variable -> unit(variable, system));
-        if (!targets.contains(target)) {
-          targets.add(target);
-        }
+        Column target =
+            Channels.inUnit(quantity, stored.getValue(), variable -> unit(variable, system));
+        targets.add(target);
       }
     }
-    return targets;
+    return new ArrayList<>(targets);
   }
 }

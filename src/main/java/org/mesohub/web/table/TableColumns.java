@@ -64,10 +64,11 @@ public final class TableColumns {
     columns.add(value(ALTITUDE));
     var all = new ArrayList<>(VariableDictionary.mesowest());
     all.addAll(answer);
-    for (Column quantity : Channels.quantities(all)) {
+    for (Map.Entry<Column, List<Column>> stored : Channels.byQuantity(all).entrySet()) {
+      Column quantity = stored.getKey();
       if (!POSITION.contains(quantity.variable())
           && Provenance.COLUMNS.stream().noneMatch(c -> c.variable().equals(quantity.variable()))) {
-        columns.add(of(Channels.inUnit(quantity, all, Variable::unit)));
+        columns.add(of(Channels.inUnit(quantity, stored.getValue(), Variable::unit)));
       }
     }
     return List.copyOf(columns);
