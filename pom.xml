@@ -48,6 +48,7 @@
     <guava.version>32.1.2-jre</guava.version>
     <gson.version>2.13.2</gson.version>
     <bloom-filter.version>2.2.5</bloom-filter.version>
+    <re2j.version>1.8</re2j.version>
     <caffeine.version>3.3.1</caffeine.version>
     <xmemcached.version>2.4.9</xmemcached.version>
     <zstd.version>1.5.7-9</zstd.version>
@@ -306,6 +307,11 @@
     <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+      <version>${re2j.version}</version>
     </dependency>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>

@@ -94,6 +94,7 @@ final class EventPieces implements Pieces {
   public void close() {
     if (!closed) {
       closed = true;
+      rows.cancel();
       onClose.run();
       Round current = round;
       if (current != null) {

@@ -110,6 +110,7 @@ final class TablePieces implements Pieces {
   @Override
   public void close() {
     closed = true;
+    table.cancel();
     memory.close();
     AnswerStream current = answer;
     if (current != null) {

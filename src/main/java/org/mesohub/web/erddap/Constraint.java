@@ -4,11 +4,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.web.pattern.MatchBudget;
+import org.mesohub.web.pattern.PatternLimitException;
+import org.mesohub.web.pattern.TextPattern;
 import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.TableColumn;
 
@@ -21,12 +23,12 @@ import org.mesohub.web.table.TableColumn;
  * @param pattern of {@link Op#MATCHES}, else null
  */
 record Constraint(
-    TableColumn column, Op op, String text, double number, @Nullable Pattern pattern) {
-  /** Steps that matching one text may take: a pattern can be written to take years. */
-  private static final int STEPS_MAX = 100_000;
+    TableColumn column, Op op, String text, double number, @Nullable TextPattern pattern) {
+  /** Steps that it takes to spell a cell and look up its result. */
+  private static final int STEPS_PER_CELL = 20;
 
-  /** Longest pattern, in characters. */
-  private static final int PATTERN_LENGTH_MAX = 10_000;
+  /** Characters of a regular expression that an error message repeats. */
+  private static final int SHOWN_CHARS_MAX = 200;
 
   /** Operators, in the order in which they are looked for. */
   enum Op {
@@ -106,29 +108,52 @@ record Constraint(
             .formatted(column.name(), text));
   }
 
-  private static Pattern pattern(TableColumn column, String text) {
+  private static TextPattern pattern(TableColumn column, String text) {
     try {
-      if (text.length() <= PATTERN_LENGTH_MAX) {
-        return Pattern.compile(text);
-      }
+      return TextPattern.compile(text);
     } catch (PatternSyntaxException e) {
       throw new InvalidQueryException(
           "Constraint on %s: \"%s\" is no regular expression: %s"
               .formatted(column.name(), text, e.getDescription()));
+    } catch (PatternLimitException e) {
+      throw overLimit(column, text, e);
     }
-    throw new InvalidQueryException(
-        "Constraint on %s: regular expressions have at most %d characters"
-            .formatted(column.name(), PATTERN_LENGTH_MAX));
   }
 
-  /** Which rows match. A text is looked at once, however many of them have it. */
-  IntPredicate over(Cells cells) {
-    Pattern wanted = pattern;
-    if (wanted == null) {
-      return row -> compares(cells, row);
+  private static InvalidQueryException overLimit(
+      TableColumn column, String text, PatternLimitException limit) {
+    String shown =
+        text.length() <= SHOWN_CHARS_MAX ? text : text.substring(0, SHOWN_CHARS_MAX) + "...";
+    return new InvalidQueryException(
+        "Constraint on %s: the regular expression \"%s\" %s"
+            .formatted(column.name(), shown, limit.getMessage()));
+  }
+
+  /** Tests the batches of one request. */
+  interface Filter {
+    /** Which rows match. A text is looked at once, however many of them have it. */
+    IntPredicate over(Cells cells);
+  }
+
+  /**
+   * @param budget shared by the constraints of a request
+   */
+  Filter filter(MatchBudget budget) {
+    if (pattern == null) {
+      return cells -> row -> compares(cells, row);
     }
-    Map<String, Boolean> known = new HashMap<>();
-    return row -> known.computeIfAbsent(cells.text(row), value -> matches(wanted, value));
+    Predicate<String> matcher = pattern.matcher(budget);
+    return cells -> {
+      Map<String, Boolean> known = new HashMap<>();
+      return row -> {
+        try {
+          budget.spend(STEPS_PER_CELL);
+          return known.computeIfAbsent(cells.text(row), matcher::test);
+        } catch (PatternLimitException e) {
+          throw overLimit(column, text, e);
+        }
+      };
+    };
   }
 
   private boolean compares(Cells cells, int row) {
@@ -154,18 +179,6 @@ record Constraint(
     };
   }
 
-  private boolean matches(Pattern wanted, String value) {
-    try {
-      Matcher matcher =
-          wanted.matcher(new Counted(value, new int[] {STEPS_MAX}, 0, value.length()));
-      return matcher.matches();
-    } catch (TooLong | StackOverflowError e) {
-      throw new InvalidQueryException(
-          "Constraint on %s: the regular expression \"%s\" takes too long; write it without nested repetitions"
-              .formatted(column.name(), text));
-    }
-  }
-
   /** What constraints on time may refer to. */
   record Clock(double nowSeconds, double firstSeconds, double lastSeconds) {
     double time(String text) {
@@ -176,41 +189,6 @@ record Constraint(
         }
       }
       return TimeValue.parse(text, nowSeconds);
-    }
-  }
-
-  private static final class TooLong extends RuntimeException {
-    private static final long serialVersionUID = 1;
-
-    TooLong() {
-      super("too many steps", null, false, false);
-    }
-  }
-
-  /** A text that lets itself be looked at so many times. */
-  @SuppressWarnings("ArrayRecordComponent")
-  private record Counted(String value, int[] left, int from, int to) implements CharSequence {
-    @Override
-    public char charAt(int index) {
-      if (--left[0] < 0) {
-        throw new TooLong();
-      }
-      return value.charAt(from + index);
-    }
-
-    @Override
-    public int length() {
-      return to - from;
-    }
-
-    @Override
-    public CharSequence subSequence(int start, int end) {
-      return new Counted(value, left, from + start, from + end);
-    }
-
-    @Override
-    public String toString() {
-      return value.substring(from, to);
     }
   }
 }

@@ -6,6 +6,7 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.web.pattern.MatchBudget;
 import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.RowReader;
 import org.mesohub.web.table.Rows;
@@ -15,7 +16,8 @@ import org.mesohub.web.table.TableColumn;
 final class Matching {
   private final int wanted;
   private final List<TableColumn> needed;
-  private final List<Constraint> rest;
+  private final MatchBudget budget = new MatchBudget();
+  private final List<Constraint.Filter> filters;
   private final int[] tested;
   private final Places places;
   private @Nullable RowReader reader;
@@ -28,7 +30,8 @@ final class Matching {
   Matching(TableRequest request) {
     this.wanted = request.columns().size();
     this.needed = request.needed();
-    this.rest = request.rest();
+    List<Constraint> rest = request.rest();
+    this.filters = rest.stream().map(constraint -> constraint.filter(budget)).toList();
     this.places = request.places();
     this.tested = rest.stream().mapToInt(constraint -> index(constraint.column())).toArray();
   }
@@ -63,24 +66,37 @@ final class Matching {
       throw new IllegalStateException("no answer has begun");
     }
     Rows rows = places.fill(named(from.read(batch)), needed, batch);
-    if (!rest.isEmpty() || choice != null) {
-      var tests = new ArrayList<IntPredicate>();
-      for (int i = 0; i < tested.length; i++) {
-        tests.add(rest.get(i).over(rows.cells().get(tested[i])));
-      }
+    if (!filters.isEmpty() || choice != null) {
       var picks = new int[rows.count()];
       int count = 0;
       for (int row = 0; row < rows.count(); row++) {
-        boolean matches = choice == null || choice.has(row);
-        for (int i = 0; matches && i < tested.length; i++) {
-          matches = tests.get(i).test(row);
-        }
-        if (matches) {
+        if (choice == null || choice.has(row)) {
           picks[count++] = row;
         }
+      }
+      budget.addRows(count);
+      // One constraint after the other: only one of them holds results for this batch at a time.
+      for (int i = 0; i < tested.length; i++) {
+        count = retain(picks, count, filters.get(i).over(rows.cells().get(tested[i])));
       }
       rows = count == rows.count() ? rows : rows.gather(picks, count);
     }
     return new Rows(rows.count(), rows.cells().subList(0, wanted));
+  }
+
+  /** Moves the picks that pass to the front, and returns their number. */
+  private static int retain(int[] picks, int count, IntPredicate test) {
+    int kept = 0;
+    for (int i = 0; i < count; i++) {
+      if (test.test(picks[i])) {
+        picks[kept++] = picks[i];
+      }
+    }
+    return kept;
+  }
+
+  /** Makes matching under way fail; callable from any thread. */
+  void cancel() {
+    budget.cancel();
   }
 }

@@ -61,6 +61,11 @@ public final class NewRows {
     }
   }
 
+  /** Stops work on rows that is under way, as nobody waits for it; callable from any thread. */
+  public void cancel() {
+    matching.cancel();
+  }
+
   /** Appends that everything up to a commit has been told. */
   public static void complete(long commit, ByteBuilder out) {
     out.append("id: " + commit + "\nevent: commit\ndata: " + commit + "\n\n");

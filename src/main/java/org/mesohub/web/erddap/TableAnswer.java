@@ -111,6 +111,11 @@ public final class TableAnswer {
     return rows;
   }
 
+  /** Stops work on rows that is under way, as nobody waits for it; callable from any thread. */
+  public void cancel() {
+    matching.cancel();
+  }
+
   /** How much is held, as {@link RowFunction#cells}. */
   public long cells() {
     return writer.cells() + heldCells + functions.stream().mapToLong(RowFunction::cells).sum();

@@ -14,6 +14,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
+import org.mesohub.web.pattern.MatchBudget;
 import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.TableColumns;
 
@@ -112,11 +113,16 @@ class TableRequestTest {
   @Test
   void aRegularExpressionMayTakeSoManySteps() {
     var station = new Cells.Texts(new int[] {0}, new String[] {"a".repeat(100)});
-    assertThat(parse("time&station=~\"a.*a\"").rest().get(0).over(station).test(0)).isTrue();
-    Constraint slow = parse("time&station=~\".*.*.*.*.*x\"").rest().get(0);
-    assertThatThrownBy(() -> slow.over(station).test(0))
+    assertThat(matches("a.*a", station)).isTrue();
+    assertThat(matches(".*.*.*.*.*x", station)).as("linear").isFalse();
+    assertThatThrownBy(() -> matches("(.*).*.*.*.*(?=x)", station))
         .isInstanceOf(InvalidQueryException.class)
         .hasMessageContaining("takes too long");
+  }
+
+  private boolean matches(String expression, Cells cells) {
+    Constraint constraint = parse("time&station=~\"" + expression + "\"").rest().get(0);
+    return constraint.filter(new MatchBudget()).over(cells).test(0);
   }
 
   @ParameterizedTest
