@@ -28,6 +28,9 @@ final class ContractSelection {
   /** A network number as the contract's rows write it, with a point. */
   private static final Pattern POINTED = Pattern.compile("(-?[0-9]+)\\.0*");
 
+  /** Checked before parsing, which takes quadratic time; conditions take no longer numbers. */
+  private static final int NUMBER_CHARS_MAX = 64;
+
   private TimeRange range;
   private @Nullable Set<String> stations;
   private @Nullable Set<String> networks;
@@ -128,6 +131,9 @@ final class ContractSelection {
   }
 
   private static void number(String field, String value) {
+    if (value.length() > NUMBER_CHARS_MAX) {
+      throw invalid(field + ".rhs: a number has at most " + NUMBER_CHARS_MAX + " characters");
+    }
     try {
       new BigDecimal(value);
     } catch (NumberFormatException e) {

@@ -39,7 +39,7 @@ final class Packer {
   /** Whether a client takes gzip. */
   static boolean isAccepted(HttpServerRequest request) {
     String accepted = request.getHeader("accept-encoding");
-    return accepted != null && accepted.matches("(?i)(.*[, ])?gzip(?!;q=0(\\.0*)?($|,)).*");
+    return accepted != null && accepted.matches("(?is)(.*[, ])?gzip(?!;q=0(\\.0*)?($|,)).*");
   }
 
   boolean isGzip() {

@@ -10,7 +10,7 @@ final class ColumnLabels {
   /** variable[unit]@level#sensor/intervals!kind; the unit may itself hold brackets. */
   private static final Pattern LABEL =
       Pattern.compile(
-          "([^\\[\\s]+)\\[(.*)\\](?:@(-?[0-9]*\\.?[0-9]+))?(?:#([0-9]{1,9}))?(?:/([0-9]{1,9})s)?(?:!(float32|text))?");
+          "([^\\[\\s]+)\\[(.*)\\](?:@(-?(?:[0-9]*+\\.)?[0-9]++))?(?:#([0-9]{1,9}))?(?:/([0-9]{1,9})s)?(?:!(float32|text))?");
 
   private ColumnLabels() {}
 

@@ -26,7 +26,7 @@ public final class WhereParser {
 
   private static final Pattern NUMBER =
       Pattern.compile(
-          "\\s*([+-]?(?:[0-9]+\\.?[0-9]*|\\.[0-9]+)(?:[eE][+-]?[0-9]{1,2})?)(?![0-9.])(.*)",
+          "\\s*([+-]?(?:[0-9]++\\.?[0-9]*+|\\.[0-9]+)(?:[eE][+-]?[0-9]{1,2})?)(?![0-9.])(.*)",
           Pattern.DOTALL);
 
   private WhereParser() {}

@@ -95,6 +95,13 @@ class ContractSelectionTest {
   }
 
   @Test
+  void aNumberThatWouldTakeLongToParseIsRejected() {
+    String json = "[{\"lhs\":\"TMPF\",\"op\":\"eq\",\"rhs\":\"%s\"}]";
+    assertThatThrownBy(() -> of(json.formatted("1".repeat(100_000))))
+        .hasMessageContaining("at most 64 characters");
+  }
+
+  @Test
   void timestampNarrowsTheRange() {
     Selection selection =
         of(

@@ -21,8 +21,10 @@ final class TimeValue {
               + " ]([0-9]{1,2})(?::([0-9]{1,2})(?::([0-9]{1,2}(?:\\.[0-9]*)?))?)?)?)?)?"
               + "(Z|[+-][0-9]{1,2}(?::?[0-9]{2})?)?");
 
+  /** A space stands for the plus sign that URL decoding has replaced. */
   private static final Pattern SHIFT =
-      Pattern.compile("\\s*([+ -])\\s*([0-9]{1,9}(?:\\.[0-9]+)?)\\s*([a-zA-Z]+)\\s*");
+      Pattern.compile(
+          "(?:\\s*+([+-])|[\\s&&[^ ]]*+ )\\s*+([0-9]{1,9}(?:\\.[0-9]+)?)\\s*([a-zA-Z]+)\\s*");
 
   private TimeValue() {}
 
@@ -59,7 +61,7 @@ final class TimeValue {
     if (Double.isNaN(unit)) {
       throw bad(text);
     }
-    double count = Double.parseDouble(parts.group(2)) * (parts.group(1).equals("-") ? -1 : 1);
+    double count = Double.parseDouble(parts.group(2)) * ("-".equals(parts.group(1)) ? -1 : 1);
     String name = parts.group(3).toLowerCase(java.util.Locale.ROOT);
     boolean months = name.startsWith("mon");
     if (months || name.startsWith("y")) {

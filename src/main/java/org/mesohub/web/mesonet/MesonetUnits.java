@@ -1,6 +1,7 @@
 package org.mesohub.web.mesonet;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -66,10 +67,10 @@ final class MesonetUnits {
   }
 
   static MesonetUnits parse(Params params) {
-    String text = params.get("units").toLowerCase(Locale.ROOT);
-    var parsed = new MesonetUnits(text.matches("(.*,)?\\s*english\\s*(,.*)?"));
-    for (String part : params.list("units")) {
-      String word = part.toLowerCase(Locale.ROOT);
+    List<String> words =
+        params.list("units").stream().map(part -> part.toLowerCase(Locale.ROOT)).toList();
+    var parsed = new MesonetUnits(words.contains("english"));
+    for (String word : words) {
       if (!word.equals("english") && !word.equals("metric")) {
         parsed.set(word);
       }

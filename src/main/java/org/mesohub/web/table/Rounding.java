@@ -20,7 +20,7 @@ import org.mesohub.query.InvalidQueryException;
 public record Rounding(DoubleUnaryOperator floor, double step) {
   private static final Pattern FORM =
       Pattern.compile(
-          "\\s*([0-9.]+(?:[eE][+-]?[0-9]+)?)\\s*([a-zA-Z]*)\\s*(?::\\s*(-?[0-9.]+))?\\s*");
+          "\\s*+([0-9.]++(?:[eE][+-]?[0-9]++)?)\\s*+([a-zA-Z]*+)\\s*+(?::\\s*+(-?[0-9.]++))?\\s*+");
 
   /** Intervals and offsets with which seconds since 1970 can be divided without loss. */
   private static final double STEP_MIN = 1e-6;
