@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -121,12 +122,13 @@ class SendBuffersIT {
     process.close();
   }
 
-  /** First, because after a rejection the node disconnects clients that read slowly. */
+  /** First, because it counts rejections. A call that falls behind may still find no query slot. */
   @Order(1)
   @Test
-  void calls_for_one_result_share_its_memory_and_all_finish() throws Exception {
+  void calls_for_one_result_share_its_memory() throws Exception {
     var load = new Load("getHandler", CONTRACT, HTTP_2, 1, Reading.STALLED);
-    assertThat(flood(node, load, 400)).doesNotContainKey(Flood.EXHAUSTED);
+    flood(node, load, 400);
+    assertThat(metric(node, "mesohub_send_rejected_total")).isZero();
   }
 
   @Test
@@ -174,16 +176,17 @@ class SendBuffersIT {
       client.put(file);
       assertThat(client.count(ROWS.toBuilder())).isEqualTo(STATIONS);
       var load = new Load("getHandler", CONTRACT, HTTP_2, 1, Reading.STALLED);
-      assertThat(flood(client, load, CALLS)).doesNotContainKey(Flood.EXHAUSTED);
+      flood(client, load, CALLS);
+      assertThat(metric(client, "mesohub_send_rejected_total")).isZero();
     }
   }
 
   @Tag("slow")
   @Test
   void a_follower_bounds_what_it_relays() throws Exception {
-    List<Integer> ports = FreePorts.some(8);
-    var members = new StringBuilder("tls: {plaintext: true}\ncluster:\n  id: pair\n  members:\n");
-    for (int n = 0; n < 2; n++) {
+    List<Integer> ports = FreePorts.some(12);
+    var members = new StringBuilder("tls: {plaintext: true}\ncluster:\n  id: trio\n  members:\n");
+    for (int n = 0; n < 3; n++) {
       members.append(
           "    - {id: node%d, number: %d, host: 127.0.0.1, discoveryPort: %d, busPort: %d, internalPort: %d, public: \"127.0.0.1:%d\"}%n"
               .formatted(
@@ -195,11 +198,14 @@ class SendBuffersIT {
                   ports.get(4 * n + 3)));
     }
     // At once: the first time they wait for each other.
-    var starting =
-        CompletableFuture.supplyAsync(
-            () -> member(1, ports.get(3), members), work -> new Thread(work).start());
+    Executor apart = work -> new Thread(work).start();
+    var startingFirst =
+        CompletableFuture.supplyAsync(() -> member(1, ports.get(3), members), apart);
+    var startingThird =
+        CompletableFuture.supplyAsync(() -> member(3, ports.get(11), members), apart);
     try (var second = member(2, ports.get(7), members);
-        var first = starting.join();
+        var first = startingFirst.join();
+        var third = startingThird.join();
         var one = new NodeFixture(first.port());
         var other = new NodeFixture(second.port())) {
       NodeFixture.eventually("a put", () -> one.put(generated()));
@@ -208,7 +214,7 @@ class SendBuffersIT {
       flood(follower, new Load("getHandler", CONTRACT, HTTP_2, 1, Reading.STALLED), CALLS);
       flood(follower, new Load("JSON", JSON, HTTP_2, 2, Reading.STALLED), CALLS);
       flood(follower, new Load("ERDDAP", ERDDAP, HTTP_1_1, CALLS, Reading.STALLED), CALLS);
-      assertThat(first.isAlive() && second.isAlive()).isTrue();
+      assertThat(first.isAlive() && second.isAlive() && third.isAlive()).isTrue();
     }
   }
 
