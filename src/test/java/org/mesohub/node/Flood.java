@@ -32,6 +32,8 @@ final class Flood implements AutoCloseable {
   /** The outcome of a response that ended visibly before its end, without a status. */
   static final String BROKEN = "broken off";
 
+  static final String LOOPBACK = "127.0.0.1";
+
   private static final int STREAMS_MAX = 1_000;
   private static final int ENHANCE_YOUR_CALM = 11;
   private static final int TAIL_BYTES = 400;
@@ -86,12 +88,25 @@ final class Flood implements AutoCloseable {
       Reading reading,
       IntFunction<Ask> asks)
       throws InterruptedException {
+    this(LOOPBACK, port, version, connections, calls, reading, asks);
+  }
+
+  private Flood(
+      String from,
+      int port,
+      HttpVersion version,
+      int connections,
+      int calls,
+      Reading reading,
+      IntFunction<Ask> asks)
+      throws InterruptedException {
     this.reading = reading;
     this.ended = new CountDownLatch(calls);
     boolean http2 = version == HttpVersion.HTTP_2;
     this.sent = new CountDownLatch(Math.min(calls, connections * (http2 ? STREAMS_MAX : 1)));
     var options =
         new HttpClientOptions()
+            .setLocalAddress(from)
             .setProtocolVersion(version)
             .setHttp2ClearTextUpgrade(false)
             .setHttp2MultiplexingLimit(Math.min(STREAMS_MAX, calls / connections))
@@ -122,7 +137,13 @@ final class Flood implements AutoCloseable {
 
   /** The outcome of one request on a connection of its own. */
   static String one(int port, HttpVersion version, Ask ask) throws InterruptedException {
-    try (var single = new Flood(port, version, 1, 1, Reading.FAST, i -> ask)) {
+    return one(LOOPBACK, port, version, ask);
+  }
+
+  /** The same from another address of loopback, which is another caller. */
+  static String one(String from, int port, HttpVersion version, Ask ask)
+      throws InterruptedException {
+    try (var single = new Flood(from, port, version, 1, 1, Reading.FAST, i -> ask)) {
       return single.outcomes().keySet().iterator().next();
     }
   }

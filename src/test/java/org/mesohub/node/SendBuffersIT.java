@@ -209,11 +209,16 @@ class SendBuffersIT {
         var one = new NodeFixture(first.port());
         var other = new NodeFixture(second.port())) {
       NodeFixture.eventually("a put", () -> one.put(generated()));
+      // One host may have 1,000 relayed calls for each event loop, and the flood has them all.
+      String elsewhere = "127.0.0.2";
       NodeFixture follower = metric(one, "mesohub_raft_leads") == 1 ? other : one;
-      flood(follower, new Load("getHandler", CONTRACT, HTTP_2, 20, Reading.NEVER), CALLS);
-      flood(follower, new Load("getHandler", CONTRACT, HTTP_2, 1, Reading.STALLED), CALLS);
-      flood(follower, new Load("JSON", JSON, HTTP_2, 2, Reading.STALLED), CALLS);
-      flood(follower, new Load("ERDDAP", ERDDAP, HTTP_1_1, CALLS, Reading.STALLED), CALLS);
+      flood(
+          follower, new Load("getHandler", CONTRACT, HTTP_2, 20, Reading.NEVER), CALLS, elsewhere);
+      flood(
+          follower, new Load("getHandler", CONTRACT, HTTP_2, 1, Reading.STALLED), CALLS, elsewhere);
+      flood(follower, new Load("JSON", JSON, HTTP_2, 2, Reading.STALLED), CALLS, elsewhere);
+      flood(
+          follower, new Load("ERDDAP", ERDDAP, HTTP_1_1, CALLS, Reading.STALLED), CALLS, elsewhere);
       assertThat(first.isAlive() && second.isAlive() && third.isAlive()).isTrue();
     }
   }
@@ -232,6 +237,12 @@ class SendBuffersIT {
   /** Runs a load and checks what must hold under any; how its requests ended. */
   private static Map<String, Integer> flood(NodeFixture node, Load load, int calls)
       throws Exception {
+    return flood(node, load, calls, Flood.LOOPBACK);
+  }
+
+  /** The same, where the other client has that address. */
+  private static Map<String, Integer> flood(
+      NodeFixture node, Load load, int calls, String otherHost) throws Exception {
     String whole = Flood.one(node.port(), load.version, load.ask);
     assertThat(whole).startsWith("ok");
     Ask another = load.ask.uri().equals(QUERY.uri()) ? CONTRACT : QUERY;
@@ -247,7 +258,9 @@ class SendBuffersIT {
             .isLessThan(1.1 * metric(node, "mesohub_send_limit_bytes"));
       }
       assertThat(node.page("/health/ready")).contains("true");
-      assertThat(Flood.one(node.port(), HTTP_2, another)).as("another client").isEqualTo(anothers);
+      assertThat(Flood.one(otherHost, node.port(), HTTP_2, another))
+          .as("another client")
+          .isEqualTo(anothers);
       if (load.reading != Reading.NEVER) {
         flood.resume();
         outcomes = flood.outcomes();
