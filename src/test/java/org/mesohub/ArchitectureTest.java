@@ -143,7 +143,23 @@ class ArchitectureTest {
               "grpc",
               GENERATED),
           layer(
+              "recovery",
+              "observation",
+              "segment",
+              "catalog",
+              "query",
+              "placement",
+              "store",
+              "cluster",
+              "config",
+              "retrieval",
+              "upkeep",
+              "grpc",
+              "tls",
+              GENERATED),
+          layer(
               "node",
+              "recovery",
               "observation",
               "format",
               "segment",
@@ -170,6 +186,7 @@ class ArchitectureTest {
               GENERATED),
           layer(
               "cli",
+              "recovery",
               "observation",
               "format",
               "segment",
@@ -193,7 +210,10 @@ class ArchitectureTest {
     "org.mesohub.web.."
   };
 
-  /** What others than node may see of the two adapters below them: ports and their failures. */
+  /**
+   * What others than node and recovery may see of the two adapters below them: ports and their
+   * failures.
+   */
   private static final Map<String, Set<String>> PORTS =
       Map.of(
           "store", Set.of("ChunkStore", "RejectStore", "StoreException"),
@@ -300,6 +320,7 @@ class ArchitectureTest {
         Set<String> ports = PORTS.get(packageOf(target));
         if (ports != null
             && !own.equals("node")
+            && !own.equals("recovery")
             && !own.equals(packageOf(target))
             && !ports.contains(outermost(target))) {
           wrong.add(dependency.getDescription());

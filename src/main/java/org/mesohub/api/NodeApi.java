@@ -306,7 +306,8 @@ public interface NodeApi {
       long uptimeSeconds,
       List<String> listening,
       Set<String> networks,
-      Damage damage) {
+      Damage damage,
+      List<String> setAside) {
     /** Without a comparison with the catalogue. */
     public NodeStatus(
         String clusterId,
@@ -350,7 +351,8 @@ public interface NodeApi {
           uptimeSeconds,
           listening,
           networks,
-          Damage.UNCHECKED);
+          Damage.UNCHECKED,
+          List.of());
     }
   }
 }

@@ -53,6 +53,14 @@ public final class BusWatchdog implements AutoCloseable {
     listener = next;
   }
 
+  /**
+   * Asks all peers now, and silent ones from time to time, whether they were recovered as a new
+   * cluster without this node. The listener gets the reason, on an event loop, possibly repeatedly.
+   */
+  public void onFenced(Consumer<String> fence) {
+    introductions.onFenced(fence);
+  }
+
   /** All peers, by id. */
   public List<PeerState> peers() {
     return endpoint.peerIds().stream().sorted().map(this::state).toList();

@@ -5,10 +5,12 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.spi.cluster.NodeInfo;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
+import org.mesohub.placement.Roster;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,9 @@ import org.slf4j.LoggerFactory;
  * {cluster, node, place}         who asks, and where that is
  * {cluster, node, place, known}  who answers, and where it knows the other one; "" for nowhere
  * </pre>
+ *
+ * <p>Both carry the sender's {@linkplain Roster#generation generation}. A node that hears a later
+ * one from a member that does not know it has been left behind by a recovery, and is fenced.
  */
 final class Introductions implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Introductions.class);
@@ -32,11 +37,19 @@ final class Introductions implements AutoCloseable {
   private final EventBus bus;
   private final MessageConsumer<JsonObject> consumer;
 
+  private volatile Consumer<String> fence = reason -> {};
+
   Introductions(BusEndpoint endpoint, Membership membership) {
     this.endpoint = endpoint;
     this.membership = membership;
     this.bus = endpoint.vertx().eventBus();
     this.consumer = bus.consumer(PREFIX + place(membership.now().self()), this::receive);
+  }
+
+  /** Calls a listener, on an event loop, whenever a member says that this node is fenced. */
+  void onFenced(Consumer<String> listener) {
+    fence = listener;
+    membership.now().others().forEach(peer -> ask(peer.id()));
   }
 
   /** Whether an address on the bus is a place, and no name. */
@@ -65,7 +78,8 @@ final class Introductions implements AutoCloseable {
     return new JsonObject()
         .put("cluster", endpoint.clusterId())
         .put("node", endpoint.selfId())
-        .put("place", place(membership.now().self()));
+        .put("place", place(membership.now().self()))
+        .put("generation", Roster.generation(membership.epoch()));
   }
 
   private void receive(Message<JsonObject> message) {
@@ -81,11 +95,21 @@ final class Introductions implements AutoCloseable {
       for (Member peer : membership.now().others()) {
         if (place(peer).equals(other.getString("place"))) {
           endpoint.explain(peer.id(), mistake(peer, other, known));
+          if (known.isEmpty() && isRecovered(other)) {
+            fence.accept(
+                "node %s was recovered as a new cluster without this node, which is fenced; add it again with 'mesohub node add'"
+                    .formatted(other.getString("node")));
+          }
         }
       }
     } catch (RuntimeException e) { // of a program that is not ours, or a newer one
       LOG.debug("an introduction is not understood", e);
     }
+  }
+
+  private boolean isRecovered(JsonObject other) {
+    return endpoint.clusterId().equals(other.getString("cluster"))
+        && other.getLong("generation", 0L) > Roster.generation(membership.epoch());
   }
 
   /** What is wrong between this node and whoever is in a peer's place; null: nothing. */

@@ -43,6 +43,12 @@ final class SteadyAppender extends LogAppenderBase {
   /** The longest wait for a signal: a leader that has lost its office notices by then. */
   private static final long WAIT_MILLIS_MAX = 100;
 
+  /**
+   * A commit that no append has announced for so long is announced by a heartbeat: a follower
+   * records in its commit mark only what it knows to be committed.
+   */
+  private static final long ANNOUNCE_MILLIS = 20;
+
   /** An append under way. */
   private record Append(
       AppendEntriesRequestProto request, CompletableFuture<AppendEntriesReplyProto> answer) {}
@@ -62,6 +68,7 @@ final class SteadyAppender extends LogAppenderBase {
 
   private long retryNanos = System.nanoTime();
   private boolean failing;
+  private long announcedCommit = RaftLog.INVALID_LOG_INDEX;
 
   SteadyAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
     super(server, leader, follower);
@@ -82,18 +89,28 @@ final class SteadyAppender extends LogAppenderBase {
   public void run() throws InterruptedException, IOException {
     while (isRunning()) {
       evaluate();
-      if (getHeartbeatWaitTimeMs() <= 0) {
+      if (getHeartbeatWaitTimeMs() <= 0 || announceWaitMillis() <= 0) {
         sendHeartbeat();
       }
       if (append == null && install == null && System.nanoTime() - retryNanos >= 0) {
         sendNext();
       }
       getLeaderState().checkHealth(getFollower());
-      long wait = Math.min(getHeartbeatWaitTimeMs(), WAIT_MILLIS_MAX);
+      long wait = Math.min(getHeartbeatWaitTimeMs(), announceWaitMillis());
       if (isRunning() && wait > 0 && !canSend()) {
         getEventAwaitForSignal().await(wait, TimeUnit.MILLISECONDS);
       }
     }
+  }
+
+  /** Time until a follower that has everything is sent the commit index. */
+  private long announceWaitMillis() {
+    return append == null
+            && install == null
+            && !hasAppendEntries()
+            && announcedCommit < getRaftLog().getLastCommittedIndex()
+        ? ANNOUNCE_MILLIS - getFollower().getLastRpcSendTime().elapsedTimeMs()
+        : WAIT_MILLIS_MAX;
   }
 
   private boolean canSend() {
@@ -147,6 +164,7 @@ final class SteadyAppender extends LogAppenderBase {
   private CompletableFuture<AppendEntriesReplyProto> send(AppendEntriesRequestProto request) {
     FollowerInfo follower = getFollower();
     Timestamp sent = Timestamp.currentTime();
+    announcedCommit = request.getLeaderCommit();
     follower.updateLastRpcSendTime(request.getEntriesCount() == 0);
     return rpc.appendEntriesAsync(request)
         .whenComplete(

@@ -26,6 +26,9 @@ public record Registers(long epoch, TreePMap<String, Value> byName) {
   /** Names and values of all together: they are in every snapshot. */
   public static final int BYTES_MAX = 4 << 20;
 
+  /** Name of the random value by which peers recognize that a cluster has another history. */
+  public static final String CLUSTER_IDENTITY = "cluster/identity";
+
   static final Registers EMPTY = new Registers(0, TreePMap.empty());
 
   /**

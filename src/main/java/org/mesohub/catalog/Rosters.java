@@ -27,6 +27,11 @@ public final class Rosters {
     return fromProto(command.getBasis() + 1, command.getMembersList());
   }
 
+  /** A state with other members, for a recovery, which no log entry could make. */
+  public static CatalogueState replace(CatalogueState state, Roster roster) {
+    return state.withRoster(roster);
+  }
+
   static Transition change(CatalogueState state, ChangeMembers command) {
     if (command.getBasis() != state.roster().epoch()) {
       return Catalogue.conflict(state, "the members changed meanwhile");

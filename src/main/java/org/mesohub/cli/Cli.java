@@ -49,6 +49,7 @@ public final class Cli {
     commands.put("repair", RepairCommand::new);
     commands.put("backup", BackupCommand::new);
     commands.put("restore", RestoreCommand::new);
+    commands.put("recover", RecoverCommand::new);
     commands.put("cert", CertCommand::new);
     return commands;
   }

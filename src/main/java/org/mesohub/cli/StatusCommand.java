@@ -115,6 +115,7 @@ final class StatusCommand implements Callable<Integer> {
     if (s.hasDamage()) {
       table.row("damage", DamageText.summary(s.getDamage()));
     }
+    s.getSetAsideList().forEach(line -> table.row("set aside", line));
     table.row("on disk", Numbers.bytes(s.getDiskBytes()));
     table.row("cache", cache(s.getCache()));
     s.getListeningList().forEach(line -> table.row("listens", line));

@@ -7,12 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Objects;
 
 /**
  * Files that survive a power cut whole or not at all: written aside, synced, renamed, folder
  * synced.
  */
-final class AtomicFile {
+public final class AtomicFile {
   /** Ending of a file being written; leftovers of it carry no data. */
   static final String UNFINISHED = ".tmp";
 
@@ -21,7 +22,8 @@ final class AtomicFile {
 
   private AtomicFile() {}
 
-  static void write(Path file, ByteBuffer... content) throws IOException {
+  /** Replaces a file by new content. */
+  public static void write(Path file, ByteBuffer... content) throws IOException {
     Path aside = file.resolveSibling(file.getFileName() + UNFINISHED);
     try {
       try (FileChannel out =
@@ -43,9 +45,13 @@ final class AtomicFile {
       Files.deleteIfExists(aside);
       throw e;
     }
-    try (FileChannel folder =
-        FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-      folder.force(true);
+    syncFolder(Objects.requireNonNull(file.toAbsolutePath().getParent()));
+  }
+
+  /** Makes the names in a folder durable. */
+  public static void syncFolder(Path folder) throws IOException {
+    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+      channel.force(true);
     }
   }
 }

@@ -1,10 +1,19 @@
 package org.mesohub.cluster;
 
 import java.io.IOException;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.RaftPeer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +23,6 @@ import org.slf4j.LoggerFactory;
  */
 final class Ballot {
   private static final Logger LOG = LoggerFactory.getLogger(Ballot.class);
-  private static final String CURRENT = "current";
   private static final String VOTE = "raft-meta";
   private static final String VOTERS = "raft-meta.conf";
 
@@ -23,17 +31,59 @@ final class Ballot {
 
   private Ballot() {}
 
+  static Path voteFile(Path group) {
+    return group.resolve(LogFiles.CURRENT).resolve(VOTE);
+  }
+
+  static Path votersFile(Path group) {
+    return group.resolve(LogFiles.CURRENT).resolve(VOTERS);
+  }
+
+  /** The stored term; empty when its file is missing or Ratis could not parse it. */
+  static OptionalLong term(Path group) {
+    var stored = new Properties();
+    try (Reader in = Files.newBufferedReader(voteFile(group))) {
+      stored.load(in);
+      return stored.containsKey("votedFor")
+          ? OptionalLong.of(Long.parseLong(stored.getProperty("term", "")))
+          : OptionalLong.empty();
+    } catch (IOException | IllegalArgumentException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  /** Ids of the voters in a configuration entry. */
+  static Set<String> voters(LogEntryProto configuration) {
+    return configuration.getConfigurationEntry().getPeersList().stream()
+        .map(peer -> peer.getId().toStringUtf8())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Writes the hard state of a log whose last entry made a node its only voter. */
+  static void writeSoleVoter(Path group, String nodeId, long term, long index) throws IOException {
+    RaftPeer self = RaftAdmin.peer(new RaftConfig.Voter(nodeId, true));
+    LogEntryProto entry =
+        LogEntryProto.newBuilder()
+            .setTerm(term)
+            .setIndex(index)
+            .setConfigurationEntry(
+                RaftConfigurationProto.newBuilder().addPeers(self.getRaftPeerProto()))
+            .build();
+    AtomicFile.write(votersFile(group), ByteBuffer.wrap(entry.toByteArray()));
+    writeVote(group, nodeId, term);
+  }
+
   /** Whether the vote or the voters of a log are lost. */
   static boolean isLost(Path group) throws IOException {
     return isVoteLost(group) || areVotersLost(group);
   }
 
   static boolean isVoteLost(Path group) throws IOException {
-    return isEmpty(group.resolve(CURRENT).resolve(VOTE));
+    return isEmpty(voteFile(group));
   }
 
   static boolean areVotersLost(Path group) throws IOException {
-    return isEmpty(group.resolve(CURRENT).resolve(VOTERS));
+    return isEmpty(votersFile(group));
   }
 
   private static boolean isEmpty(Path file) throws IOException {
@@ -46,7 +96,7 @@ final class Ballot {
       return;
     }
     if (areVotersLost(group)) {
-      Files.delete(group.resolve(CURRENT).resolve(VOTERS));
+      Files.delete(votersFile(group));
     }
     voteLater(group, nodeId, 0, clockMicros);
   }
@@ -66,9 +116,11 @@ final class Ballot {
         "a full disk has taken the vote from the log in {}, which is whole: it goes on in term {}",
         group,
         term);
+    writeVote(group, nodeId, term);
+  }
+
+  private static void writeVote(Path group, String nodeId, long term) throws IOException {
     String text = "term=" + term + "\nvotedFor=" + nodeId + "\n";
-    AtomicFile.write(
-        group.resolve(CURRENT).resolve(VOTE),
-        ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+    AtomicFile.write(voteFile(group), ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }
 }

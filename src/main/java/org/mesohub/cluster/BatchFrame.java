@@ -4,6 +4,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
 /**
  * The payload of one Raft entry: all entries that waited when it was proposed, under one time
@@ -33,6 +34,14 @@ record BatchFrame(long timeMicros, List<byte[]> entries) {
     out.put((byte) FORMAT).putLong(timeMicros).putInt(entries.size());
     FramedList.put(entries, out);
     return out.flip();
+  }
+
+  /** The time of a Raft entry's batch; {@link LogHistory#NO_STAMP} for an entry without one. */
+  static long stamp(LogEntryProto entry) {
+    ByteBuffer frame = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
+    return frame.remaining() < HEADER_BYTES
+        ? LogHistory.NO_STAMP
+        : frame.getLong(frame.position() + 1);
   }
 
   /** Fails with IllegalStateException for an unknown format version or a damaged frame. */

@@ -1,19 +1,46 @@
 package org.mesohub.cluster;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
 import org.mesohub.catalog.Catalogue;
 import org.mesohub.catalog.CatalogueState;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.placement.Roster;
-import org.mesohub.proto.internal.v1.Entry;
 
 /** The catalogue as the log's state machine: entries in, the current state for everybody to pin. */
 public final class CatalogueMachine implements LogStateMachine {
   private volatile CatalogueState state = CatalogueState.empty("");
   private volatile Consumer<Roster> onRoster = roster -> {};
+
+  private volatile CatalogueImage image = CatalogueImage.EMPTY;
+  private volatile Observer observer = new Observer() {};
+
+  /** Hears what happens to the catalogue, on the thread that applies entries. */
+  public interface Observer {
+    /** The {@link #image} has changed; must not block. */
+    default void advanced() {}
+
+    /** A snapshot is being taken; must not block. */
+    default void snapshotTaken() {}
+
+    /** The leader's snapshot is about to replace committed entries that it lacks; may block. */
+    default void overwritten(CatalogueImage lost) {}
+  }
+
+  /** Names the one observer. */
+  public void observe(Observer next) {
+    observer = next;
+  }
+
+  /** The state after the last complete Raft entry, with its position; safe from any thread. */
+  public CatalogueImage image() {
+    return image;
+  }
+
+  @Override
+  public LogHistory history() {
+    return image.history();
+  }
 
   /** The state as of the last applied entry; safe from any thread. */
   public CatalogueState state() {
@@ -35,24 +62,38 @@ public final class CatalogueMachine implements LogStateMachine {
 
   @Override
   public byte[] apply(long index, long timeMicros, byte[] entry) {
-    Entry parsed;
-    try {
-      parsed = Entry.parseFrom(entry);
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("log entry " + index + " is damaged", e);
-    }
-    Catalogue.Transition transition = Catalogue.apply(state, timeMicros, parsed);
+    Catalogue.Transition transition = CatalogueImage.apply(state, index, timeMicros, entry);
     become(transition.state());
     return transition.answer().toByteArray();
   }
 
   @Override
+  public void advanced(long term, long raftIndex, long stampMicros) {
+    image = new CatalogueImage(image.history().with(term, raftIndex, stampMicros), state);
+    observer.advanced();
+  }
+
+  @Override
   public List<ByteBuffer> snapshot() {
-    return Snapshots.pieces(state).asReadOnlyByteBufferList();
+    observer.snapshotTaken();
+    return new CatalogueImage(image.history(), state).encode().asReadOnlyByteBufferList();
   }
 
   @Override
   public void restore(byte[] snapshot) {
-    become(Snapshots.decode(snapshot));
+    CatalogueImage next = CatalogueImage.decode(snapshot);
+    if (next.history().conflictsWith(image.history())) {
+      observer.overwritten(image);
+    }
+    become(next.state());
+    image = next;
+  }
+
+  @Override
+  public void restored(long term, long raftIndex) {
+    if (image.history().lastIndex() != raftIndex) {
+      image = new CatalogueImage(LogHistory.at(term, raftIndex), state);
+    }
+    observer.advanced();
   }
 }

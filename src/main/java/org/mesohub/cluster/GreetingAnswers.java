@@ -72,7 +72,11 @@ final class GreetingAnswers {
     Incarnation me = own.get();
     RatisLog open = log.get();
     Members members = membership.now();
-    return GreetingAnswer.newBuilder()
+    var answer = GreetingAnswer.newBuilder();
+    if (open != null && open.reign() > 0) {
+      answer.setLeaderHistory(open.history().toProto());
+    }
+    return answer
         .setVerdict(verdict)
         .setIncarnation(Greetings.bytes(me.id()))
         .setStanding(me.standing())

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.mesohub.cluster.RaftConfig.Voter;
 import org.mesohub.placement.Member;
@@ -75,6 +76,18 @@ record GreetingCount(String node, Map<String, GreetingAnswer> answers) {
 
   private static boolean isTakenIn(Standing standing) {
     return standing == Standing.MEMBER || standing == Standing.ADDED;
+  }
+
+  /** What a leader among them has applied, by its id; a deposed one may answer beside the next. */
+  Map<String, LogHistory> leaderHistories() {
+    Map<String, LogHistory> histories = new TreeMap<>();
+    answers.forEach(
+        (id, answer) -> {
+          if (answer.hasLeaderHistory()) {
+            histories.put(id, LogHistory.fromProto(answer.getLeaderHistory()));
+          }
+        });
+    return histories;
   }
 
   /** Latest life of this node that any of them has met. */

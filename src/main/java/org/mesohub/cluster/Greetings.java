@@ -63,6 +63,11 @@ final class Greetings {
 
   private static final int FIRST_NOTICE = 2;
 
+  /** A new leader's log is compared with this node's so often, until it has confirmed all of it. */
+  private static final int COMPARISONS_MAX = 30;
+
+  private static final long COMPARISON_PAUSE_MS = 1_000;
+
   /** Rounds without a leader after which one that lost its vote does not wait for it any more. */
   private static final int LEADERLESS_ROUNDS = 30;
 
@@ -70,11 +75,19 @@ final class Greetings {
       "a later incarnation of this node takes part: this folder is an old copy; remove it, and the"
           + " others take the node in anew";
 
+  private static final String NO_QUORUM =
+      "Too few other members have a log to let it rejoin. If volumes are not mounted, mount them."
+          + " If a member was recovered as a new cluster, add this node to it with 'mesohub node"
+          + " add'. Otherwise run 'mesohub recover --config FILE --dry-run' on each member, and"
+          + " recover the one that keeps most";
+
   private final Vertx vertx;
   private final RaftConfig config;
   private final PeerCalls calls;
   private final Membership membership;
   private final LongSupplier clockMicros;
+  private final LogWitness witness;
+  private final QuorumLoss quorumLoss = new QuorumLoss();
   private final Roll roll;
   private final GreetingAnswers answers;
   private final GreetingRound asking;
@@ -90,15 +103,28 @@ final class Greetings {
 
   private int leaderless;
 
+  /** Why this node's log cannot be used; null when it can, or has been replaced. */
+  private volatile @Nullable String damage;
+
+  /** What this node knew to be committed when it started. */
+  private volatile DivergenceCheck past = DivergenceCheck.NONE;
+
   /** Reads the folder: blocks. Answers the others from now on. */
-  Greetings(Vertx vertx, RaftConfig config, RaftConfig.Peers peers, LongSupplier clockMicros)
+  Greetings(
+      Vertx vertx,
+      RaftConfig config,
+      RaftConfig.Peers peers,
+      LogWitness witness,
+      LongSupplier clockMicros)
       throws IOException {
+    this.witness = witness;
     this.vertx = vertx;
     this.config = config;
     this.calls = peers.calls();
     this.membership = peers.membership();
     this.clockMicros = clockMicros;
     this.own = incarnation();
+    Files.createDirectories(config.raftFolder());
     this.roll = new Roll(config.raftFolder());
     if (own.standing() == Standing.NEW && config.voters().size() == 1) {
       throw new IllegalStateException(
@@ -114,7 +140,13 @@ final class Greetings {
   private Incarnation incarnation() throws IOException {
     Path log = logFolder();
     boolean hasOthers = config.voters().size() > 1;
-    Optional<String> harm = hasOthers ? LogFiles.mend(log) : Optional.empty();
+    LogScan scan = LogScan.of(config);
+    List<String> problems = RaftFolder.damage(config, scan, witness.evidence(), witness.hasData());
+    if (!hasOthers) {
+      RaftFolder.refuse(problems);
+    }
+    past = DivergenceCheck.of(scan, witness.evidence());
+    Optional<String> harm = problems.stream().findFirst();
     if (harm.isEmpty() && hasOthers && Ballot.isLost(log)) {
       voteLost = !Ballot.areVotersLost(log);
       harm = Optional.of("a full disk has taken term or voters from the log in " + log);
@@ -122,7 +154,8 @@ final class Greetings {
     if (harm.isEmpty()) {
       return Incarnation.of(config.raftFolder(), log);
     }
-    LOG.warn("{}: it votes no more, and begins anew when the others have let it go", harm.get());
+    damage = harm.get();
+    LOG.warn("{}. This node does not vote; it rejoins as a new member through a leader", damage);
     return Incarnation.lost();
   }
 
@@ -135,8 +168,10 @@ final class Greetings {
       Map<String, Future<Optional<GreetingAnswer>>> asked = asking.ask(Step.HELLO, own);
       onOldCopy(
           List.copyOf(asked.values()), () -> mayOpen.tryFail(new IllegalStateException(OLD_COPY)));
-      Future.join(List.copyOf(asked.values()))
-          .timeout(isLeaving() ? LEAVING_MS : OBJECTIONS_MS, TimeUnit.MILLISECONDS)
+      Future<?> all = Future.join(List.copyOf(asked.values()));
+      all.timeout(isLeaving() ? LEAVING_MS : OBJECTIONS_MS, TimeUnit.MILLISECONDS)
+          .transform(
+              early -> early.failed() && isLeaderPending(asked) ? all : Future.succeededFuture())
           .transform(answered -> asking.noted(asked, own))
           .onSuccess(this::openAgain)
           .onFailure(
@@ -151,6 +186,20 @@ final class Greetings {
   }
 
   /**
+   * Whether the response of a leader, whose log this one is compared with, may still come. Where
+   * others have responded and know of none, they may need this node's vote.
+   */
+  private static boolean isLeaderPending(Map<String, Future<Optional<GreetingAnswer>>> asked) {
+    List<GreetingAnswer> responses =
+        asked.values().stream()
+            .filter(Future::succeeded)
+            .flatMap(f -> f.result().stream())
+            .toList();
+    return responses.stream().noneMatch(GreetingAnswer::hasLeaderHistory)
+        && (responses.isEmpty() || responses.stream().anyMatch(GreetingAnswer::getCurrent));
+  }
+
+  /**
    * A log of a node that was taken out meanwhile is of no use to anybody, and would only be told to
    * stop: the node begins anew, to wait until it is added again.
    */
@@ -158,11 +207,23 @@ final class Greetings {
     if (mayOpen.future().isComplete()) {
       return;
     }
-    if (own.standing() == Standing.MEMBER && told.isGone() && !told.any(Verdict.FORGOTTEN)) {
+    Optional<String> conflict = past.conflict(told);
+    if (conflict.isPresent() || damage != null) {
+      vertx
+          .executeBlocking(
+              () -> {
+                conflict.ifPresent(this::retire);
+                own = Incarnation.lost();
+                return own;
+              })
+          .onSuccess(lost -> round())
+          .onFailure(mayOpen::tryFail);
+    } else if (own.standing() == Standing.MEMBER && told.isGone() && !told.any(Verdict.FORGOTTEN)) {
       LOG.warn("node {} was taken out of the cluster; its log begins anew", config.nodeId());
       vertx
           .executeBlocking(
               () -> {
+                releaseLog(told);
                 own = Incarnation.anew(config.raftFolder(), logFolder());
                 roll.clear();
                 return own;
@@ -174,8 +235,68 @@ final class Greetings {
     }
   }
 
+  /**
+   * Takes the log out of service for good, and restarts the node if it is open. It stays on disk
+   * until the node rejoins, and is set aside then. Blocks.
+   */
+  synchronized void retire(String reason) {
+    Standing standing = own.standing();
+    if (damage != null || (standing != Standing.MEMBER && standing != Standing.ADDED)) {
+      return;
+    }
+    damage = reason;
+    LOG.error("{}. This node does not vote or serve until it has rejoined as a new member", reason);
+    try {
+      RaftFolder.retire(config, reason);
+    } catch (IOException e) {
+      LOG.warn("cannot record that in {}", config.raftFolder(), e);
+    }
+    RatisLog open = log;
+    if (open != null) {
+      open.restart(reason);
+    }
+  }
+
+  /** Before the log is replaced by the leader's: keeps what only this node has. Blocks. */
+  private void releaseLog(GreetingCount responses) throws IOException {
+    Optional<String> reason = RaftFolder.retired(config).or(() -> past.conflict(responses));
+    if (reason.isPresent()) {
+      witness.setAside(logFolder(), reason.get());
+    }
+    witness.reset();
+    past = DivergenceCheck.NONE;
+    damage = null;
+  }
+
+  /** Retires the open log if a leader lacks what is committed here; gives whether one has it. */
+  private Future<Boolean> compare(RatisLog open, DivergenceCheck own, GreetingCount responses) {
+    Optional<String> conflict = open.reign() > 0 ? Optional.empty() : own.conflict(responses);
+    return conflict.isEmpty()
+        ? Future.succeededFuture(own.isConfirmed(responses))
+        : vertx.executeBlocking(
+            () -> {
+              retire(conflict.get());
+              return false;
+            });
+  }
+
+  private void compareWithLeader(RatisLog open, DivergenceCheck check, long term, int attempts) {
+    if (attempts == 0 || open.stopped().isDone() || open.status().term() > term) {
+      return;
+    }
+    greetAll(Step.HELLO)
+        .compose(responses -> compare(open, check, responses))
+        .onComplete(
+            confirmed -> {
+              if (confirmed.failed() || !confirmed.result()) {
+                later(
+                    COMPARISON_PAUSE_MS, () -> compareWithLeader(open, check, term, attempts - 1));
+              }
+            });
+  }
+
   private Path logFolder() {
-    return config.raftFolder().resolve(config.groupId().toString());
+    return config.groupFolder();
   }
 
   /** Whether it was to be taken out when it last heard of that. */
@@ -213,6 +334,20 @@ final class Greetings {
   /** Tells of the log from now on. */
   void opened(RatisLog opened) {
     log = opened;
+    String retired = damage;
+    if (retired != null) {
+      opened.restart(retired);
+    }
+    opened.onLeader(
+        change -> {
+          if (own.standing() == Standing.MEMBER
+              && !change.leaderId().isEmpty()
+              && !change.leaderId().equals(config.nodeId())) {
+            DivergenceCheck check = past.and(opened.history());
+            long term = opened.status().term();
+            later(PAUSE_MS, () -> compareWithLeader(opened, check, term, COMPARISONS_MAX));
+          }
+        });
   }
 
   /** Takes part, or asks to; when everything else of this node works that others need then. */
@@ -235,11 +370,13 @@ final class Greetings {
             told -> {
               metLife = Math.max(metLife, told.metLife());
               if (told.isGone() && !told.isForgotten()) {
-                open(metLife == 0 ? Standing.ADDED : Standing.JOINING);
+                open(metLife == 0 ? Standing.ADDED : Standing.JOINING, told);
+              } else if (isQuorumLost(told)) {
+                mayOpen.tryFail(new IllegalStateException(damage + ". " + NO_QUORUM));
               } else if (told.any(Verdict.FORGOTTEN)) {
                 leave();
               } else if (own.standing() == Standing.NEW && told.isWelcome(config)) {
-                open(Standing.MEMBER);
+                open(Standing.MEMBER, told);
               } else {
                 notice(
                     told.any(Verdict.UNLIKE)
@@ -252,18 +389,27 @@ final class Greetings {
         .onFailure(this::again);
   }
 
+  private boolean isQuorumLost(GreetingCount responses) {
+    return damage != null
+        && !voteLost
+        && quorumLoss.isFinal(responses, membership.now().all().size(), System.nanoTime());
+  }
+
   /** After a round that could not be noted, on a full disk as a rule. */
   private void again(Throwable failure) {
     LOG.warn("a round of greetings failed and is repeated", failure);
     later(PAUSE_MS * ROUNDS_PER_NOTICE, this::round);
   }
 
-  private void open(Standing standing) {
+  private void open(Standing standing, GreetingCount responses) {
     vertx
         .executeBlocking(
             () -> {
-              own = own.become(config.raftFolder(), standing, metLife + 1);
               boolean joins = standing != Standing.MEMBER;
+              if (joins) {
+                releaseLog(responses);
+              }
+              own = own.become(config.raftFolder(), standing, metLife + 1);
               if (joins) {
                 RaftFolder.empty(config.raftFolder(), logFolder());
                 roll.clear(); // what others that are new have said is worth nothing now
@@ -309,6 +455,7 @@ final class Greetings {
                       long now = clockMicros.getAsLong();
                       Ballot.voteLater(logFolder(), config.nodeId(), term, now);
                       voteLost = false;
+                      damage = null;
                       own = Incarnation.of(config.raftFolder(), logFolder());
                       return own;
                     }))
@@ -324,7 +471,8 @@ final class Greetings {
           what,
           membership.now().all().stream().map(Member::id).toList(),
           told,
-          asking.silence().isEmpty() ? "" : "; and: " + asking.silence());
+          (asking.silence().isEmpty() ? "" : "; and: " + asking.silence())
+              + (damage == null ? "" : ". If no quorum will come back, see 'mesohub recover'"));
     }
   }
 
@@ -335,11 +483,13 @@ final class Greetings {
     }
     Incarnation me = own;
     boolean joining = me.standing() != Standing.MEMBER;
+    DivergenceCheck check = past.and(open.history());
     Map<String, Future<Optional<GreetingAnswer>>> asked =
         asking.ask(joining ? Step.JOIN : Step.HELLO, me);
     onOldCopy(List.copyOf(asked.values()), () -> open.fail(OLD_COPY));
     asking
         .counted(asked, me)
+        .compose(told -> compare(open, check, told).map(told))
         .compose(told -> joining ? joined(told) : goOn(told))
         .onComplete(
             done -> {

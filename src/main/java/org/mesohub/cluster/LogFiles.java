@@ -8,92 +8,140 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.MD5FileUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The files of a log, looked through before Ratis does, which refuses all that is wrong alike. */
+/** The segment and snapshot files in the folder of a Ratis log. */
 final class LogFiles {
+  /** Sub-folder with segments and hard state. */
+  static final String CURRENT = "current";
+
+  /** Sub-folder with snapshots. */
+  static final String SNAPSHOTS = "sm";
+
   private static final Logger LOG = LoggerFactory.getLogger(LogFiles.class);
-  private static final Pattern OPEN = Pattern.compile("log_inprogress_\\d+");
-  private static final Pattern CLOSED = Pattern.compile("log_(\\d+)-(\\d+)");
+  private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_(\\d+)|(\\d+)-(\\d+))");
+
+  /**
+   * A segment as its name describes it.
+   *
+   * @param lastIndex -1 for the open segment
+   */
+  record SegmentFile(Path path, long firstIndex, long lastIndex) {
+    boolean isOpen() {
+      return lastIndex < 0;
+    }
+
+    /** Whether it has lost entries that were once complete on disk. */
+    boolean isDamaged(Segment content) {
+      return content.tail() == Segment.Tail.DAMAGED
+          || (!isOpen() && content.entries() != lastIndex - firstIndex + 1);
+    }
+  }
 
   private LogFiles() {}
 
-  /**
-   * Cuts off an entry that a power cut left half on disk. Tells what else was lost, if anything:
-   * who votes by this log then may break what it has acknowledged.
-   */
-  static Optional<String> mend(Path group) throws IOException {
-    for (Path file : files(group.resolve("current"))) {
-      String name = file.getFileName().toString();
-      Matcher closed = CLOSED.matcher(name);
-      boolean open = OPEN.matcher(name).matches();
-      if (!open && !closed.matches()) {
-        continue;
-      }
-      Segment segment = Segment.of(Files.readAllBytes(file));
-      if (open && segment.tail() == Segment.Tail.TORN) {
-        LOG.warn("a power cut tore the last entry of {}, which nobody was told of: cut off", file);
-        cut(file, segment.end());
-      } else if (open
-          ? segment.tail() == Segment.Tail.DAMAGED
-          : segment.entries()
-              <= Long.parseLong(closed.group(2)) - Long.parseLong(closed.group(1))) {
-        return Optional.of("log file %s is damaged at byte %d".formatted(file, segment.end()));
+  /** The segments in index order. */
+  static List<SegmentFile> segments(Path group) throws IOException {
+    List<SegmentFile> segments = new ArrayList<>();
+    for (Path file : files(group.resolve(CURRENT))) {
+      Matcher name = SEGMENT.matcher(file.getFileName().toString());
+      if (name.matches()) {
+        segments.add(
+            name.group(1) != null
+                ? new SegmentFile(file, Long.parseLong(name.group(1)), -1)
+                : new SegmentFile(
+                    file, Long.parseLong(name.group(2)), Long.parseLong(name.group(3))));
       }
     }
-    // That which Ratis restores.
-    Optional<File> snapshot =
-        snapshots(group).stream()
-            .max(Comparator.comparing(SimpleStateMachineStorage::getTermIndexFromSnapshotFile));
-    return snapshot.isPresent() && !isWhole(snapshot.get())
-        ? snapshot.map(file -> "snapshot %s is damaged".formatted(file))
-        : Optional.empty();
+    segments.sort(Comparator.comparingLong(SegmentFile::firstIndex));
+    return segments;
   }
 
-  /** The latest term that the entries and snapshots of a log tell of. */
-  static long lastTerm(Path group) throws IOException {
-    long term = 0;
-    for (Path file : files(group.resolve("current"))) {
-      String name = file.getFileName().toString();
-      if (OPEN.matcher(name).matches() || CLOSED.matcher(name).matches()) {
-        term = Math.max(term, Segment.lastTerm(Files.readAllBytes(file)));
+  /** The snapshots, oldest first. */
+  static List<Path> snapshots(Path group) throws IOException {
+    return files(group.resolve(SNAPSHOTS)).stream()
+        .filter(file -> SNAPSHOT_REGEX.matcher(file.getFileName().toString()).matches())
+        .sorted(Comparator.comparing(LogFiles::position))
+        .toList();
+  }
+
+  /** The last entry of a snapshot, by its name. */
+  static TermIndex position(Path snapshot) {
+    return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(snapshot.toFile());
+  }
+
+  /**
+   * Finishes what a power cut or a full disk interrupted, in a log that {@link LogScan} found
+   * sound: cuts off a torn last entry, and writes the latest snapshot's missing checksum file.
+   */
+  static void repairInterruptedWrites(Path group) throws IOException {
+    for (SegmentFile file : segments(group)) {
+      if (file.isOpen()) {
+        Segment segment = Segment.of(Files.readAllBytes(file.path));
+        if (segment.tail() == Segment.Tail.TORN) {
+          LOG.warn(
+              "cut off the incomplete last entry of {}; no commit is recorded for it", file.path);
+          cut(file.path, segment.end());
+        }
       }
     }
-    for (File snapshot : snapshots(group)) {
-      term =
-          Math.max(
-              term, SimpleStateMachineStorage.getTermIndexFromSnapshotFile(snapshot).getTerm());
+    List<Path> snapshots = snapshots(group);
+    for (Path snapshot : snapshots) {
+      if (!hasChecksum(snapshot) && SnapshotFile.readIfIntact(snapshot).isPresent()) {
+        MD5FileUtil.computeAndSaveMd5ForFile(snapshot.toFile());
+      } else if (!hasChecksum(snapshot)) {
+        Files.deleteIfExists(checksumFile(snapshot).toPath()); // Ratis cannot parse an empty one
+      }
+    }
+  }
+
+  /** The latest term in the entries and snapshots of a log. */
+  static long lastTerm(Path group) throws IOException {
+    long term = 0;
+    for (SegmentFile file : segments(group)) {
+      for (LogEntryProto entry : Segment.intactEntries(Files.readAllBytes(file.path))) {
+        term = Math.max(term, entry.getTerm());
+      }
+    }
+    for (Path snapshot : snapshots(group)) {
+      term = Math.max(term, position(snapshot).getTerm());
     }
     return term;
   }
 
-  private static List<File> snapshots(Path group) throws IOException {
-    return files(group.resolve("sm")).stream()
-        .map(Path::toFile)
-        .filter(file -> SNAPSHOT_REGEX.matcher(file.getName()).matches())
-        .toList();
+  private static File checksumFile(Path snapshot) {
+    return new File(snapshot + MD5FileUtil.MD5_SUFFIX);
   }
 
-  /**
-   * Compares a snapshot with its checksum; writes that where there is none or, from a full disk, an
-   * empty one. The snapshot was whole before that was begun, as the checksum within tells as well,
-   * and may be all there is.
-   */
-  private static boolean isWhole(File snapshot) throws IOException {
-    if (new File(snapshot + MD5FileUtil.MD5_SUFFIX).length() == 0) {
-      SnapshotFile.read(snapshot.toPath());
-      MD5FileUtil.computeAndSaveMd5ForFile(snapshot);
+  /** A full disk leaves an empty checksum file; the snapshot was complete before. */
+  private static boolean hasChecksum(Path snapshot) {
+    return checksumFile(snapshot).length() > 0;
+  }
+
+  /** Whether a snapshot's checksum file can be parsed, or is yet to be written. */
+  static boolean hasReadableChecksum(Path snapshot) {
+    try {
+      return !hasChecksum(snapshot) || MD5FileUtil.readStoredMd5ForFile(snapshot.toFile()) != null;
+    } catch (IOException | RuntimeException e) {
+      return false;
     }
-    return MD5FileUtil.computeMd5ForFile(snapshot)
-        .equals(MD5FileUtil.readStoredMd5ForFile(snapshot));
+  }
+
+  /** Whether a snapshot matches its readable checksum file, or that is yet to be written. */
+  static boolean matchesChecksum(Path snapshot) throws IOException {
+    return !hasChecksum(snapshot)
+        || MD5FileUtil.computeMd5ForFile(snapshot.toFile())
+            .equals(MD5FileUtil.readStoredMd5ForFile(snapshot.toFile()));
   }
 
   private static List<Path> files(Path folder) throws IOException {

@@ -19,6 +19,21 @@ public interface LogStateMachine {
    */
   byte[] apply(long index, long timeMicros, byte[] entry);
 
+  /**
+   * Called after each Raft entry, which may have carried many entries or none.
+   *
+   * @param stampMicros the time of its batch, or {@link LogHistory#NO_STAMP}
+   */
+  default void advanced(long term, long raftIndex, long stampMicros) {}
+
+  /** Called after {@link #restore} with the last Raft entry that the snapshot covers. */
+  default void restored(long term, long raftIndex) {}
+
+  /** The Raft entries applied so far; safe from any thread. Empty where they are not recorded. */
+  default LogHistory history() {
+    return LogHistory.EMPTY;
+  }
+
   /** The whole state at this moment, in pieces that follow each other. */
   List<ByteBuffer> snapshot();
 

@@ -2,8 +2,10 @@ package org.mesohub.cluster;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
@@ -30,6 +32,22 @@ public record Progress(
    * @param contactMillis since it last answered
    */
   public record Follower(long matchIndex, long lag, long contactMillis) {}
+
+  /**
+   * At the leader: time since a majority of the voters, itself included, last responded; empty when
+   * too few are known.
+   */
+  public OptionalLong quorumContactMillis(List<String> voters) {
+    return LongStream.concat(
+            LongStream.of(0),
+            voters.stream()
+                .map(followers::get)
+                .filter(Objects::nonNull)
+                .mapToLong(Follower::contactMillis))
+        .sorted()
+        .skip(voters.size() / 2)
+        .findFirst();
+  }
 
   static Progress of(RaftServer.Division division) {
     RoleInfoProto role = division.getInfo().getRoleInfoProto();

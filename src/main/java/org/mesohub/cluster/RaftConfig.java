@@ -198,6 +198,11 @@ public record RaftConfig(
         ("mesohub cluster " + clusterId).getBytes(StandardCharsets.UTF_8));
   }
 
+  /** Where Ratis keeps segments, hard state and snapshots. */
+  Path groupFolder() {
+    return raftFolder().resolve(groupId().toString());
+  }
+
   /** Where the log, its identity and its snapshots are. */
   public Path raftFolder() {
     return folder.resolve("raft");

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <pre>
  * raft/identity      format, cluster, node; written once the first log exists
  * raft/lock          held while the log is open
+ * raft/retired       why this log must not vote again; absent as a rule
  * raft/[group id]/   Ratis: log segments, votes, snapshots
  * </pre>
  *
@@ -30,9 +32,16 @@ import org.jspecify.annotations.Nullable;
 final class RaftFolder implements AutoCloseable {
   static final String IDENTITY = "identity";
   private static final String LOCK = "lock";
+  private static final String RETIRED = "retired";
+
+  /** The next step for a log that no other node can replace. */
+  static final String RECOVER =
+      "run 'mesohub recover --config FILE --dry-run' to see what can be recovered";
 
   private final Path folder;
   private final FileChannel lockChannel;
+
+  private long committedIndex = -1;
 
   private RaftFolder(Path folder, FileChannel lockChannel) {
     this.folder = folder;
@@ -40,22 +49,21 @@ final class RaftFolder implements AutoCloseable {
   }
 
   /** Locks and checks the folder; fails with IllegalStateException when it is not ours to use. */
-  static RaftFolder open(RaftConfig config, long clockMicros) throws IOException {
+  static RaftFolder open(RaftConfig config, LogWitness witness, long clockMicros)
+      throws IOException {
     Path folder = config.raftFolder();
     Files.createDirectories(folder);
     RaftFolder opened = new RaftFolder(folder, lock(folder));
     try {
-      opened.check(config);
+      LogScan scan = LogScan.of(config);
       if (config.voters().size() == 1) {
-        Path group = folder.resolve(config.groupId().toString());
-        Ballot.mendAlone(group, config.nodeId(), clockMicros);
-        Optional<String> harm = LogFiles.mend(group);
-        if (harm.isPresent()) {
-          throw new IllegalStateException(
-              harm.get()
-                  + ", and no other node has it: restore a backup into an empty data folder");
-        }
+        refuse(problems(config, scan, witness.evidence(), witness.hasData()));
+        Ballot.mendAlone(config.groupFolder(), config.nodeId(), clockMicros);
+      } else {
+        refuse(ownerProblem(config).stream().toList());
       }
+      LogFiles.repairInterruptedWrites(config.groupFolder());
+      opened.committedIndex = scan.committedIndex(witness.evidence());
       return opened;
     } catch (IOException | RuntimeException e) {
       opened.close();
@@ -63,7 +71,67 @@ final class RaftFolder implements AutoCloseable {
     }
   }
 
-  private static FileChannel lock(Path folder) throws IOException {
+  /** Index up to which the log was known to be committed when it was opened; -1: none. */
+  long committedIndex() {
+    return committedIndex;
+  }
+
+  /** Everything that keeps a log from being trusted with the store. */
+  static List<String> problems(
+      RaftConfig config, LogScan scan, List<LogWitness.Evidence> evidence, boolean hasData)
+      throws IOException {
+    List<String> problems = new ArrayList<>();
+    ownerProblem(config).ifPresent(problems::add);
+    problems.addAll(damage(config, scan, evidence, hasData));
+    return problems;
+  }
+
+  /** Those of the {@link #problems} that a log from a quorum would solve. */
+  static List<String> damage(
+      RaftConfig config, LogScan scan, List<LogWitness.Evidence> evidence, boolean hasData)
+      throws IOException {
+    List<String> problems = new ArrayList<>();
+    retired(config).ifPresent(problems::add);
+    problems.addAll(scan.problems(evidence));
+    if (problems.isEmpty() && scan.history().lastIndex() < 0 && hasData) {
+      problems.add(
+          "the store holds data, but the log in %s is missing or empty"
+              .formatted(config.raftFolder()));
+    }
+    return problems;
+  }
+
+  /** Fails for a node that has nobody to get its log from. */
+  static void refuse(List<String> problems) {
+    if (!problems.isEmpty()) {
+      throw new IllegalStateException(
+          problems.get(0)
+              + ". No data was changed. If a volume is not mounted or files were moved, put them"
+              + " back; otherwise "
+              + RECOVER);
+    }
+  }
+
+  /** Records durably that this log must not vote again. */
+  static void retire(RaftConfig config, String reason) throws IOException {
+    AtomicFile.write(
+        config.raftFolder().resolve(RETIRED),
+        ByteBuffer.wrap(reason.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** The reason given to {@link #retire}; empty for a log that may vote. */
+  static Optional<String> retired(RaftConfig config) throws IOException {
+    return read(config.raftFolder().resolve(RETIRED));
+  }
+
+  /** Damaged bytes become replacement characters. */
+  private static Optional<String> read(Path file) throws IOException {
+    return Files.exists(file)
+        ? Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+        : Optional.empty();
+  }
+
+  static FileChannel lock(Path folder) throws IOException {
     FileChannel channel =
         FileChannel.open(folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     @Nullable FileLock lock;
@@ -81,49 +149,66 @@ final class RaftFolder implements AutoCloseable {
     return channel;
   }
 
-  private void check(RaftConfig config) throws IOException {
-    Path group = folder.resolve(config.groupId().toString());
-    for (Path entry : subfolders()) {
-      if (!entry.equals(group) && isGroup(entry)) {
-        throw new IllegalStateException(
+  /** Why the folder is not this node's, or has lost its log; empty when it is in order. */
+  private static Optional<String> ownerProblem(RaftConfig config) throws IOException {
+    Path folder = config.raftFolder();
+    Path group = config.groupFolder();
+    for (Path entry : groups(folder)) {
+      if (!entry.equals(group)) {
+        return Optional.of(
             "log folder %s holds the log %s of another cluster than '%s': configure that cluster id or another data folder"
                 .formatted(folder, entry.getFileName(), config.clusterId()));
       }
     }
-    Path identity = folder.resolve(IDENTITY);
-    if (!Files.exists(identity)) {
-      return; // a new folder, or a first start that was cut off before anything was acknowledged
+    Path file = folder.resolve(IDENTITY);
+    Optional<String> text = read(file);
+    if (text.isEmpty()) {
+      // A new folder, or a first start that was cut off before anything was acknowledged.
+      return Optional.empty();
     }
-    Identity found = Identity.parse(identity, Files.readString(identity));
+    Identity found = Identity.parse(file, text.get());
+    if (found == null) {
+      return Optional.of("file %s is damaged".formatted(file));
+    }
     if (!found.cluster.equals(config.clusterId()) || !found.node.equals(config.nodeId())) {
-      throw new IllegalStateException(
+      return Optional.of(
           "log folder %s belongs to node '%s' of cluster '%s', not to node '%s' of cluster '%s': correct the ids or configure another data folder"
               .formatted(folder, found.node, found.cluster, config.nodeId(), config.clusterId()));
     }
-    if (!Files.isDirectory(group)) {
-      throw new IllegalStateException(
-          "log folder %s has lost its log %s: remove the whole folder: a node among others is taken in anew, one that is alone starts empty"
-              .formatted(folder, group.getFileName()));
-    }
+    return Files.isDirectory(group)
+        ? Optional.empty()
+        : Optional.of("log folder %s has lost its log %s".formatted(folder, group.getFileName()));
+  }
+
+  /** The owner that a folder names; empty when it names none. */
+  static Optional<LogBootstrap.Owner> owner(Path folder) throws IOException {
+    Path file = folder.resolve(IDENTITY);
+    return read(file)
+        .map(text -> Identity.parse(file, text))
+        .map(found -> new LogBootstrap.Owner(found.cluster, found.node));
   }
 
   /** Takes the log and what belongs to it away, but not the incarnation. */
   static void empty(Path folder, Path group) throws IOException {
     Files.deleteIfExists(folder.resolve(IDENTITY));
     Files.deleteIfExists(folder.resolve(Roll.FILE));
-    if (!Files.exists(group)) {
-      return;
-    }
-    try (var files = Files.walk(group)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
+    if (Files.exists(group)) {
+      try (var files = Files.walk(group)) {
+        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(file);
+        }
       }
     }
+    Files.deleteIfExists(folder.resolve(RETIRED));
   }
 
-  private List<Path> subfolders() throws IOException {
+  /** The folders of Ratis groups in a folder, which may be absent. */
+  static List<Path> groups(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
     try (var entries = Files.list(folder)) {
-      return entries.filter(Files::isDirectory).toList();
+      return entries.filter(Files::isDirectory).filter(RaftFolder::isGroup).toList();
     }
   }
 
@@ -138,11 +223,16 @@ final class RaftFolder implements AutoCloseable {
 
   /** Records whose log this is, unless that stands there already. */
   void claim(RaftConfig config) throws IOException {
-    Path identity = folder.resolve(IDENTITY);
-    if (!Files.exists(identity)) {
-      String text = new Identity(config.clusterId(), config.nodeId()).format();
-      AtomicFile.write(identity, ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+    if (!Files.exists(folder.resolve(IDENTITY))) {
+      writeIdentity(config);
     }
+  }
+
+  static void writeIdentity(RaftConfig config) throws IOException {
+    String text = new Identity(config.clusterId(), config.nodeId()).format();
+    AtomicFile.write(
+        config.raftFolder().resolve(IDENTITY),
+        ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   @Override
@@ -155,25 +245,28 @@ final class RaftFolder implements AutoCloseable {
       return "format=%d%ncluster=%s%nnode=%s%n".formatted(RaftConfig.FOLDER_FORMAT, cluster, node);
     }
 
-    static Identity parse(Path file, String text) {
-      String format = value(file, text, "format");
+    /** Null for a damaged file; fails for the format of a later release. */
+    static @Nullable Identity parse(Path file, String text) {
+      String format = value(text, "format");
+      String cluster = value(text, "cluster");
+      String node = value(text, "node");
+      if (format == null || cluster == null || node == null || !format.matches("[1-9][0-9]*")) {
+        return null;
+      }
       if (!format.equals(Integer.toString(RaftConfig.FOLDER_FORMAT))) {
         throw new IllegalStateException(
-            "log folder %s has format %s, this program knows format %d: start a newer program on this folder"
-                .formatted(file.getParent(), format, RaftConfig.FOLDER_FORMAT));
+            "log folder %s has format %s, this program knows format %d: start a newer program on this folder. If none has used it, %s is damaged: remove that file"
+                .formatted(file.getParent(), format, RaftConfig.FOLDER_FORMAT, file));
       }
-      return new Identity(value(file, text, "cluster"), value(file, text, "node"));
+      return new Identity(cluster, node);
     }
 
-    private static String value(Path file, String text, String key) {
+    private static @Nullable String value(String text, String key) {
       return text.lines()
           .filter(line -> line.startsWith(key + "="))
           .map(line -> line.substring(key.length() + 1))
           .findFirst()
-          .orElseThrow(
-              () ->
-                  new IllegalStateException(
-                      "file %s lacks the line %s=: restore it from a backup".formatted(file, key)));
+          .orElse(null);
     }
   }
 
@@ -184,6 +277,7 @@ final class RaftFolder implements AutoCloseable {
         return refusal;
       }
     }
-    return new IllegalStateException("the log does not start: " + failure.getMessage(), failure);
+    return new IllegalStateException(
+        "the log does not start (%s): %s".formatted(failure.getMessage(), RECOVER), failure);
   }
 }

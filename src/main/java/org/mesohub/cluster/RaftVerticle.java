@@ -28,16 +28,27 @@ public final class RaftVerticle extends VerticleBase {
 
   private final RaftConfig config;
   private final LogStateMachine machine;
+  private final LogWitness witness;
   private final LongSupplier clockMicros;
   private @Nullable RatisLog log;
   private volatile @Nullable Greetings greetings;
   private volatile boolean abandoned;
+  private volatile @Nullable String fenced;
 
   /**
    * @param clockMicros wall clock, microseconds since 1970; the only one the log and its state
    *     machine see
    */
   public RaftVerticle(RaftConfig config, LogStateMachine machine, LongSupplier clockMicros) {
+    this(config, machine, LogWitness.NONE, clockMicros);
+  }
+
+  /**
+   * @param witness what the log is checked against before it opens
+   */
+  public RaftVerticle(
+      RaftConfig config, LogStateMachine machine, LogWitness witness, LongSupplier clockMicros) {
+    this.witness = witness;
     this.config = config;
     this.machine = machine;
     this.clockMicros = clockMicros;
@@ -63,6 +74,18 @@ public final class RaftVerticle extends VerticleBase {
     }
   }
 
+  /**
+   * Takes this node's log out of service for good: a member was recovered as a new cluster without
+   * it. Blocks; does nothing on a node that has no log of an earlier generation.
+   */
+  public void fence(String reason) {
+    fenced = reason;
+    Greetings made = greetings;
+    if (made != null) {
+      made.retire(reason);
+    }
+  }
+
   /** The log, once deployed. */
   public RatisLog log() {
     RatisLog opened = log;
@@ -81,10 +104,18 @@ public final class RaftVerticle extends VerticleBase {
   /** Opens the log when the others have nothing against it, which may take a while. */
   private Future<?> greet(RaftConfig.Peers peers) {
     return vertx
-        .executeBlocking(() -> new Greetings(vertx, config, peers, clockMicros))
+        .executeBlocking(
+            () -> {
+              var made = new Greetings(vertx, config, peers, witness, clockMicros);
+              greetings = made;
+              String reason = fenced;
+              if (reason != null) {
+                made.retire(reason);
+              }
+              return made;
+            })
         .compose(
             made -> {
-              greetings = made;
               Future<Boolean> mayOpen = made.mayOpen();
               if (abandoned) {
                 made.close();
@@ -110,7 +141,7 @@ public final class RaftVerticle extends VerticleBase {
 
   private Future<?> open(boolean joins) {
     return vertx
-        .executeBlocking(() -> RatisLog.open(config, joins, machine, clockMicros))
+        .executeBlocking(() -> RatisLog.open(config, joins, machine, witness, clockMicros))
         .compose(
             opened -> {
               log = opened;
@@ -149,7 +180,8 @@ public final class RaftVerticle extends VerticleBase {
   private Throwable explained(Throwable failure) {
     return failure instanceof TimeoutException
         ? new IllegalStateException(
-            "no leader after %d s, although this node votes alone".formatted(LEADER_WAIT_SECONDS),
+            "no leader after %d s, although this node votes alone: %s"
+                .formatted(LEADER_WAIT_SECONDS, RaftFolder.RECOVER),
             failure)
         : failure;
   }

@@ -44,6 +44,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final RaftConfig config;
   private final LogHealth health = new LogHealth();
   private final StateMachineAdapter adapter;
+  private final LogStateMachine machine;
   private final RaftFolder folder;
   private final GroupCommit commits;
   private final RaftServer server;
@@ -72,9 +73,13 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
    * @param joins whether it opens as nobody's voter, to be taken in by the others' leader
    */
   static RatisLog open(
-      RaftConfig config, boolean joins, LogStateMachine machine, LongSupplier clockMicros)
+      RaftConfig config,
+      boolean joins,
+      LogStateMachine machine,
+      LogWitness witness,
+      LongSupplier clockMicros)
       throws IOException {
-    RaftFolder folder = RaftFolder.open(config, clockMicros.getAsLong());
+    RaftFolder folder = RaftFolder.open(config, witness, clockMicros.getAsLong());
     try {
       return new RatisLog(config, joins, machine, clockMicros, folder);
     } catch (IOException | RuntimeException e) {
@@ -91,6 +96,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
       RaftFolder folder)
       throws IOException {
     this.config = config;
+    this.machine = machine;
     this.folder = folder;
     this.self = RaftPeerId.valueOf(config.nodeId());
     this.groupId = RaftGroupId.valueOf(config.groupId());
@@ -106,6 +112,8 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     try {
       this.server = start(joins);
       this.division = server.getDivision(groupId);
+      // Ratis keeps no commit index: without a leader it would apply nothing after its snapshot.
+      division.getRaftLog().updateCommitIndex(folder.committedIndex(), 0, false);
       this.proposer = new RatisProposer(server, groupId, adapter, clockMicros, this::notLeader);
       this.admin = new RaftAdmin(server, division);
       RaftConfig.Peers peers = config.rpc().peers();
@@ -245,6 +253,16 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   /** Takes no more entries, and no part in the others' log; says why. */
   public void fail(String why) {
     new StateMachineEvents().failed(LogStop.of(why, null), null);
+  }
+
+  /** Stops the log so that the node restarts. */
+  void restart(String why) {
+    new StateMachineEvents().failed(new LogStop(LogStop.Kind.SHUT_DOWN, why), null);
+  }
+
+  /** The entries applied here. */
+  LogHistory history() {
+    return machine.history();
   }
 
   /** How far the other voters are; what is not known from here is left out. */

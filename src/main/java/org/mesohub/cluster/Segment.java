@@ -1,6 +1,8 @@
 package org.mesohub.cluster;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
@@ -28,6 +30,9 @@ record Segment(int entries, int end, Tail tail) {
   /** What a disk writes whole or not at all. */
   private static final int SECTOR = 512;
 
+  /** The first byte of every entry: the protobuf tag of its term. */
+  private static final byte TERM_TAG = 8;
+
   private static final int CRC_BYTES = 4;
   private static final int LENGTH_BYTES_MAX = 5;
 
@@ -44,6 +49,11 @@ record Segment(int entries, int end, Tail tail) {
         }
       }
       return new Entry(start, start, 0);
+    }
+
+    LogEntryProto parse(byte[] file) throws InvalidProtocolBufferException {
+      return LogEntryProto.parseFrom(
+          ByteBuffer.wrap(file, dataStart, (int) end - CRC_BYTES - dataStart));
     }
 
     boolean isWhole(byte[] file) {
@@ -79,16 +89,36 @@ record Segment(int entries, int end, Tail tail) {
         next.start >= used ? Tail.NOTHING : isTorn(file, next, used) ? Tail.TORN : Tail.DAMAGED);
   }
 
-  /** Term of the last entry that is whole; 0 without one. */
-  static long lastTerm(byte[] file) throws InvalidProtocolBufferException {
-    long term = 0;
-    Entry next = Entry.at(file, HEADER.length);
-    while (next.isWhole(file)) {
-      int length = (int) next.end - CRC_BYTES - next.dataStart;
-      term = LogEntryProto.parseFrom(ByteBuffer.wrap(file, next.dataStart, length)).getTerm();
-      next = Entry.at(file, (int) next.end);
+  /** The entries before a position, which is the {@link #end} of the file's whole entries. */
+  static List<LogEntryProto> entries(byte[] file, int end) throws InvalidProtocolBufferException {
+    List<LogEntryProto> entries = new ArrayList<>();
+    for (int at = HEADER.length; at < end; ) {
+      Entry entry = Entry.at(file, at);
+      entries.add(entry.parse(file));
+      at = (int) entry.end;
     }
-    return term;
+    return entries;
+  }
+
+  /** Every entry that matches its checksum, those behind a damaged part included. */
+  static List<LogEntryProto> intactEntries(byte[] file) {
+    List<LogEntryProto> entries = new ArrayList<>();
+    int at = HEADER.length;
+    while (at < file.length) {
+      Entry entry = Entry.at(file, at);
+      at++;
+      if (entry.dataStart < file.length
+          && file[entry.dataStart] == TERM_TAG
+          && entry.isWhole(file)) {
+        try {
+          entries.add(entry.parse(file));
+          at = (int) entry.end;
+        } catch (InvalidProtocolBufferException e) {
+          // Other bytes that match a checksum by chance.
+        }
+      }
+    }
+    return entries;
   }
 
   /**

@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a {@link LogStateMachine} in a file, with the two counters that go on from it.
@@ -47,6 +49,10 @@ record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
       }
       int format = in.getInt();
       if (format != FORMAT) {
+        if (!endsWithChecksum(file)) {
+          throw damaged(
+              file, "is damaged, unless a newer program wrote it in format " + format, null);
+        }
         throw new IllegalStateException(
             "snapshot %s has format %d, this program reads format %d: start a newer program on this folder"
                 .formatted(file, format, FORMAT));
@@ -70,12 +76,32 @@ record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
     }
   }
 
-  private static IllegalStateException damaged(
-      Path file, String how, @org.jspecify.annotations.Nullable Throwable cause) {
-    return new IllegalStateException(
-        "snapshot %s %s: restore the data folder from a backup, or empty it if other nodes of the cluster have the data"
-            .formatted(file, how),
-        cause);
+  /** Empty for a damaged file; fails with IllegalStateException for an unknown format version. */
+  static Optional<SnapshotFile> readIfIntact(Path file) throws IOException {
+    try {
+      return Optional.of(read(file));
+    } catch (Damaged e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Distinguishes a later format, which ends in the same way, from a damaged format number. */
+  private static boolean endsWithChecksum(Path file) throws IOException {
+    ByteBuffer all = ByteBuffer.wrap(Files.readAllBytes(file));
+    int end = all.limit() - TRAILER_BYTES;
+    return all.getInt(end) == crc(List.of(all.slice(0, end)));
+  }
+
+  private static final class Damaged extends IllegalStateException {
+    private static final long serialVersionUID = 1;
+
+    Damaged(String message, @Nullable Throwable cause) {
+      super(message, cause);
+    }
+  }
+
+  private static IllegalStateException damaged(Path file, String how, @Nullable Throwable cause) {
+    return new Damaged("snapshot %s %s: %s".formatted(file, how, RaftFolder.RECOVER), cause);
   }
 
   private static int crc(List<ByteBuffer> parts) {

@@ -114,7 +114,9 @@ final class StateMachineAdapter extends BaseStateMachine {
   public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage)
       throws IOException {
     super.initialize(server, group, raftStorage);
-    deleteUnfinished(raftStorage.getStorageDir().getStateMachineDir().toPath());
+    // A copy of the folder may have left it out while it was empty.
+    deleteUnfinished(
+        Files.createDirectories(raftStorage.getStorageDir().getStateMachineDir().toPath()));
     storage.init(raftStorage);
     getLifeCycle().startAndTransition(this::restoreLatest, IOException.class);
   }
@@ -138,6 +140,7 @@ final class StateMachineAdapter extends BaseStateMachine {
     }
     SnapshotFile snapshot = SnapshotFile.read(latest.getFile().getPath());
     machine.restore(snapshot.state());
+    machine.restored(latest.getTerm(), latest.getIndex());
     opIndex = snapshot.opIndex();
     timeMicros = snapshot.timeMicros();
     bytesSinceSnapshot = 0;
@@ -173,6 +176,7 @@ final class StateMachineAdapter extends BaseStateMachine {
     try {
       ByteString data = entry.getStateMachineLogEntry().getLogData();
       AnswerFrame answers = apply(BatchFrame.decode(data.asReadOnlyByteBuffer()));
+      machine.advanced(entry.getTerm(), entry.getIndex(), BatchFrame.stamp(entry));
       updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
       watchSize(data.size());
       return CompletableFuture.completedFuture(
@@ -201,6 +205,7 @@ final class StateMachineAdapter extends BaseStateMachine {
   @Override
   public void notifyTermIndexUpdated(long term, long index) {
     if (!broken) {
+      machine.advanced(term, index, LogHistory.NO_STAMP);
       super.notifyTermIndexUpdated(term, index);
     }
   }

@@ -237,6 +237,7 @@ final class Replies {
         .setVersion(status.version())
         .setUptimeS(status.uptimeSeconds())
         .addAllListening(status.listening())
+        .addAllSetAside(status.setAside())
         .setDamage(DamageCodec.report(status.damage(), DamageCodec.LISTED_MAX))
         .setCache(
             CacheStatus.newBuilder()

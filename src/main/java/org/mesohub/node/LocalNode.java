@@ -153,7 +153,11 @@ final class LocalNode implements NodeApi {
 
   /** Who the node is. */
   record Self(
-      NodeIdentity identity, int number, String version, Supplier<List<String>> listening) {}
+      NodeIdentity identity,
+      int number,
+      String version,
+      Supplier<List<String>> listening,
+      Supplier<List<String>> setAside) {}
 
   private final Parts parts;
   private final Self self;
@@ -410,7 +414,8 @@ final class LocalNode implements NodeApi {
                   (System.nanoTime() - startedNanos) / 1_000_000_000,
                   self.listening.get(),
                   networks,
-                  parts.damage.latest());
+                  parts.damage.latest(),
+                  self.setAside.get());
             })
         .recover(failure -> Future.failedFuture(Failures.ofOwnState(failure, current)));
   }

@@ -16,11 +16,13 @@ import org.mesohub.cluster.LeaderChange;
 import org.mesohub.cluster.Progress;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.RatisLog;
+import org.mesohub.cluster.ReplicatedLog;
 import org.mesohub.grpc.Leadership;
 import org.mesohub.grpc.StaleBound;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
+import org.mesohub.recovery.CommitMark;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,6 +63,8 @@ final class LogLeadership implements Leadership, StaleBound, AutoCloseable {
   private final StateAge age = new StateAge();
   private final LeaderWait waiting;
   private final long timer;
+  private long notedNanos = System.nanoTime();
+  private long resumedNanos = notedNanos - UNCERTAINTY.toNanos();
   private volatile Supplier<String> told = () -> "";
 
   LogLeadership(Vertx vertx, Membership membership, RatisLog log) {
@@ -134,14 +138,46 @@ final class LogLeadership implements Leadership, StaleBound, AutoCloseable {
 
   private void noteAge() {
     long now = System.nanoTime();
+    boolean paused = wasPaused(now);
     Progress progress = log.progress();
-    long applied = log.status().appliedIndex(); // later than what the leader had committed
+    ReplicatedLog.LogStatus status = log.status(); // later than what the leader had committed
+    long applied = status.appliedIndex();
+    OptionalLong quorumMillis = progress.quorumContactMillis(status.voters());
     if (progress.leaderContactMillis().isPresent() && progress.leaderCommit() >= 0) {
       long heard = now - Duration.ofMillis(progress.leaderContactMillis().getAsLong()).toNanos();
       age.note(progress.leaderCommit(), heard, applied);
+    } else if (log.reign() > 0 && quorumMillis.isPresent() && !paused) {
+      long heard = now - Duration.ofMillis(quorumMillis.getAsLong()).toNanos();
+      age.note(status.commitIndex(), heard, applied);
     } else {
       age.applied(applied);
     }
+  }
+
+  /** Whether this process stood still just now: responses that it reads then may be old. */
+  private synchronized boolean wasPaused(long now) {
+    if (now - notedNanos > UNCERTAINTY.toNanos()) {
+      resumedNanos = now;
+    }
+    notedNanos = now;
+    return now - resumedNanos < UNCERTAINTY.toNanos();
+  }
+
+  /**
+   * Takes the age of the state from the run before. A clock that has been set back meanwhile makes
+   * it seem younger; one that is behind the record is not believed.
+   */
+  void resume(CommitMark mark) {
+    long ageMicros = WallClock.micros() - mark.freshAsOfMicros();
+    if (mark.freshAsOfMicros() > 0 && ageMicros >= 0) {
+      age.recorded(mark.span().lastIndex(), System.nanoTime() - ageMicros * 1_000);
+    }
+  }
+
+  /** Wall-clock time by which this node has everything committed; 0 when that is not known. */
+  long freshAsOfMicros() {
+    OptionalLong nanos = age.nanos(System.nanoTime());
+    return nanos.isEmpty() ? 0 : WallClock.micros() - nanos.getAsLong() / 1_000;
   }
 
   @Override

@@ -33,6 +33,8 @@ import org.mesohub.placement.Membership;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.Init;
 import org.mesohub.query.QueryEngine;
+import org.mesohub.recovery.FolderOwner;
+import org.mesohub.recovery.LogGuard;
 import org.mesohub.replication.Scrub;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.retrieval.CachedChunks;
@@ -46,6 +48,7 @@ import org.mesohub.store.ChunkStore;
 import org.mesohub.store.Identity;
 import org.mesohub.store.MongoVerticle;
 import org.mesohub.store.RejectStore;
+import org.mesohub.store.StoreException;
 import org.mesohub.upkeep.ClusterView;
 import org.mesohub.upkeep.Rests;
 import org.mesohub.upkeep.Upkeep;
@@ -86,7 +89,7 @@ public final class Node {
   private @Nullable NodeStore store;
   private @Nullable ClusterBus bus;
   private volatile @Nullable RaftVerticle raft;
-  private volatile boolean abandoned;
+  private @Nullable LogGuard guard;
   private @Nullable ClusterSide side;
   private @Nullable Ingest ingest;
   private @Nullable Upkeep upkeep;
@@ -126,10 +129,9 @@ public final class Node {
       return Future.failedFuture(e);
     }
     // Joined: a part that comes up late must be known when the other's failure closes all.
-    return Future.join(
-            node.startStore().onFailure(failure -> node.abandonLog()),
-            node.startBus().compose(started -> node.startLog()))
-        .compose(ignored -> node.claim())
+    return Future.join(node.startStore(), node.startBus())
+        .compose(ignored -> node.startLog())
+        .compose(ignored -> node.nameCluster())
         .compose(ignored -> node.emptySpill())
         .compose(ignored -> node.restrictFolders())
         .compose(ignored -> node.startService())
@@ -137,8 +139,27 @@ public final class Node {
         .recover(failure -> node.close().transform(closed -> Future.failedFuture(failure)));
   }
 
+  /** Opens the store, and reads what the log will be checked against. */
   private Future<?> startStore() {
-    return NodeStore.start(vertx, config).map(opened -> store = opened);
+    RaftConfig log = RaftConfig.alone(identity.nodeId(), identity.clusterId(), config.data());
+    return NodeStore.start(vertx, config)
+        .map(opened -> store = opened)
+        .compose(
+            opened -> opened.mongo().claim(Identity.of(identity.clusterId(), identity.nodeId())))
+        .compose(
+            claimed ->
+                vertx.executeBlocking(
+                    () -> guard = new LogGuard(vertx, log, started(store).mongo(), machine)))
+        .recover(failure -> Future.failedFuture(withRemedy(failure)));
+  }
+
+  private static Throwable withRemedy(Throwable failure) {
+    return failure instanceof StoreException store
+            && (store.reason() == StoreException.Reason.FOREIGN
+                || store.reason() == StoreException.Reason.CORRUPT)
+        ? new StoreException(
+            store.reason(), store.getMessage() + " " + FolderOwner.IF_DAMAGED + ".", failure)
+        : failure;
   }
 
   private Future<?> startBus() {
@@ -149,34 +170,34 @@ public final class Node {
   }
 
   private Future<?> startLog() {
-    raft =
+    var verticle =
         new RaftVerticle(
             membership == null
                 ? RaftConfig.alone(identity.nodeId(), identity.clusterId(), config.data())
                 : started(bus).log(identity.clusterId(), membership, config.data()),
             machine,
+            started(guard).witness(),
             clockMicros);
-    if (abandoned) {
-      abandonLog();
+    raft = verticle;
+    if (bus != null) {
+      bus.watchdog()
+          .onFenced(
+              reason ->
+                  vertx.executeBlocking(
+                      () -> {
+                        verticle.fence(reason);
+                        return reason;
+                      },
+                      false));
     }
-    return vertx.deployVerticle(raft);
+    return vertx.deployVerticle(verticle);
   }
 
-  /** The log may wait for others, which is of no use when the node cannot start. */
-  private void abandonLog() {
-    abandoned = true;
-    if (raft != null) {
-      raft.abandon();
-    }
-  }
-
-  private Future<?> claim() {
-    Future<?> claimed =
-        started(store).mongo().claim(Identity.of(identity.clusterId(), identity.nodeId()));
-    return membership == null ? Future.all(claimed, nameCluster()) : claimed;
-  }
-
+  /** A member does that when it leads. */
   private Future<?> nameCluster() {
+    if (membership != null) {
+      return Future.succeededFuture();
+    }
     return catalogue()
         .submit(Entry.newBuilder().setInit(Init.newBuilder().setCluster(identity.clusterId())))
         .compose(
@@ -203,7 +224,8 @@ public final class Node {
     started(store).takeAlong(started(raft).log());
     CatalogueLog catalogue = catalogue();
     MongoVerticle database = started(store).mongo();
-    ChunkStore own = surroundings.chunks().apply(database.chunks());
+    ChunkStore all = surroundings.chunks().apply(database.chunks());
+    ChunkStore own = started(guard).guard(all);
     WorkerExecutor workers = vertx.createSharedWorkerExecutor("mesohub-work", 2 * Ports.cores());
     LocalRoom room = started(store).room(config);
     var pins = new Pins();
@@ -224,6 +246,7 @@ public final class Node {
                 room,
                 clockMicros);
     side = among;
+    Future<?> bound = startGuard(among);
     DamageMonitor.Scope scope =
         among == null
             ? new DamageMonitor.Scope(own, own::present, catalogue::linearizable, () -> true)
@@ -278,7 +301,7 @@ public final class Node {
             objects.keeper()::look,
             ExpiryClock.of(surroundings, machine.state(), among));
     upkeep.start();
-    scrub = scrub(own, among, monitor);
+    scrub = scrub(all, among, monitor);
     monitor.start();
     scrub.start();
     var repairer =
@@ -294,6 +317,7 @@ public final class Node {
     var metrics = new NodeMetrics(registry);
     metrics.node(started(raft).log(), room, upkeep, scrub, backups);
     metrics.damage(monitor);
+    metrics.recovery(started(guard));
     if (among != null) {
       among.measure(metrics, started(bus).watchdog());
       among.nameCluster(catalogue, identity.clusterId());
@@ -325,7 +349,8 @@ public final class Node {
                 identity,
                 config.nodeNumber(),
                 Version.TEXT,
-                () -> ports.addresses(started(store))));
+                () -> ports.addresses(started(store)),
+                started(guard)::setAside));
     api = local;
     BooleanSupplier leads = () -> among == null || among.passesOn(machine.state());
     var commits = new OwnCommits(vertx, workers, catalogue, queries, pins, started(ingest), leads);
@@ -334,8 +359,8 @@ public final class Node {
     started(ingest).overflowTo(others.overflow());
     started(upkeep).keep(others::owes);
     Supplier<Future<?>> part = () -> surroundings.takePart(vertx, started(raft), among);
-    return others
-        .start(vertx, () -> metrics.peers(others.api()))
+    return bound
+        .compose(ready -> others.start(vertx, () -> metrics.peers(others.api())))
         .compose(ready -> ports.open(local, among, others, part));
   }
 
@@ -353,6 +378,14 @@ public final class Node {
             among.removeSurplus();
           }
         });
+  }
+
+  private Future<?> startGuard(@Nullable ClusterSide among) {
+    if (among == null) {
+      return started(guard).start(null);
+    }
+    started(guard).mark().ifPresent(among.leadership()::resume);
+    return started(guard).start(among.leadership()::freshAsOfMicros);
   }
 
   /** Completes when its log or its store has stopped; with the store's reason if both have. */
@@ -417,6 +450,9 @@ public final class Node {
     }
     if (scrub != null) {
       step("scrub", scrub::close);
+    }
+    if (guard != null) {
+      step("the checkpoint", guard::close);
     }
     if (among != null) {
       step("the other members", among::close);

@@ -1,19 +1,13 @@
 package org.mesohub.node;
 
 import java.io.IOException;
-import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Properties;
+import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.cluster.LogBootstrap;
+import org.mesohub.recovery.FolderOwner;
 
 /**
  * Who a data folder belongs to, kept in its file {@code node.properties} from the first start on.
@@ -22,11 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param nodeId id of the node
  */
 record NodeIdentity(String clusterId, String nodeId) {
-  /** Layout of the data folder that this release knows. */
-  private static final int FORMAT = 1;
-
-  private static final String FILE = "node.properties";
-
   /**
    * The identity of a folder; an empty folder gets one.
    *
@@ -34,82 +23,37 @@ record NodeIdentity(String clusterId, String nodeId) {
    */
   static NodeIdentity of(Path folder, @Nullable String clusterId, String nodeId) {
     try {
-      create(folder);
-      Path file = folder.resolve(FILE);
-      if (!Files.exists(file)) {
-        var identity =
-            new NodeIdentity(clusterId == null ? UUID.randomUUID().toString() : clusterId, nodeId);
-        identity.write(folder, file);
-        return identity;
+      Optional<FolderOwner> recorded = FolderOwner.read(folder);
+      if (recorded.isPresent()) {
+        return checked(folder, recorded.get(), clusterId, nodeId);
       }
-      return read(file, clusterId, nodeId);
+      if (FolderOwner.isRecorded(folder)
+          || (clusterId == null && LogBootstrap.hasAnyLog(folder.resolve("raft")))) {
+        throw new IllegalStateException(
+            "node.properties in %s is missing or damaged: run 'mesohub recover --config FILE'"
+                .formatted(folder));
+      }
+      String cluster = clusterId == null ? UUID.randomUUID().toString() : clusterId;
+      new FolderOwner(cluster, nodeId).write(folder);
+      return new NodeIdentity(cluster, nodeId);
     } catch (IOException e) {
       throw new UncheckedIOException(
           "cannot use the data folder " + folder + " (" + e + "): see who may write there", e);
     }
   }
 
-  /** A new folder is the owner's alone: rows that not everybody may see are in it, and tokens. */
-  private static void create(Path folder) throws IOException {
-    if (Files.exists(folder)) {
-      return; // also by a link, which Java before 17.0.14 takes for something else than a folder
-    }
-    Files.createDirectories(folder);
-    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-    }
-  }
-
-  private static NodeIdentity read(Path file, @Nullable String clusterId, String nodeId)
-      throws IOException {
-    var properties = new Properties();
-    try (Reader in = Files.newBufferedReader(file)) {
-      properties.load(in);
-    }
-    String format = properties.getProperty("format", "");
-    if (!format.equals(Integer.toString(FORMAT))) {
+  private static NodeIdentity checked(
+      Path folder, FolderOwner owner, @Nullable String clusterId, String nodeId) {
+    if (!owner.node().equals(nodeId) || (clusterId != null && !owner.cluster().equals(clusterId))) {
       throw new IllegalStateException(
-          file
-              + " says format '"
-              + format
-              + "'; this release knows format "
-              + FORMAT
-              + ": start the release that made the folder, or name another folder under 'data'");
+          "%s belongs to %s, not to node %s%s: correct node.id and cluster.id, or name another folder under 'data'. %s"
+              .formatted(
+                  folder,
+                  owner,
+                  nodeId,
+                  clusterId == null ? "" : " of cluster " + clusterId,
+                  FolderOwner.IF_DAMAGED));
     }
-    var identity =
-        new NodeIdentity(properties.getProperty("cluster", ""), properties.getProperty("node", ""));
-    if (!identity.nodeId.equals(nodeId)
-        || (clusterId != null && !identity.clusterId.equals(clusterId))) {
-      throw new IllegalStateException(
-          file.getParent()
-              + " belongs to node "
-              + identity.nodeId
-              + " of cluster "
-              + identity.clusterId
-              + ", not to node "
-              + nodeId
-              + (clusterId == null ? "" : " of cluster " + clusterId)
-              + ": correct node.id and cluster.id, or name another folder under 'data'");
-    }
-    return identity;
-  }
-
-  /** Written beside, synced, then renamed: there is a whole file or none. */
-  private void write(Path folder, Path file) throws IOException {
-    var properties = new Properties();
-    properties.setProperty("format", Integer.toString(FORMAT));
-    properties.setProperty("cluster", clusterId);
-    properties.setProperty("node", nodeId);
-    Path beside = folder.resolve(FILE + ".new");
-    try (Writer out = Files.newBufferedWriter(beside, StandardCharsets.UTF_8)) {
-      properties.store(out, "Mesohub data folder: do not edit");
-    }
-    try (FileChannel channel = FileChannel.open(beside, StandardOpenOption.WRITE)) {
-      channel.force(true);
-    }
-    Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
-    try (FileChannel channel = FileChannel.open(folder)) {
-      channel.force(true);
-    }
+    return new NodeIdentity(owner.cluster(), nodeId);
   }
 }

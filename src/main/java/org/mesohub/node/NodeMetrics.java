@@ -27,6 +27,7 @@ import org.mesohub.cluster.RatisLog;
 import org.mesohub.http.WebGuard;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Membership;
+import org.mesohub.recovery.LogGuard;
 import org.mesohub.replication.Repair;
 import org.mesohub.replication.ReplicationCounters;
 import org.mesohub.replication.Scrub;
@@ -62,6 +63,12 @@ final class NodeMetrics {
     upkeep(upkeep);
     scrub(scrub);
     backups(backups);
+  }
+
+  /** What protects the node against the loss of its log. */
+  void recovery(LogGuard guard) {
+    gauge("mesohub.checkpoint.lag.seconds", guard, LogGuard::checkpointLagSeconds);
+    gauge("mesohub.set.aside.logs", guard, g -> g.setAside().size());
   }
 
   private void log(RatisLog log) {

@@ -40,7 +40,7 @@ final class PeerRegister implements SharedPeers {
   /** Names of the registers: this and the cluster's name. */
   private static final String PREFIX = "peer/";
 
-  private static final String IDENTITY = "cluster/identity";
+  private static final String IDENTITY = Registers.CLUSTER_IDENTITY;
   private static final int IDENTITY_BYTES = 16;
 
   /** Most clusters, those of the configuration included. */

@@ -35,6 +35,11 @@ final class StateAge {
     }
   }
 
+  /** Notes that the state up to an index had everything at some moment; from a former run. */
+  synchronized void recorded(long index, long nanos) {
+    awaited = new Mark(index, nanos);
+  }
+
   /** Notes what is applied here now. */
   synchronized void applied(long index) {
     if (awaited != null && index >= awaited.commitIndex) {

@@ -27,6 +27,8 @@ public record Roster(long epoch, List<Member> all, Set<String> leaving) {
   /** Nothing is agreed on. */
   public static final Roster NONE = new Roster(0, List.of(), Set.of());
 
+  private static final long EPOCHS_PER_GENERATION = 1_000_000;
+
   public Roster {
     all = List.copyOf(all);
     leaving = Set.copyOf(leaving);
@@ -61,6 +63,21 @@ public record Roster(long epoch, List<Member> all, Set<String> leaving) {
 
   public Optional<Member> member(String id) {
     return Optional.ofNullable(find(all, id));
+  }
+
+  /** How often a member has been recovered as a new cluster, by the epoch of a roster. */
+  public static long generation(long epoch) {
+    return epoch / EPOCHS_PER_GENERATION;
+  }
+
+  /**
+   * The roster of a cluster that one member continues alone, after a quorum was lost for good. Its
+   * epoch is above any that the former members can reach among themselves.
+   *
+   * @param epoch the latest that the survivor knows of
+   */
+  public static Roster recovered(long epoch, Member survivor) {
+    return new Roster((generation(epoch) + 1) * EPOCHS_PER_GENERATION, List.of(survivor), Set.of());
   }
 
   /** With a member that is new, has moved to other addresses, or is to stay after all. */

@@ -1,12 +1,16 @@
 package org.mesohub.store;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,53 @@ final class DataFolder implements AutoCloseable {
    * program.
    */
   static DataFolder open(Path folder) {
+    return open(folder, true);
+  }
+
+  /** Locks the folder whatever its format. */
+  static DataFolder lock(Path folder) {
+    return open(folder, false);
+  }
+
+  /** What is wrong with the format file; fails for a folder in use or of a newer format. */
+  static Optional<String> formatProblem(Path folder) {
+    if (!Files.exists(dataFile(folder)) && !Files.exists(folder.resolve(FORMAT_FILE))) {
+      return Optional.empty();
+    }
+    lock(folder).close();
+    Path file = folder.resolve(FORMAT_FILE);
+    try {
+      if (!Files.exists(file) || !readFormat(file).matches(MAGIC + " [0-9]{1,6}")) {
+        return Optional.of(file + " is missing or damaged");
+      }
+      checkFormat(folder);
+      return Optional.empty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static String readFormat(Path file) throws IOException {
+    return new String(Files.readAllBytes(file), StandardCharsets.UTF_8).strip();
+  }
+
+  static void writeFormat(Path folder) throws IOException {
+    Path draft = folder.resolve(FORMAT_FILE + ".new");
+    Files.writeString(
+        draft,
+        MAGIC + " " + FORMAT + "\n",
+        StandardOpenOption.CREATE,
+        StandardOpenOption.TRUNCATE_EXISTING,
+        StandardOpenOption.WRITE,
+        StandardOpenOption.SYNC);
+    Files.move(draft, folder.resolve(FORMAT_FILE), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  static Path dataFile(Path folder) {
+    return folder.resolve(DATA_FILE);
+  }
+
+  private static DataFolder open(Path folder, boolean check) {
     try {
       Files.createDirectories(folder);
       FileChannel channel =
@@ -45,7 +96,9 @@ final class DataFolder implements AutoCloseable {
               folder.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       try {
         lock(channel, folder);
-        checkFormat(folder);
+        if (check) {
+          checkFormat(folder);
+        }
         return new DataFolder(folder, channel);
       } catch (IOException | RuntimeException e) {
         channel.close();
@@ -64,7 +117,7 @@ final class DataFolder implements AutoCloseable {
   }
 
   Path dataFile() {
-    return folder.resolve(DATA_FILE);
+    return dataFile(folder);
   }
 
   /** Makes the names in the folder durable, once the data file exists. */
@@ -119,18 +172,10 @@ final class DataFolder implements AutoCloseable {
                 + " file). Choose an empty folder.",
             null);
       }
-      Path draft = folder.resolve(FORMAT_FILE + ".new");
-      Files.writeString(
-          draft,
-          MAGIC + " " + FORMAT + "\n",
-          StandardOpenOption.CREATE,
-          StandardOpenOption.TRUNCATE_EXISTING,
-          StandardOpenOption.WRITE,
-          StandardOpenOption.SYNC);
-      Files.move(draft, file);
+      writeFormat(folder);
       return;
     }
-    String found = Files.readString(file).strip();
+    String found = readFormat(file);
     if (!found.matches(MAGIC + " [0-9]{1,6}")) {
       throw new StoreException(
           StoreException.Reason.FOREIGN,
@@ -147,7 +192,9 @@ final class DataFolder implements AutoCloseable {
               + format
               + ", this release reads up to "
               + FORMAT
-              + ". Start the newer release that wrote it.",
+              + ". Start the newer release that wrote it; if there was none, remove the damaged file "
+              + FORMAT_FILE
+              + ".",
           null);
     }
   }

@@ -141,6 +141,22 @@ final class Database {
                     }));
   }
 
+  /** The lengths of a binary field among documents, computed by a MongoDB server. */
+  Future<List<Integer>> lengths(String collection, Collection<String> ids, String field) {
+    JsonObject length = new JsonObject().put("$binarySize", "$" + field);
+    FindOptions options = new FindOptions().setFields(new JsonObject().put("n", length));
+    return gate.run(
+        "a look at " + ids.size() + " documents of " + collection,
+        () ->
+            client
+                .findWithOptions(collection, in(ids), options)
+                .map(
+                    found ->
+                        found.stream()
+                            .map(one -> one.getValue("n") instanceof Integer n ? n : 0)
+                            .toList()));
+  }
+
   /** Removes those of the ids whose field has one of some values. */
   Future<Void> delete(
       String collection, Collection<String> ids, String field, Collection<Object> values) {

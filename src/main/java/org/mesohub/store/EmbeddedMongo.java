@@ -1,5 +1,7 @@
 package org.mesohub.store;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -9,7 +11,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
-import org.h2.mvstore.MVStoreException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,7 +99,38 @@ public final class EmbeddedMongo implements AutoCloseable {
    * @param freeSpace asked for with every write
    */
   static EmbeddedMongo open(Path path, int port, LongSupplier freeSpace) {
-    DataFolder folder = DataFolder.open(path);
+    return open(DataFolder.open(path), port, freeSpace, false);
+  }
+
+  /**
+   * Opens an existing store file on trial: the engine works as usual, but nothing reaches the file,
+   * and the folder's format is not checked.
+   */
+  public static EmbeddedMongo inspect(Path path) {
+    // Just enough space to write: with more, the store would tidy its file up, in memory.
+    return open(DataFolder.lock(path), 0, () -> EngineHandler.FREE_SPACE_MIN, true);
+  }
+
+  /** The store file in a folder. */
+  public static Path dataFile(Path path) {
+    return DataFolder.dataFile(path);
+  }
+
+  /**
+   * What is wrong with the record of a folder's format; empty when nothing is. Fails for a folder
+   * that is in use or of a later release.
+   */
+  public static Optional<String> formatProblem(Path path) {
+    return DataFolder.formatProblem(path);
+  }
+
+  /** Records this release's format in a folder, made when absent. */
+  public static void writeFormat(Path path) throws IOException {
+    DataFolder.writeFormat(Files.createDirectories(path));
+  }
+
+  private static EmbeddedMongo open(
+      DataFolder folder, int port, LongSupplier freeSpace, boolean overlay) {
     @Nullable MVStore store = null;
     @Nullable GroupCommit commits = null;
     try {
@@ -107,7 +139,7 @@ public final class EmbeddedMongo implements AutoCloseable {
           new EngineFile(
               Map.of("cacheSize", CACHE_MB, "autoCompactFillRate", AUTO_COMPACT_PERCENT),
               freeSpace);
-      MVStore opened = openStore(folder, file, background);
+      MVStore opened = openStore(folder, file, overlay, background);
       store = opened;
       folder.syncNames();
       EngineBackend backend = new EngineBackend(opened);
@@ -133,10 +165,14 @@ public final class EmbeddedMongo implements AutoCloseable {
   }
 
   private static MVStore openStore(
-      DataFolder folder, EngineFile file, AtomicReference<@Nullable Throwable> background) {
+      DataFolder folder,
+      EngineFile file,
+      boolean overlay,
+      AtomicReference<@Nullable Throwable> background) {
     try {
       return new MVStore.Builder()
-          .adoptFileStore(file.open(folder.dataFile()))
+          .adoptFileStore(
+              overlay ? file.openOverlay(folder.dataFile()) : file.open(folder.dataFile()))
           .autoCommitBufferSize(UNSAVED_KB)
           .backgroundExceptionHandler(
               (thread, failure) -> {
@@ -144,15 +180,11 @@ public final class EmbeddedMongo implements AutoCloseable {
                 LOG.error("store_background_failed", failure);
               })
           .open();
-    } catch (MVStoreException e) {
+    } catch (RuntimeException e) { // damaged bytes cause failures of many kinds
+      file.close();
       throw new StoreException(
           StoreException.Reason.CORRUPT,
-          "cannot read "
-              + folder.dataFile()
-              + ": "
-              + e.getMessage()
-              + ". Move the folder away and start the node: it fetches its chunks from the other"
-              + " nodes.",
+          "cannot read " + folder.dataFile() + ": " + e.getMessage() + ".",
           e);
     }
   }

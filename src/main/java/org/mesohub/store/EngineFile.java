@@ -35,6 +35,12 @@ final class EngineFile extends SingleFileStore {
     return this;
   }
 
+  /** Opens an existing one so that changes stay in memory. */
+  EngineFile openOverlay(Path file) {
+    open(OverlayFilePath.of(file.toString()), false, null);
+    return this;
+  }
+
   /** Completes when the store has closed itself, with what made it do so. */
   CompletableFuture<Throwable> failure() {
     return failure;

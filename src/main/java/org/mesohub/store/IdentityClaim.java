@@ -3,6 +3,7 @@ package org.mesohub.store;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 import org.mesohub.store.StoreException.Reason;
 
 /** The identity document, which keeps two nodes from sharing a database. */
@@ -25,6 +26,32 @@ final class IdentityClaim {
         .compose(found -> found == null ? take(wanted) : compare(wanted, found));
   }
 
+  Future<Optional<Identity>> owner() {
+    return database
+        .find(COLLECTION, ID)
+        .map(found -> Optional.ofNullable(found).map(IdentityClaim::identity));
+  }
+
+  Future<Void> overwrite(Identity owner) {
+    return database.replace(COLLECTION, document(owner));
+  }
+
+  private static JsonObject document(Identity owner) {
+    return new JsonObject()
+        .put(Database.ID, ID)
+        .put("cluster", owner.cluster())
+        .put("node", owner.node())
+        .put("format", owner.format());
+  }
+
+  /** What is damaged in it becomes "?", or format 0. */
+  private static Identity identity(JsonObject document) {
+    return new Identity(
+        document.getValue("cluster") instanceof String cluster ? cluster : "?",
+        document.getValue("node") instanceof String node ? node : "?",
+        document.getValue("format") instanceof Number format ? format.intValue() : 0);
+  }
+
   private Future<Identity> take(Identity wanted) {
     return database
         .ids(MongoChunkStore.COLLECTION, "", null, false, 1)
@@ -36,15 +63,9 @@ final class IdentityClaim {
                         + wanted.node()
                         + ".");
               }
-              JsonObject document =
-                  new JsonObject()
-                      .put(Database.ID, ID)
-                      .put("cluster", wanted.cluster())
-                      .put("node", wanted.node())
-                      .put("format", wanted.format());
               // Another node may have been quicker: what was stored decides.
               return database
-                  .insertAbsent(COLLECTION, List.of(document))
+                  .insertAbsent(COLLECTION, List.of(document(wanted)))
                   .compose(done -> database.find(COLLECTION, ID))
                   .compose(
                       stored ->
@@ -59,11 +80,7 @@ final class IdentityClaim {
   }
 
   private static Future<Identity> compare(Identity wanted, JsonObject document) {
-    Identity found =
-        new Identity(
-            document.getString("cluster", "?"),
-            document.getString("node", "?"),
-            document.getInteger("format", Integer.MAX_VALUE));
+    Identity found = identity(document);
     if (found.format() > wanted.format()) {
       return foreign(
           "has format "

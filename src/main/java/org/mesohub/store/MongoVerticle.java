@@ -5,8 +5,14 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.mongo.MongoClient;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.segment.ChunkId;
 
 /**
  * Owns the connections to this node's database.
@@ -109,6 +115,53 @@ public final class MongoVerticle extends VerticleBase {
   /** The rejected rows of this node; after deployment. */
   public RejectStore rejects() {
     return deployed(rejects);
+  }
+
+  /** The checkpoints of the catalogue; after deployment. */
+  public CheckpointStore checkpoints() {
+    return new CheckpointStore(deployed(database));
+  }
+
+  /**
+   * The lengths of those of some chunks that are stored, for statistics: what cannot be read counts
+   * 0 bytes. After deployment.
+   */
+  public Future<List<Integer>> sizes(Collection<ChunkId> ids) {
+    Database opened = deployed(database);
+    if (engine == null) {
+      List<String> names = ids.stream().map(ChunkId::hex).toList();
+      return opened
+          .lengths(MongoChunkStore.COLLECTION, names, MongoChunkStore.BYTES)
+          .otherwise(Collections.nCopies(ids.size(), 0));
+    }
+    EngineChunks near = engine.chunks(options.database());
+    Future<List<Integer>> sizes = Future.succeededFuture(new ArrayList<>());
+    for (ChunkId id : ids) {
+      sizes =
+          sizes.compose(
+              before ->
+                  opened
+                      .run("a read of " + MongoChunkStore.COLLECTION, () -> near.get(id))
+                      .otherwise(new byte[0])
+                      .map(
+                          bytes -> {
+                            if (bytes != null) {
+                              before.add(bytes.length);
+                            }
+                            return before;
+                          }));
+    }
+    return sizes;
+  }
+
+  /** Whose database it is; empty while nobody has claimed it. After deployment. */
+  public Future<Optional<Identity>> owner() {
+    return deployed(identity).owner();
+  }
+
+  /** Makes it a node's whatever it says, or fails to say; for recovery. After deployment. */
+  public Future<Void> reclaim(Identity owner) {
+    return deployed(identity).overwrite(owner);
   }
 
   /** What the database takes on its server's disk, and what that has left; after deployment. */

@@ -148,19 +148,19 @@ final class Collection {
     // What was taken and let go of before the watch began is referred to by this state.
     CatalogueState state = catalogue.state();
     if (state.runsEpoch() != seen.runsEpoch()) {
-      watch.forget(Inventory.of(state, chunks)::refersTo);
+      watch.forget(Inventory.readable(state, chunks)::refersTo);
     }
     return new Garbage(watch, state.runsEpoch(), reign);
   }
 
   private List<ChunkId> garbage(CatalogueState state) {
-    Inventory inventory = Inventory.of(state, chunks);
-    keptBytes = inventory.bytes();
+    GarbageFilter filter = GarbageFilter.of(state, chunks);
+    keptBytes = filter.inventory().bytes();
     List<ChunkId> garbage = new ArrayList<>();
     @Nullable ChunkId after = null;
     while (garbage.size() < CONDEMNED_MAX) {
       List<ChunkId> page = Blocking.await(store.list(after, PAGE), STORE_TIMEOUT_MS, "the store");
-      page.stream().filter(id -> !inventory.refersTo(id)).forEach(garbage::add);
+      page.stream().filter(filter::isGarbage).forEach(garbage::add);
       if (page.size() < PAGE) {
         break;
       }

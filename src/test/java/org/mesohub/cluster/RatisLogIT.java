@@ -407,7 +407,7 @@ class RatisLogIT {
     }
     var again = new LedgerMachine();
     again.release.countDown();
-    try (RatisLog log = RatisLog.open(config, false, again, () -> 0)) {
+    try (RatisLog log = RatisLog.open(config, false, again, LogWitness.NONE, () -> 0)) {
       log.leaderKnown().get(1, TimeUnit.MINUTES);
       assertThat(again.entries()).containsExactly("before", LedgerMachine.STALL);
     }

@@ -72,17 +72,26 @@ class SegmentTest {
   }
 
   @Test
-  void theLastWholeEntryTellsItsTerm() throws Exception {
+  void intactEntriesAreFoundAroundDamage() throws Exception {
     byte[] one = LogEntryProto.newBuilder().setTerm(7).setIndex(1).build().toByteArray();
     byte[] two = LogEntryProto.newBuilder().setTerm(1L << 40).setIndex(2).build().toByteArray();
     var file = new ByteArrayOutputStream();
     file.writeBytes(file(new Random(0), 0));
-    assertThat(Segment.lastTerm(file.toByteArray())).isZero();
+    assertThat(Segment.intactEntries(file.toByteArray())).isEmpty();
     file.writeBytes(framed(one));
     file.writeBytes(framed(two));
     byte[] whole = file.toByteArray();
-    assertThat(Segment.lastTerm(Arrays.copyOf(whole, 4_096))).isEqualTo(1L << 40);
-    assertThat(Segment.lastTerm(Arrays.copyOf(whole, whole.length - 1))).isEqualTo(7);
+    assertThat(Segment.intactEntries(Arrays.copyOf(whole, 4_096)))
+        .extracting(LogEntryProto::getTerm)
+        .containsExactly(7L, 1L << 40);
+    assertThat(Segment.intactEntries(Arrays.copyOf(whole, whole.length - 1)))
+        .extracting(LogEntryProto::getTerm)
+        .containsExactly(7L);
+    whole[10] ^= 1;
+    assertThat(Segment.intactEntries(whole))
+        .as("behind a damaged entry")
+        .extracting(LogEntryProto::getTerm)
+        .containsExactly(1L << 40);
   }
 
   private static byte[] file(Random random, int entries) {

@@ -1,0 +1,64 @@
+#!/usr/bin/env bash
+# Writes a fixture of stored data with one release, for StoredFormatsIT to open with all later ones: a data folder after a graceful
+# stop, the same after kill -9, a backup, and what that release reads from them. The data is generated.
+#   deploy/fixture.sh JAR COMMIT
+set -euo pipefail
+[ $# -eq 2 ] || { echo "usage: deploy/fixture.sh JAR COMMIT" >&2; exit 2; }
+jar=$(readlink -f "$1")
+target="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)/src/test/resources/org/mesohub/node/formats/$2.zip"
+work=$(mktemp -d)
+node=
+trap '[ -z "$node" ] || kill -9 "$node"; rm -rf "$work"' EXIT
+cd "$work"
+mkdir -p fixture/expected
+
+mesohub() { java -XX:TieredStopAtLevel=1 -jar "$jar" "$@"; }
+
+start() {
+  printf 'data: data\nlisten: 127.0.0.1:0\ncompaction: {enabled: false}\n' >node.yaml
+  java -XX:TieredStopAtLevel=1 -Xmx512m -jar "$jar" serve --config node.yaml 2>node.log &
+  node=$!
+  until MESOHUB_NODE=$(grep -o 'gRPC and HTTP on [0-9.:]*' node.log | grep -o '[0-9.:]*$'); do
+    kill -0 "$node"
+    sleep 0.2
+  done
+  export MESOHUB_NODE
+}
+
+stop() { # signal
+  kill "-$1" "$node"
+  wait "$node" 2>/dev/null || true
+  node=
+}
+
+mesohub generate -q --stations 6 --networks 2 --interval 60 --days 2 --daily -o first
+mesohub generate -q --stations 6 --networks 2 --interval 60 --days 1 --daily --from 2018-03-18 -o second
+printf '# id,name,mesonet,lat,lon,elevation,agl,cit,state,country,active\nROOF,Roof,lab,40.5,-111.5,1400,2,null,UT,US,true\n' >stations.csv
+seq 1000 >object.txt
+
+start
+mesohub put first/* --licence CC0-1.0
+mesohub put stations.csv
+mesohub put --object object.txt --id notes/
+mesohub compact
+stop TERM
+start
+mesohub put second/*
+mesohub get --var TMPF --limit 3 -f csv | sed -E '2,$s/,[^,]*$/,12.34/' >corrections.csv
+mesohub put corrections.csv
+mesohub delete --from '2018-03-17 06:00' --to '2018-03-17 12:00' --yes
+mesohub backup fixture/backup
+mesohub get -f csv >fixture/expected/get.csv
+mesohub get --history -f csv >fixture/expected/history.csv
+mesohub stations -f csv >fixture/expected/stations.csv
+cp object.txt fixture/expected/
+stop KILL
+cp -r data fixture/killed
+start
+stop TERM
+cp -r data fixture/graceful
+rm -f fixture/*/spare fixture/*/raft/*/in_use.lock # ballast, and the name of this machine
+
+mkdir -p "$(dirname "$target")"
+rm -f "$target"
+jar --create --no-manifest --file "$target" -C fixture .

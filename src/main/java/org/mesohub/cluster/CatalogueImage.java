@@ -1,0 +1,45 @@
+package org.mesohub.cluster;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.mesohub.catalog.Catalogue;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.Snapshots;
+import org.mesohub.proto.internal.v1.Entry;
+
+/**
+ * The catalogue at one position of the log: what a snapshot and a checkpoint hold.
+ *
+ * @param history the entries that produced the state
+ */
+public record CatalogueImage(LogHistory history, CatalogueState state) {
+  /** Before the first entry. */
+  public static final CatalogueImage EMPTY =
+      new CatalogueImage(LogHistory.EMPTY, CatalogueState.empty(""));
+
+  /** A catalogue snapshot, followed by the history in a field that older releases skip. */
+  public ByteString encode() {
+    return Snapshots.pieces(state).concat(history.toProto().toByteString());
+  }
+
+  /** Fails with IllegalStateException for damaged bytes and for an unknown format. */
+  public static CatalogueImage decode(byte[] bytes) {
+    return new CatalogueImage(LogHistory.parse(bytes), Snapshots.decode(bytes));
+  }
+
+  /** The image of a snapshot that records no history. */
+  CatalogueImage at(TermIndex position) {
+    return new CatalogueImage(LogHistory.at(position.getTerm(), position.getIndex()), state);
+  }
+
+  /** Applies one encoded catalogue entry to a state. */
+  static Catalogue.Transition apply(
+      CatalogueState state, long index, long timeMicros, byte[] entry) {
+    try {
+      return Catalogue.apply(state, timeMicros, Entry.parseFrom(entry));
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("log entry " + index + " is damaged", e);
+    }
+  }
+}

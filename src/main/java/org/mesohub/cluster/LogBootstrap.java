@@ -1,0 +1,106 @@
+package org.mesohub.cluster;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.util.MD5FileUtil;
+import org.mesohub.placement.Roster;
+import org.mesohub.proto.internal.v1.Greeting.Standing;
+
+/** Offline access to the folder of a log, and the creation of a log from a recovered catalogue. */
+public final class LogBootstrap {
+  private LogBootstrap() {}
+
+  /** Keeps a node from opening the log; fails with IllegalStateException when one has it open. */
+  public static Closeable lock(Path data) throws IOException {
+    Path folder = data.resolve("raft");
+    return Files.isDirectory(folder) ? RaftFolder.lock(folder) : () -> {};
+  }
+
+  /** Whether a folder {@code raft} holds a log of a cluster. */
+  public static boolean hasLog(Path raftFolder, RaftConfig config) {
+    return Files.isDirectory(raftFolder.resolve(config.groupId().toString()));
+  }
+
+  /** Whether a folder {@code raft} holds a log of any cluster. */
+  public static boolean hasAnyLog(Path raftFolder) throws IOException {
+    return !RaftFolder.groups(raftFolder).isEmpty();
+  }
+
+  /** Whose a log is. */
+  public record Owner(String cluster, String node) {}
+
+  /** The owner that a folder {@code raft} names; empty when it names none. */
+  public static Optional<Owner> owner(Path raftFolder) throws IOException {
+    return RaftFolder.owner(raftFolder);
+  }
+
+  /**
+   * Why a node would not vote with its log; empty when it would.
+   *
+   * @param soleVoter whether the node has no other members
+   * @param hasData see {@link LogWitness#hasData}
+   */
+  public static List<String> problems(
+      RaftConfig config, boolean soleVoter, List<LogWitness.Evidence> evidence, boolean hasData)
+      throws IOException {
+    return RaftFolder.problems(config, LogScan.of(config, soleVoter, soleVoter), evidence, hasData);
+  }
+
+  /** The members that a data folder knew last; {@link Roster#NONE} when it knows none. */
+  public static Roster roster(Path data) {
+    return new RosterFile(data).read();
+  }
+
+  /**
+   * Writes a log that holds one snapshot and has this node as its only voter.
+   *
+   * @param config its folder must not hold a log
+   * @param image ends with the entry that begins the new log, in a term that no node has used
+   */
+  public static void create(RaftConfig config, CatalogueImage image) throws IOException {
+    long term = image.history().lastTerm();
+    long index = image.history().lastIndex();
+    Path group = config.groupFolder();
+    Files.createDirectories(group.resolve(LogFiles.CURRENT));
+    Path snapshot = writeSnapshot(group, image);
+    MD5FileUtil.computeAndSaveMd5ForFile(snapshot.toFile());
+    Ballot.writeSoleVoter(group, config.nodeId(), term, index);
+    Roster roster = image.state().roster();
+    if (!roster.isNone()) {
+      new RosterFile(config.folder()).write(roster);
+      // Its generation makes this life later than any that a former member has met.
+      new Incarnation(UUID.randomUUID(), Standing.MEMBER, 0)
+          .become(config.raftFolder(), Standing.MEMBER, roster.epoch());
+    }
+    RaftFolder.writeIdentity(config);
+    AtomicFile.syncFolder(group);
+  }
+
+  /**
+   * Saves a catalogue as a snapshot that {@link LogSalvage} finds.
+   *
+   * @param raftFolder a folder {@code raft} that no node opens
+   */
+  public static void saveSnapshot(Path raftFolder, RaftConfig config, CatalogueImage image)
+      throws IOException {
+    writeSnapshot(raftFolder.resolve(config.groupId().toString()), image);
+  }
+
+  private static Path writeSnapshot(Path group, CatalogueImage image) throws IOException {
+    LogHistory history = image.history();
+    Path file =
+        Files.createDirectories(group.resolve(LogFiles.SNAPSHOTS))
+            .resolve(
+                SimpleStateMachineStorage.getSnapshotFileName(
+                    history.lastTerm(), history.lastIndex()));
+    SnapshotFile.write(
+        file, 0, image.state().timeMicros(), image.encode().asReadOnlyByteBufferList());
+    return file;
+  }
+}

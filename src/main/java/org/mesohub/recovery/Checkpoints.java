@@ -1,0 +1,209 @@
+package org.mesohub.recovery;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.vertx.core.Future;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.cluster.CatalogueImage;
+import org.mesohub.cluster.LogHistory;
+import org.mesohub.proto.internal.v1.CheckpointHead;
+import org.mesohub.retrieval.Blocking;
+import org.mesohub.segment.ChunkId;
+import org.mesohub.store.CheckpointStore;
+import org.mesohub.store.StoreException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Copies of the catalogue in the store, from which the store alone can be recovered. Blocks; for
+ * one writer at a time.
+ *
+ * <p>A checkpoint is an encoded {@link CatalogueImage} in documents {@code <number>-part-<n>}, and
+ * a document {@code <number>-head} that is written last: the SHA-256 of a {@link CheckpointHead},
+ * then that message. The last two are kept, so that a dump of a running database has a whole one.
+ */
+public final class Checkpoints {
+  private static final Logger LOG = LoggerFactory.getLogger(Checkpoints.class);
+  private static final int FORMAT = 1;
+  private static final int PART_BYTES = 512 << 10;
+  private static final int HASH_BYTES = 32;
+  private static final String HEAD = "-head";
+  private static final int NUMBER_DIGITS = 12;
+  private static final long TIMEOUT_MS = 60_000;
+
+  /**
+   * What is known of a checkpoint without reading it.
+   *
+   * @param number its name, ascending in the order of writing
+   */
+  public record Head(String number, CheckpointHead content) {
+    LogHistory history() {
+      return LogHistory.parse(content.getHistory().toByteArray());
+    }
+
+    long commit() {
+      return content.getCommit();
+    }
+  }
+
+  /** An intact checkpoint that this release cannot read. */
+  public static final class LaterFormat extends IllegalStateException {
+    private static final long serialVersionUID = 1;
+
+    LaterFormat() {
+      super(
+          "the store has a checkpoint of a later format than %d: use the release that wrote it"
+              .formatted(FORMAT));
+    }
+  }
+
+  private final CheckpointStore store;
+
+  public Checkpoints(CheckpointStore store) {
+    this.store = store;
+  }
+
+  /** The intact heads, newest first. */
+  public List<Head> heads() {
+    List<Head> heads = new ArrayList<>();
+    for (String name : await(store.names())) {
+      if (name.endsWith(HEAD)) {
+        head(name).ifPresent(head -> heads.add(0, head));
+      }
+    }
+    return heads;
+  }
+
+  private Optional<Head> head(String name) {
+    byte[] bytes = document(name);
+    if (bytes.length > HASH_BYTES) {
+      byte[] message = Arrays.copyOfRange(bytes, HASH_BYTES, bytes.length);
+      if (Arrays.equals(ChunkId.of(message).hash(), Arrays.copyOf(bytes, HASH_BYTES))) {
+        return Optional.of(
+            new Head(name.substring(0, name.length() - HEAD.length()), parse(message)));
+      }
+    }
+    LOG.warn("checkpoint document {} in the store is damaged and is ignored", name);
+    return Optional.empty();
+  }
+
+  private static CheckpointHead parse(byte[] message) {
+    try {
+      CheckpointHead head = CheckpointHead.parseFrom(message);
+      if (head.getFormat() == FORMAT) {
+        return head;
+      }
+    } catch (InvalidProtocolBufferException e) {
+      LOG.debug("a checkpoint is of another format", e);
+    }
+    throw new LaterFormat();
+  }
+
+  /** The catalogue of the newest checkpoint that is intact. */
+  public Optional<CatalogueImage> readNewest() {
+    for (Head head : heads()) {
+      Optional<CatalogueImage> image = read(head);
+      if (image.isPresent()) {
+        return image;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Empty when a part is missing or damaged. */
+  private Optional<CatalogueImage> read(Head head) {
+    ByteBuffer all = ByteBuffer.allocate(head.content.getBytes());
+    for (int part = 0; all.hasRemaining(); part++) {
+      byte[] bytes = document(partName(head.number, part));
+      if (bytes.length == 0 || bytes.length > all.remaining()) {
+        return Optional.empty();
+      }
+      all.put(bytes);
+    }
+    return Arrays.equals(ChunkId.of(all.array()).hash(), head.content.getHash().toByteArray())
+        ? Optional.of(CatalogueImage.decode(all.array()))
+        : Optional.empty();
+  }
+
+  /** Empty for a document that is absent or that the database reports as corrupt. */
+  private byte[] document(String name) {
+    try {
+      byte[] bytes = await(store.get(name));
+      return bytes == null ? new byte[0] : bytes;
+    } catch (StoreException e) {
+      if (e.reason() != StoreException.Reason.CORRUPT) {
+        throw e;
+      }
+      return new byte[0];
+    }
+  }
+
+  /** Writes a checkpoint, and removes all before it but the last complete one. */
+  public Head write(CatalogueImage image) {
+    List<String> before = await(store.names());
+    long last = before.stream().mapToLong(Checkpoints::number).max().orElse(0);
+    long kept =
+        before.stream()
+            .filter(n -> n.endsWith(HEAD))
+            .mapToLong(Checkpoints::number)
+            .max()
+            .orElse(0);
+    // First: on a disk that is filling up, attempts must not pile up.
+    await(store.delete(before.stream().filter(name -> number(name) != kept).toList()));
+    String number = String.format(Locale.ROOT, "%0" + NUMBER_DIGITS + "d", last + 1);
+    ByteString bytes = image.encode();
+    for (int from = 0; from < bytes.size(); from += PART_BYTES) {
+      ByteString part = bytes.substring(from, Math.min(bytes.size(), from + PART_BYTES));
+      await(store.put(partName(number, from / PART_BYTES), part.toByteArray()));
+    }
+    CheckpointHead head =
+        CheckpointHead.newBuilder()
+            .setFormat(FORMAT)
+            .setHistory(image.history().toProto())
+            .setCommit(image.state().commit())
+            .setBytes(bytes.size())
+            .setHash(ByteString.copyFrom(ChunkId.of(bytes.asReadOnlyByteBufferList()).hash()))
+            .setCondemnEpoch(image.state().condemnEpoch())
+            .setChanges(changes(image.state()))
+            .build();
+    ByteString hash = ByteString.copyFrom(ChunkId.of(head.toByteArray()).hash());
+    await(store.put(number + HEAD, hash.concat(head.toByteString()).toByteArray()));
+    return new Head(number, head);
+  }
+
+  /** A number that rises with every change worth a checkpoint, which a readiness probe is not. */
+  static long changes(CatalogueState state) {
+    return state.commit()
+        + state.runsEpoch()
+        + state.condemnEpoch()
+        + state.floor()
+        + state.roster().epoch()
+        + state.registers().epoch();
+  }
+
+  /** Removes all checkpoints. */
+  void clear() {
+    await(store.delete(await(store.names())));
+  }
+
+  private static String partName(String number, int part) {
+    return String.format(Locale.ROOT, "%s-part-%04d", number, part);
+  }
+
+  /** 0 for a name that is damaged. */
+  private static long number(String name) {
+    return name.matches("[0-9]{" + NUMBER_DIGITS + "}-.*")
+        ? Long.parseLong(name.substring(0, NUMBER_DIGITS))
+        : 0;
+  }
+
+  private static <T> T await(Future<T> call) {
+    return Blocking.await(call, TIMEOUT_MS, "the store");
+  }
+}

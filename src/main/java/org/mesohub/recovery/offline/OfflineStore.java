@@ -1,0 +1,110 @@
+package org.mesohub.recovery.offline;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.recovery.Checkpoints;
+import org.mesohub.recovery.FolderOwner;
+import org.mesohub.retrieval.Blocking;
+import org.mesohub.store.ChunkStore;
+import org.mesohub.store.EmbeddedMongo;
+import org.mesohub.store.Identity;
+import org.mesohub.store.MongoOptions;
+import org.mesohub.store.MongoVerticle;
+
+/** The store of a stopped node, opened by this process. Blocks. */
+final class OfflineStore implements AutoCloseable {
+  private static final long TIMEOUT_MS = 60_000;
+
+  private final Vertx vertx;
+  private final @Nullable EmbeddedMongo engine;
+  private final MongoVerticle database;
+  private final String deployment;
+
+  private OfflineStore(Vertx vertx, @Nullable EmbeddedMongo engine, String uri) {
+    this.vertx = vertx;
+    this.engine = engine;
+    this.database = new MongoVerticle(MongoOptions.of(uri), engine, Future::succeededFuture);
+    try {
+      this.deployment = await(vertx.deployVerticle(database));
+    } catch (RuntimeException e) {
+      if (engine != null) {
+        engine.close();
+      }
+      throw e;
+    }
+  }
+
+  /** The folder of a node's embedded engine. */
+  static Path folder(NodeConfig config) {
+    return config.data().resolve("mongo");
+  }
+
+  /** Opens it for writing; an embedded one is created when absent. */
+  static OfflineStore open(Vertx vertx, NodeConfig config) {
+    String uri = config.mongoUri();
+    return uri == null ? openEmbedded(vertx, folder(config)) : new OfflineStore(vertx, null, uri);
+  }
+
+  static OfflineStore openEmbedded(Vertx vertx, Path folder) {
+    return of(vertx, EmbeddedMongo.open(folder, 0));
+  }
+
+  /** Opens it so that the file of an embedded one, which must exist, does not change. */
+  static OfflineStore inspect(Vertx vertx, NodeConfig config) {
+    return config.mongoUri() == null
+        ? of(vertx, EmbeddedMongo.inspect(folder(config)))
+        : open(vertx, config);
+  }
+
+  private static OfflineStore of(Vertx vertx, EmbeddedMongo engine) {
+    return new OfflineStore(vertx, engine, engine.connectionString());
+  }
+
+  ChunkStore chunks() {
+    return database.chunks();
+  }
+
+  Checkpoints checkpoints() {
+    return new Checkpoints(database.checkpoints());
+  }
+
+  boolean hasChunks() {
+    return !await(chunks().list(null, 1)).isEmpty();
+  }
+
+  /** Whose it says it is; fails with IllegalStateException for the format of a later release. */
+  Optional<FolderOwner> owner() {
+    Optional<Identity> owner = await(database.owner());
+    if (engine == null && owner.isPresent() && owner.get().format() > Identity.FORMAT) {
+      throw new IllegalStateException(
+          "the database has format %d, this release reads up to %d: use the release that wrote it"
+              .formatted(owner.get().format(), Identity.FORMAT));
+    }
+    return owner
+        .filter(found -> found.format() <= Identity.FORMAT)
+        .map(found -> new FolderOwner(found.cluster(), found.node()));
+  }
+
+  void claim(FolderOwner owner) {
+    await(database.reclaim(Identity.of(owner.cluster(), owner.node())));
+  }
+
+  static <T> T await(Future<T> call) {
+    return Blocking.await(call, TIMEOUT_MS, "the store");
+  }
+
+  @Override
+  public void close() {
+    try {
+      await(vertx.undeploy(deployment));
+    } finally {
+      if (engine != null) {
+        engine.close();
+      }
+    }
+  }
+}

@@ -1,0 +1,60 @@
+package org.mesohub.store;
+
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The documents of catalogue checkpoints, {@code {_id: <name>, b: <binary>}}, in a collection of
+ * their own. Threading and failures: as {@link ChunkStore}.
+ */
+public final class CheckpointStore {
+  private static final String COLLECTION = "checkpoints";
+  private static final String BYTES = "b";
+
+  /** Two checkpoints of the largest catalogue have about a thousand. */
+  private static final int DOCUMENTS_MAX = 100_000;
+
+  /** Documents removed by one command: the database reads them. */
+  private static final int REMOVED_MAX = 8;
+
+  private final Database database;
+
+  CheckpointStore(Database database) {
+    this.database = database;
+  }
+
+  /** Stores a document durably, in place of one with its name. */
+  public Future<Void> put(String name, byte[] bytes) {
+    return database.replace(
+        COLLECTION,
+        new JsonObject().put(Database.ID, name).put(BYTES, new JsonObject().put("$binary", bytes)));
+  }
+
+  /** The bytes of a document, unverified; null when there is none. */
+  public Future<byte @Nullable []> get(String name) {
+    return database
+        .find(COLLECTION, name)
+        .map(
+            document ->
+                document != null && document.getValue(BYTES) instanceof JsonObject binary
+                    ? binary.getBinary("$binary")
+                    : null);
+  }
+
+  /** The names of all documents, ascending. */
+  public Future<List<String>> names() {
+    return database.ids(COLLECTION, "", null, false, DOCUMENTS_MAX);
+  }
+
+  /** Removes documents in the order given. */
+  public Future<Void> delete(List<String> names) {
+    Future<Void> done = Future.succeededFuture();
+    for (int from = 0; from < names.size(); from += REMOVED_MAX) {
+      List<String> part = names.subList(from, Math.min(names.size(), from + REMOVED_MAX));
+      done = done.compose(before -> database.delete(COLLECTION, part));
+    }
+    return done;
+  }
+}

@@ -1,0 +1,95 @@
+package org.mesohub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/** Data that earlier releases wrote opens whole; {@code deploy/fixture.sh} makes the fixtures. */
+class StoredFormatsIT {
+  /** The commits that introduced a format. */
+  static final List<String> RELEASES = List.of("f50ea64");
+
+  @TempDir Path folder;
+
+  private void unpack(String release) throws IOException {
+    try (var zip =
+        new ZipInputStream(getClass().getResourceAsStream("formats/" + release + ".zip"))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        if (entry.isDirectory()) {
+          Files.createDirectories(folder.resolve(entry.getName()));
+        } else {
+          Files.copy(zip, folder.resolve(entry.getName()));
+        }
+      }
+    }
+  }
+
+  private void assertWhole(NodeFixture node) throws IOException {
+    assertReads(node, "get.csv", "get", "-f", "csv");
+    assertReads(node, "history.csv", "get", "--history", "-f", "csv");
+    assertReads(node, "stations.csv", "stations", "-f", "csv");
+    assertReads(node, "object.txt", "get", "--object", "notes/object.txt");
+  }
+
+  private void assertReads(NodeFixture node, String expected, String... command)
+      throws IOException {
+    String text = Files.readString(folder.resolve("expected").resolve(expected));
+    assertThat(text.lines()).hasSizeGreaterThan(5);
+    assertThat(RecoveryRig.run(node, command).succeeded().out()).isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  void data_folders_open_whole_and_stay_so(String release) throws IOException {
+    unpack(release);
+    for (String ending : List.of("graceful", "killed")) {
+      Path config = RecoveryRig.configure(folder.resolve(ending), "");
+      try (var node = RecoveryRig.start(config)) {
+        assertWhole(node);
+        node.compact();
+        node.restart();
+        assertWhole(node);
+        RecoveryRig.run(node, "scrub", "--now").succeeded();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @FieldSource("RELEASES")
+  void backups_restore_whole(String release) throws IOException {
+    unpack(release);
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("backup").toString()).succeeded();
+      assertWhole(node);
+    }
+  }
+
+  @Test
+  void a_store_from_before_checkpoints_is_not_opened_without_its_log() throws IOException {
+    unpack("f50ea64");
+    Path data = folder.resolve("graceful");
+    Path config = RecoveryRig.configure(data, "");
+    Files.move(data.resolve("raft"), folder.resolve("moved"));
+    assertThat(RecoveryRig.refusal(config)).contains("the store holds data", "mesohub recover");
+
+    assertThat(RecoveryRig.recover(config, "--yes").succeeded().out()).contains("everything");
+    try (var node = RecoveryRig.start(config)) {
+      node.put(RecoveryRig.file("A", 0, 2));
+      node.compact();
+    }
+
+    RecoveryRig.recover(config, "--yes", "--log", folder.resolve("moved").toString()).succeeded();
+    try (var node = RecoveryRig.start(config)) {
+      assertWhole(node);
+    }
+  }
+}
