@@ -22,7 +22,7 @@ final class FolderPermissions {
   private static final Logger LOG = LoggerFactory.getLogger(FolderPermissions.class);
 
   /** The subfolders that hold rows, objects or tokens. */
-  private static final List<String> PRIVATE = List.of("mongo", "raft", "spill");
+  private static final List<String> PRIVATE = List.of("mongo", "raft", "spill", "set-aside");
 
   private static final Set<PosixFilePermission> OWNER_ONLY =
       PosixFilePermissions.fromString("rwx------");
