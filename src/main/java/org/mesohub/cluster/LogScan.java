@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -92,13 +91,19 @@ final class LogScan {
       return;
     }
     Path file = snapshots.get(snapshots.size() - 1);
-    Optional<SnapshotFile> latest = SnapshotFile.readIfIntact(file);
-    if (latest.isEmpty() || (damage.isEmpty() && !LogFiles.matchesChecksum(file))) {
+    SnapshotFile latest;
+    try {
+      latest = SnapshotFile.read(file);
+    } catch (SnapshotFile.Damaged e) {
+      damage.add(e.problem.contains("is damaged") ? e.problem : e.problem + ", so it is damaged");
+      return;
+    }
+    if (damage.isEmpty() && !LogFiles.matchesChecksum(file)) {
       damage.add("snapshot %s is damaged".formatted(file));
       return;
     }
     TermIndex named = LogFiles.position(file);
-    LogHistory recorded = LogHistory.parse(latest.get().state());
+    LogHistory recorded = LogHistory.parse(latest.state());
     if (recorded.lastIndex() >= 0 && recorded.lastIndex() != named.getIndex()) {
       damage.add("snapshot %s holds the state of index %d".formatted(file, recorded.lastIndex()));
       return;

@@ -36,7 +36,8 @@ final class RaftFolder implements AutoCloseable {
 
   /** The next step for a log that no other node can replace. */
   static final String RECOVER =
-      "run 'mesohub recover --config FILE --dry-run' to see what can be recovered";
+      "run 'mesohub recover --config FILE --dry-run' to see what can be recovered, or restore a"
+          + " backup into an empty data folder";
 
   private final Path folder;
   private final FileChannel lockChannel;

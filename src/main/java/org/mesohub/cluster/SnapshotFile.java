@@ -51,7 +51,9 @@ record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
       if (format != FORMAT) {
         if (!endsWithChecksum(file)) {
           throw damaged(
-              file, "is damaged, unless a newer program wrote it in format " + format, null);
+              file,
+              "is damaged, unless it has format " + format + " and needs a newer program",
+              null);
         }
         throw new IllegalStateException(
             "snapshot %s has format %d, this program reads format %d: start a newer program on this folder"
@@ -92,16 +94,21 @@ record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
     return all.getInt(end) == crc(List.of(all.slice(0, end)));
   }
 
-  private static final class Damaged extends IllegalStateException {
+  /** A file that is not what was written. */
+  static final class Damaged extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
-    Damaged(String message, @Nullable Throwable cause) {
-      super(message, cause);
+    /** What is wrong, without the next step. */
+    final String problem;
+
+    Damaged(String problem, @Nullable Throwable cause) {
+      super(problem + ": " + RaftFolder.RECOVER, cause);
+      this.problem = problem;
     }
   }
 
   private static IllegalStateException damaged(Path file, String how, @Nullable Throwable cause) {
-    return new Damaged("snapshot %s %s: %s".formatted(file, how, RaftFolder.RECOVER), cause);
+    return new Damaged("snapshot %s %s".formatted(file, how), cause);
   }
 
   private static int crc(List<ByteBuffer> parts) {
