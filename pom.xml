@@ -55,6 +55,7 @@
     <picocli.version>4.7.7</picocli.version>
     <!-- The version that Vert.x depends on. -->
     <jackson.version>2.18.6</jackson.version>
+    <fastcsv.version>4.4.0</fastcsv.version>
     <arrow.version>19.0.0</arrow.version>
     <!-- The version that generated the classes of arrow-format. -->
     <flatbuffers.version>25.2.10</flatbuffers.version>
@@ -376,6 +377,11 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
       <version>${jackson.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>de.siegmar</groupId>
+      <artifactId>fastcsv</artifactId>
+      <version>${fastcsv.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.arrow</groupId>

@@ -50,7 +50,7 @@ class ArchitectureTest {
       store: concurrent segment placement;
       replication: proto concurrent segment placement catalog routing tls store;
       cluster: proto placement catalog;
-      api: observation segment placement catalog query routing store;
+      api: observation format segment placement catalog query routing store;
       admission: api;
       config: placement tls api;
       retrieval: observation segment catalog query store cluster api admission;

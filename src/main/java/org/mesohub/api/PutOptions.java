@@ -2,6 +2,7 @@ package org.mesohub.api;
 
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ReadSettings;
 
 /**
  * How a put is to be taken.
@@ -32,9 +33,16 @@ public record PutOptions(
    * @param aboutMicros an instant near the observations; null when not told
    * @param zone zone of times that name none; null when not told
    * @param mapping what the columns of a table mean; empty for none
+   * @param settings the client's other settings for reading the input
    */
-  public record Hints(@Nullable Long aboutMicros, @Nullable ZoneId zone, String mapping) {
+  public record Hints(
+      @Nullable Long aboutMicros, @Nullable ZoneId zone, String mapping, ReadSettings settings) {
     public static final Hints NONE = new Hints(null, null, "");
+
+    /** Without further settings. */
+    public Hints(@Nullable Long aboutMicros, @Nullable ZoneId zone, String mapping) {
+      this(aboutMicros, zone, mapping, ReadSettings.NONE);
+    }
   }
 
   /** Of a client. */

@@ -23,6 +23,7 @@ import org.mesohub.store.RejectStore.Rejected;
  * @param span first and last of the days; null without rows, and when replayed
  * @param takenBy cluster that has the rows, as there was no room for them here; empty: this one
  * @param withoutPosition rows that do not tell where they are; 0 when replayed
+ * @param findings rejected cells, notes and warnings; when replayed, only the number of cells
  */
 public record PutOutcome(
     long stored,
@@ -39,9 +40,46 @@ public record PutOutcome(
     List<Rejected> firstRejects,
     @Nullable Span span,
     String takenBy,
-    long withoutPosition) {
+    long withoutPosition,
+    PutFindings findings) {
   /** From one day to another, both included. */
   public record Span(Day first, Day last) {}
+
+  /** Without findings. */
+  public PutOutcome(
+      long stored,
+      long unchanged,
+      long corrected,
+      long rejected,
+      long future,
+      long commit,
+      String putId,
+      String format,
+      boolean replayed,
+      long stations,
+      long days,
+      List<Rejected> firstRejects,
+      @Nullable Span span,
+      String takenBy,
+      long withoutPosition) {
+    this(
+        stored,
+        unchanged,
+        corrected,
+        rejected,
+        future,
+        commit,
+        putId,
+        format,
+        replayed,
+        stations,
+        days,
+        firstRejects,
+        span,
+        takenBy,
+        withoutPosition,
+        PutFindings.NONE);
+  }
 
   /** Of rows that are here. */
   public PutOutcome(

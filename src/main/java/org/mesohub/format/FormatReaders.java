@@ -1,6 +1,7 @@
 package org.mesohub.format;
 
 import org.mesohub.format.detect.DetectingReader;
+import org.mesohub.format.detect.OptionCheck;
 
 /** Makes readers. */
 public final class FormatReaders {
@@ -18,6 +19,6 @@ public final class FormatReaders {
    * were handed over (a file truncated in the middle): the sink's owner must then drop them.
    */
   public static FormatReader detect(ReaderOptions options, RowSink sink) {
-    return new DetectingReader(options, sink, false);
+    return new OptionCheck(options, sink, checked -> new DetectingReader(options, checked, false));
   }
 }

@@ -1,6 +1,7 @@
 package org.mesohub.format;
 
 import java.util.List;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 
 /** Takes what a {@link FormatReader} reads, in input order. Called on the thread that feeds. */
@@ -10,6 +11,24 @@ public interface RowSink {
 
   /** A row that cannot be read; the rows around it are not affected. */
   void reject(Reject reject);
+
+  /** A cell that cannot be read; the rest of its row is delivered. */
+  default void rejectCell(Reject reject) {}
+
+  /** How the input was understood, such as the meaning of a column. May be repeated. */
+  default void note(String text) {}
+
+  /** An assumption or alteration that the sender should check. May be repeated. */
+  default void warn(String text) {}
+
+  /** Reports that an option was used, or that the input agrees with it. May be repeated. */
+  default void applied(ReadOption option) {}
+
+  /**
+   * Reports, before the rows, that release 0.1.0 stored the values of {@code current} in another
+   * column, so that putting the file again can withdraw them there.
+   */
+  default void moved(Column former, Column current) {}
 
   /**
    * Announces that the reader is about to hold large buffers, of this many bytes in all, until its

@@ -13,29 +13,55 @@ import org.jspecify.annotations.Nullable;
  * @param zone zone of times that name none; null when not told
  * @param mapping what the columns of a table mean, in the form of {@code ColumnMapping}; empty for
  *     none
+ * @param networkGiven whether the default network is the sender's choice rather than the node's
+ * @param settings the sender's other settings
  */
 public record SourceHints(
     String name,
     @Nullable Long aboutMicros,
     long arrivalMicros,
     @Nullable ZoneId zone,
-    String mapping) {
+    String mapping,
+    boolean networkGiven,
+    ReadSettings settings) {
   /** Nothing is known, and the file came in 1970. */
   public static final SourceHints NONE = new SourceHints("", null, 0, null, "");
 
+  /** Without further settings. */
+  public SourceHints(
+      String name,
+      @Nullable Long aboutMicros,
+      long arrivalMicros,
+      @Nullable ZoneId zone,
+      String mapping) {
+    this(name, aboutMicros, arrivalMicros, zone, mapping, false, ReadSettings.NONE);
+  }
+
   public SourceHints withName(String newName) {
-    return new SourceHints(newName, aboutMicros, arrivalMicros, zone, mapping);
+    return new SourceHints(
+        newName, aboutMicros, arrivalMicros, zone, mapping, networkGiven, settings);
   }
 
   public SourceHints withAbout(long micros) {
-    return new SourceHints(name, micros, arrivalMicros, zone, mapping);
+    return new SourceHints(name, micros, arrivalMicros, zone, mapping, networkGiven, settings);
+  }
+
+  public SourceHints withArrival(long micros) {
+    return new SourceHints(name, aboutMicros, micros, zone, mapping, networkGiven, settings);
   }
 
   public SourceHints withZone(ZoneId newZone) {
-    return new SourceHints(name, aboutMicros, arrivalMicros, newZone, mapping);
+    return new SourceHints(
+        name, aboutMicros, arrivalMicros, newZone, mapping, networkGiven, settings);
   }
 
   public SourceHints withMapping(String newMapping) {
-    return new SourceHints(name, aboutMicros, arrivalMicros, zone, newMapping);
+    return new SourceHints(
+        name, aboutMicros, arrivalMicros, zone, newMapping, networkGiven, settings);
+  }
+
+  public SourceHints withSettings(ReadSettings newSettings) {
+    return new SourceHints(
+        name, aboutMicros, arrivalMicros, zone, mapping, networkGiven, newSettings);
   }
 }

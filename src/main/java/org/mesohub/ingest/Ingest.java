@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Overflow;
+import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
@@ -216,7 +217,8 @@ public final class Ingest implements AutoCloseable {
               0,
               ready.stations().size(),
               0,
-              null);
+              null,
+              PutFindings.NONE);
       return puts.put(info, new PutRows.Stamped(new VersionBatch(ready, rows.origins(), origin)))
           .whenComplete((outcome, failure) -> place.leave());
     } catch (RuntimeException | Error e) {

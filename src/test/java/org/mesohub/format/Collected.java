@@ -2,7 +2,9 @@ package org.mesohub.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -16,6 +18,9 @@ import org.mesohub.observation.VariableDictionary;
 public final class Collected implements RowSink {
   public final List<ObservationBatch> batches = new ArrayList<>();
   public final List<Reject> rejects = new ArrayList<>();
+  public final List<Reject> rejectedCells = new ArrayList<>();
+  public final Set<String> notes = new LinkedHashSet<>();
+  public final Set<String> warnings = new LinkedHashSet<>();
   public final List<StationRecord> stations = new ArrayList<>();
 
   @Override
@@ -26,6 +31,21 @@ public final class Collected implements RowSink {
   @Override
   public void reject(Reject reject) {
     rejects.add(reject);
+  }
+
+  @Override
+  public void rejectCell(Reject reject) {
+    rejectedCells.add(reject);
+  }
+
+  @Override
+  public void note(String text) {
+    notes.add(text);
+  }
+
+  @Override
+  public void warn(String text) {
+    warnings.add(text);
   }
 
   @Override

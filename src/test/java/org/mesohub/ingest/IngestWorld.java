@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
@@ -142,7 +143,8 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
   public static PutInfo info(PutOptions.@Nullable Token token, String source, String content) {
     var options = new PutOptions(token, source, "", "", "", false, "somebody");
     ChunkId hash = ChunkId.of(content.getBytes(java.nio.charset.StandardCharsets.UTF_8));
-    return new PutInfo("P".repeat(26), options, hash, "test", 0, List.of(), 0, 1, 1, null);
+    return new PutInfo(
+        "P".repeat(26), options, hash, "test", 0, List.of(), 0, 1, 1, null, PutFindings.NONE);
   }
 
   @Override

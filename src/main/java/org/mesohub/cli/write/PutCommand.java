@@ -77,7 +77,7 @@ public final class PutCommand implements Callable<Integer> {
   @Option(names = "--dry-run", description = "Parse, validate and count rows without storing them.")
   boolean dryRun;
 
-  @Option(names = "--strict", description = "Exit with 1 when rows were rejected.")
+  @Option(names = "--strict", description = "Exit with 1 when rows or cells were rejected.")
   boolean strict;
 
   @Option(
@@ -160,7 +160,8 @@ public final class PutCommand implements Callable<Integer> {
       filesDone.incrementAndGet();
       withoutPosition.addAndGet(done.getWithoutPosition());
       meter.aside(() -> PutReport.print(console, file, done, json, dryRun));
-      return strict && done.getRejected() > 0 ? ExitCode.PARTIAL : ExitCode.OK;
+      boolean lostAny = done.getRejected() + done.getRejectedCells() > 0;
+      return (strict && lostAny) || PutReport.isUnreadable(done) ? ExitCode.PARTIAL : ExitCode.OK;
     } catch (CallException e) {
       meter.aside(
           () -> console.message(file + ": " + e.getMessage() + IdempotencyOptions.hint(e, token)));

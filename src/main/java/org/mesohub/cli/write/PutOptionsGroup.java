@@ -3,11 +3,13 @@ package org.mesohub.cli.write;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.config.Units;
 import org.mesohub.proto.v1.PutHeader;
 import picocli.CommandLine.Option;
 
@@ -30,6 +32,31 @@ final class PutOptionsGroup {
       paramLabel = "ID",
       description = "Network for rows without one (default: that of the node or format).")
   String network = "";
+
+  @Option(
+      names = "--station",
+      paramLabel = "ID",
+      description = "Station for rows without one, or the name for a logger's station.")
+  String station = "";
+
+  @Option(
+      names = "--time-format",
+      paramLabel = "PATTERN",
+      description = "Pattern of a table's timestamps, such as 'M/d/yyyy H:mm' (default: detected).")
+  String timeFormat = "";
+
+  @Option(
+      names = "--decimal",
+      paramLabel = "MARK",
+      description = "Decimal mark of a table: . or , (default: detected).")
+  String decimal = "";
+
+  @Option(
+      names = "--interval",
+      paramLabel = "DURATION",
+      description =
+          "Interval of a logger table's averages and totals, such as 10m (default: detected).")
+  String interval = "";
 
   @Option(
       names = "--format",
@@ -70,9 +97,27 @@ final class PutOptionsGroup {
         .setDefaultNetwork(network)
         .setFormat(format)
         .setZone(zone)
+        .setStation(station)
+        .setTimeFormat(timeFormat)
+        .setDecimal(decimal)
+        .setIntervalS(intervalSeconds())
         .setAboutUs(
             date == null ? 0 : TimeArgument.parse("--date", date, SelectionOptions.nowMicros()))
         .setMapping(mapping == null ? "" : text(mapping));
+  }
+
+  private int intervalSeconds() {
+    if (interval.isEmpty()) {
+      return 0;
+    }
+    return Units.duration(interval)
+        .map(Duration::toSeconds)
+        .filter(seconds -> seconds > 0 && seconds <= Integer.MAX_VALUE)
+        .map(Long::intValue)
+        .orElseThrow(
+            () ->
+                CliException.usage(
+                    "--interval " + interval + ": expected a duration such as 30s, 10m, 1h or 1d"));
   }
 
   /** Tells what of the mapping may be misspelled. */

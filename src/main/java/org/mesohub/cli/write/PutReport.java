@@ -20,10 +20,13 @@ final class PutReport {
       return;
     }
     console.report(dryRun ? dryRunLine(file, done) : line(file, done));
+    done.getNotesList().forEach(note -> console.message(file + ": " + note));
+    done.getWarningsList().forEach(warning -> console.message(file + ": warning: " + warning));
     done.getFirstRejectsList().stream()
         .limit(REJECTS_SHOWN_MAX)
         .forEach(reject -> console.message(rejectLine(file, reject)));
-    if (!dryRun && done.getRejected() > Math.min(REJECTS_SHOWN_MAX, done.getFirstRejectsCount())) {
+    long rejects = done.getRejected() + done.getRejectedCells();
+    if (!dryRun && rejects > Math.min(REJECTS_SHOWN_MAX, done.getFirstRejectsCount())) {
       console.message(file + ": all rejected rows: mesohub get --rejects --put " + done.getPutId());
     }
   }
@@ -42,7 +45,19 @@ final class PutReport {
         + (done.getReplayed() ? "  (stored by an earlier attempt)" : "")
         + (done.getTakenBy().isEmpty()
             ? ""
-            : "  (at " + done.getTakenBy() + ": this cluster is full)");
+            : "  (at " + done.getTakenBy() + ": this cluster is full)")
+        + rejectedCells(done);
+  }
+
+  private static String rejectedCells(PutResponse done) {
+    long cells = done.getRejectedCells();
+    return cells == 0 ? "" : "  (" + cells + (cells == 1 ? " cell" : " cells") + " rejected)";
+  }
+
+  /** Whether the input had rows and none of them could be read. */
+  static boolean isUnreadable(PutResponse done) {
+    return done.getRejected() > 0
+        && done.getStored() + done.getUnchanged() + done.getCorrected() == 0;
   }
 
   /**
@@ -64,7 +79,7 @@ final class PutReport {
     if (done.getFuture() > 0) {
       line.append(", ").append(done.getFuture()).append(" rows in the future");
     }
-    return line.append("; nothing stored  ").append(file).toString();
+    return line.append("; nothing stored  ").append(file).append(rejectedCells(done)).toString();
   }
 
   static String rejectLine(String file, Reject reject) {

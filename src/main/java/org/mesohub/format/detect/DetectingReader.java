@@ -1,30 +1,23 @@
 package org.mesohub.format.detect;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.table.MappedReader;
-import org.mesohub.format.text.LineSplitter;
 
 /**
- * A reader that detects the format: buffers the first bytes until they identify it, then delegates
- * to that format's reader. Two in sequence detect the format inside gzip.
+ * A reader that detects the format: buffers the first bytes until they identify a binary format or
+ * gzip, and passes anything else to {@link TextDetector}.
  */
 public final class DetectingReader implements FormatReader {
-  /** Bytes that decide whether any format of {@link FormatDetector#foreign} begins here. */
   private static final int MAGIC_BYTES = 8;
-
-  private static final byte[] UTF8_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
   private final ReaderOptions options;
   private final RowSink sink;
   private final boolean insideGzip;
-  private byte[] held = new byte[1024];
+  private final byte[] held = new byte[MAGIC_BYTES];
   private int heldLen;
-  private boolean any;
   private @Nullable FormatReader reader;
 
   public DetectingReader(ReaderOptions options, RowSink sink, boolean insideGzip) {
@@ -40,135 +33,38 @@ public final class DetectingReader implements FormatReader {
 
   @Override
   public void feed(byte[] buf, int off, int len) {
-    if (reader != null) {
-      reader.feed(buf, off, len);
-      return;
-    }
-    int at = off;
-    int end = off + len;
-    while (at < end) {
-      // In small steps, so that what is held stays small and whole lines are seen as soon as they
-      // are there.
-      int step = Math.min(end - at, LineSplitter.LINE_BYTES_MAX + MAGIC_BYTES - heldLen);
-      hold(buf, at, step);
-      at += step;
-      FormatReader made = decide(heldLen > LineSplitter.LINE_BYTES_MAX);
-      if (made != null) {
-        start(made);
-        made.feed(buf, at, end - at);
-        return;
-      }
+    int step = reader == null ? Math.min(len, MAGIC_BYTES - heldLen) : 0;
+    System.arraycopy(buf, off, held, heldLen, step);
+    heldLen += step;
+    if (heldLen == MAGIC_BYTES) {
+      reader().feed(buf, off + step, len - step);
     }
   }
 
   @Override
   public void finish() {
-    if (reader == null) {
-      FormatReader made = decide(true);
-      if (made == null) {
-        throw new FormatException(
-            (any ? "input holds only blank lines; " : "input is empty; ") + FormatDetector.ACCEPTED,
-            0);
-      }
-      start(made);
-      made.finish();
-    } else {
-      reader.finish();
+    reader().finish();
+  }
+
+  private FormatReader reader() {
+    FormatReader known = reader;
+    if (known == null) {
+      known = detect();
+      reader = known;
+      known.feed(held, 0, heldLen);
     }
+    return known;
   }
 
-  private void start(FormatReader made) {
-    reader = made;
-    boolean utf16 = made instanceof Utf16Reader;
-    int skip = utf16 ? 2 : startsWithMark() ? UTF8_MARK.length : 0;
-    made.feed(held, skip, heldLen - skip);
-    held = new byte[0];
-  }
-
-  private void hold(byte[] buf, int off, int len) {
-    any |= len > 0;
-    if (heldLen + len > held.length) {
-      held = Arrays.copyOf(held, Math.max(heldLen + len, held.length * 2));
-    }
-    System.arraycopy(buf, off, held, heldLen, len);
-    heldLen += len;
-  }
-
-  /** The reader for what is held, or null when more is needed and may come. */
-  private @Nullable FormatReader decide(boolean all) {
-    boolean gzip = heldLen >= 2 && held[0] == 0x1F && held[1] == (byte) 0x8B;
-    if (gzip && !insideGzip) {
+  private FormatReader detect() {
+    if (!insideGzip && heldLen >= 2 && held[0] == 0x1F && held[1] == (byte) 0x8B) {
       return new GzipReader(new DetectingReader(options, sink, true), options.unpackedBytesMax());
     }
-    if (heldLen >= 2 && isUtf16Mark(held[0] & 0xFF, held[1] & 0xFF)) {
-      return new Utf16Reader(
-          (held[0] & 0xFF) == 0xFF, new DetectingReader(options, sink, insideGzip));
-    }
-    if (heldLen < MAGIC_BYTES && !all) {
-      return null;
-    }
-    String foreign = FormatDetector.foreign(held, 0, heldLen);
+    String foreign = BinaryFormats.foreign(held, 0, heldLen);
     if (foreign != null) {
       throw new FormatException("input is " + foreign + "; " + FormatDetector.ACCEPTED, 0);
     }
-    FormatReader binary = FormatDetector.binary(held, heldLen, options, sink);
-    if (binary != null) {
-      return binary;
-    }
-    int from = startsWithMark() ? UTF8_MARK.length : 0;
-    if (!options.hints().mapping().isEmpty()) {
-      return new MappedReader(options, sink);
-    }
-    if (all && hasReturnsOnly(from)) {
-      return new CrLineEndingReader(new DetectingReader(options, sink, insideGzip));
-    }
-    while (from < heldLen) {
-      int lf = from;
-      while (lf < heldLen && held[lf] != '\n') {
-        lf++;
-      }
-      if (lf == heldLen && !all) {
-        return null;
-      }
-      if (!isBlank(from, lf)) {
-        return FormatDetector.reader(held, from, lf - from, options, sink);
-      }
-      from = lf + 1;
-    }
-    if (all && heldLen > LineSplitter.LINE_BYTES_MAX) {
-      throw new FormatException(
-          "the first " + heldLen + " bytes are blank; " + FormatDetector.ACCEPTED, heldLen);
-    }
-    return null;
-  }
-
-  private static boolean isUtf16Mark(int first, int second) {
-    return (first == 0xFF && second == 0xFE) || (first == 0xFE && second == 0xFF);
-  }
-
-  /** Whether lines end in CR, with something after the first, and never in LF. */
-  private boolean hasReturnsOnly(int from) {
-    boolean any = false;
-    for (int i = from; i < heldLen; i++) {
-      if (held[i] == '\n' || held[i] == 0) {
-        return false;
-      }
-      any |= held[i] == '\r' && i + 1 < heldLen;
-    }
-    return any;
-  }
-
-  private boolean startsWithMark() {
-    return heldLen >= UTF8_MARK.length
-        && Arrays.equals(held, 0, UTF8_MARK.length, UTF8_MARK, 0, UTF8_MARK.length);
-  }
-
-  private boolean isBlank(int from, int to) {
-    for (int i = from; i < to; i++) {
-      if (held[i] != ' ' && held[i] != '\r' && held[i] != '\t') {
-        return false;
-      }
-    }
-    return true;
+    FormatReader binary = BinaryFormats.binary(held, heldLen, options, sink);
+    return binary == null ? new TextDetector(options, sink) : binary;
   }
 }

@@ -22,12 +22,21 @@ public final class RejectReporter {
   }
 
   public void add(long line, String reason, byte[] b, int off, int len) {
+    sink.reject(reject(line, reason, b, off, len));
+  }
+
+  /** Reports a cell that cannot be read, with the text of its row. */
+  public void addCell(long line, String reason, byte[] b, int off, int len) {
+    sink.rejectCell(reject(line, reason, b, off, len));
+  }
+
+  private static Reject reject(long line, String reason, byte[] b, int off, int len) {
     int kept = Math.min(len, Reject.TEXT_BYTES_MAX);
     String shown =
         reason.length() <= REASON_CHARS_MAX
             ? reason
             : reason.substring(0, REASON_CHARS_MAX) + "...";
-    sink.reject(new Reject(line, shown, Arrays.copyOfRange(b, off, off + kept)));
+    return new Reject(line, shown, Arrays.copyOfRange(b, off, off + kept));
   }
 
   public void tooLong(long line, byte[] b, int off, int len) {

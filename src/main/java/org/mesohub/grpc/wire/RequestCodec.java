@@ -11,6 +11,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.StationSearch;
+import org.mesohub.format.ReadSettings;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -231,7 +232,28 @@ public final class RequestCodec {
       }
     }
     return new PutOptions.Hints(
-        header.getAboutUs() == 0 ? null : header.getAboutUs(), zone, header.getMapping());
+        header.getAboutUs() == 0 ? null : header.getAboutUs(),
+        zone,
+        header.getMapping(),
+        settings(header));
+  }
+
+  private static ReadSettings settings(PutHeader header) {
+    bytes("header.station", header.getStation(), StationKey.ID_BYTES_MAX);
+    bytes("header.time_format", header.getTimeFormat(), SOURCE_BYTES_MAX);
+    if (!List.of("", ".", ",").contains(header.getDecimal())) {
+      throw invalid("header.decimal: the decimal mark must be \".\" or \",\"");
+    }
+    if (header.getIntervalS() < 0 || header.getContextBytes() < 0) {
+      throw invalid("header.interval_s and header.context_bytes must not be negative");
+    }
+    return new ReadSettings(
+        header.getStation(),
+        header.getTimeFormat(),
+        header.getDecimal(),
+        header.getIntervalS(),
+        header.getContextBytes(),
+        header.getReplace());
   }
 
   public static PutOptions.@Nullable Token token(String field, PutToken token) {

@@ -61,6 +61,9 @@ public final class ResponseCodec {
         .setDays(outcome.days())
         .setTakenBy(outcome.takenBy())
         .setWithoutPosition(outcome.withoutPosition())
+        .setRejectedCells(outcome.findings().rejectedCells())
+        .addAllNotes(outcome.findings().notes())
+        .addAllWarnings(outcome.findings().warnings())
         .build();
   }
 

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.format.FormatException;
@@ -55,6 +56,9 @@ public final class PutCollector implements RowSink {
   /** Distinct stations of a put that spills, so that counting them takes bounded memory. */
   private static final int STATIONS_MAX = 500_000;
 
+  private static final int NOTES_MAX = 200;
+  private static final int WARNINGS_MAX = 20;
+
   private final String putId;
   private final String source;
   private final IngestLimits limits;
@@ -66,6 +70,8 @@ public final class PutCollector implements RowSink {
   private final Set<Integer> days = new HashSet<>();
   private final Set<Column> columns = new HashSet<>();
   private final List<Rejected> firstRejects = new ArrayList<>();
+  private final MessageList notes = new MessageList(NOTES_MAX);
+  private final MessageList warnings = new MessageList(WARNINGS_MAX);
   private final List<StationDescription> described = new ArrayList<>();
   private final List<SpillRun> runs = new ArrayList<>();
   private List<ObservationBatch> batches = new ArrayList<>();
@@ -80,6 +86,7 @@ public final class PutCollector implements RowSink {
   private int stationsInMemory;
   private long rows;
   private long rejected;
+  private long rejectedCells;
   private long withoutPosition;
 
   public PutCollector(
@@ -154,6 +161,30 @@ public final class PutCollector implements RowSink {
   @Override
   public void reject(Reject reject) {
     rejected++;
+    keep(reject);
+  }
+
+  @Override
+  public void rejectCell(Reject reject) {
+    rejectedCells++;
+    keep(reject);
+  }
+
+  @Override
+  public void note(String text) {
+    notes.add(text);
+  }
+
+  @Override
+  public void warn(String text) {
+    warnings.add(text);
+  }
+
+  public PutFindings findings() {
+    return new PutFindings(rejectedCells, notes.toList(), warnings.toList());
+  }
+
+  private void keep(Reject reject) {
     if (firstRejects.size() < IngestLimits.REJECTS_KEPT_MAX) {
       firstRejects.add(
           new Rejected(

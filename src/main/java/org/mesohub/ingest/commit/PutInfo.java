@@ -2,6 +2,7 @@ package org.mesohub.ingest.commit;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.segment.ChunkId;
@@ -17,6 +18,7 @@ import org.mesohub.store.RejectStore.Rejected;
  * @param stations distinct stations
  * @param days distinct UTC days
  * @param span first and last of them; null without rows
+ * @param findings rejected cells, and the reader's notes and warnings
  */
 public record PutInfo(
     String putId,
@@ -28,4 +30,5 @@ public record PutInfo(
     long withoutPosition,
     long stations,
     long days,
-    PutOutcome.@Nullable Span span) {}
+    PutOutcome.@Nullable Span span,
+    PutFindings findings) {}

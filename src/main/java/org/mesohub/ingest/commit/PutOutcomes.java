@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.TokenWindow;
@@ -36,7 +37,8 @@ public final class PutOutcomes {
         info.firstRejects().subList(0, Math.min(FIRST_REJECTS_MAX, info.firstRejects().size())),
         info.span(),
         "",
-        info.withoutPosition());
+        info.withoutPosition(),
+        info.findings());
   }
 
   /** Of a put whose rows another cluster has taken. */
@@ -57,7 +59,8 @@ public final class PutOutcomes {
         read.firstRejects(),
         read.span(),
         there.takenBy(),
-        read.withoutPosition());
+        read.withoutPosition(),
+        read.findings());
   }
 
   static org.mesohub.proto.internal.v1.PutOutcome toProto(PutInfo info, PutTally tally) {
@@ -66,6 +69,7 @@ public final class PutOutcomes {
         .setUnchanged(tally.unchanged())
         .setCorrected(tally.corrected())
         .setRejected(info.rejected())
+        .setRejectedCells(info.findings().rejectedCells())
         .setFuture(tally.future())
         .setPutId(info.putId())
         .setFormat(info.format())
@@ -107,7 +111,8 @@ public final class PutOutcomes {
         List.of(),
         null,
         first.getTakenBy(),
-        0);
+        0,
+        new PutFindings(first.getRejectedCells(), List.of(), List.of()));
   }
 
   /** Why a token does not let its put run; null when it does. */

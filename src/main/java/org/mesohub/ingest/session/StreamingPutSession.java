@@ -90,7 +90,9 @@ public final class StreamingPutSession implements PutSession {
                     options.hints().aboutMicros(),
                     ingest.nowMicros(),
                     options.hints().zone(),
-                    options.hints().mapping()));
+                    options.hints().mapping(),
+                    !options.defaultNetwork().isEmpty(),
+                    options.hints().settings()));
   }
 
   @Override
@@ -333,7 +335,8 @@ public final class StreamingPutSession implements PutSession {
             collector.withoutPosition(),
             collector.stations(),
             collector.days(),
-            collector.span());
+            collector.span(),
+            collector.findings());
     return new Prepared(info, rows);
   }
 

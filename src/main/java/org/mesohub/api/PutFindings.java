@@ -1,0 +1,19 @@
+package org.mesohub.api;
+
+import java.util.List;
+
+/**
+ * What a put has to report about its input, besides rejected rows.
+ *
+ * @param rejectedCells cells that could not be read, in rows that could
+ * @param notes how the input was understood, such as the variable and unit of each column
+ * @param warnings assumptions and alterations that the sender should check
+ */
+public record PutFindings(long rejectedCells, List<String> notes, List<String> warnings) {
+  public static final PutFindings NONE = new PutFindings(0, List.of(), List.of());
+
+  public PutFindings {
+    notes = List.copyOf(notes);
+    warnings = List.copyOf(warnings);
+  }
+}

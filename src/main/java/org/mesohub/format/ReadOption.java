@@ -1,0 +1,34 @@
+package org.mesohub.format;
+
+/**
+ * An option that supplies what a file does not state. A reader reports each one that it uses
+ * ({@link RowSink#applied}); one that was given and never used fails the input.
+ */
+public enum ReadOption {
+  ZONE("--zone", "its timestamps state their time zone, or its format defines it"),
+  DATE("--date", "its timestamps state their year and month"),
+  MAPPING("--mapping", "it is not a table"),
+  STATION("--station", "its rows name their stations"),
+  NETWORK("--network", "its rows name their networks"),
+  TIME_FORMAT("--time-format", "its format defines how times are written"),
+  DECIMAL("--decimal", "its format defines how numbers are written"),
+  INTERVAL("--interval", "it is not a logger table with averages, extremes or totals");
+
+  private final String flag;
+  private final String whyUnused;
+
+  ReadOption(String flag, String whyUnused) {
+    this.flag = flag;
+    this.whyUnused = whyUnused;
+  }
+
+  /** The command-line flag. */
+  public String flag() {
+    return flag;
+  }
+
+  /** Why an input has no use for the option, as a clause about "it". */
+  public String whyUnused() {
+    return whyUnused;
+  }
+}

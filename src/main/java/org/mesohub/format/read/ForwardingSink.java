@@ -1,0 +1,63 @@
+package org.mesohub.format.read;
+
+import java.util.List;
+import org.mesohub.format.ReadOption;
+import org.mesohub.format.Reject;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.StationRecord;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
+
+/** The base of sink decorators: forwards every call. */
+public abstract class ForwardingSink implements RowSink {
+  private final RowSink sink;
+
+  protected ForwardingSink(RowSink sink) {
+    this.sink = sink;
+  }
+
+  @Override
+  public void batch(ObservationBatch batch) {
+    sink.batch(batch);
+  }
+
+  @Override
+  public void reject(Reject reject) {
+    sink.reject(reject);
+  }
+
+  @Override
+  public void rejectCell(Reject reject) {
+    sink.rejectCell(reject);
+  }
+
+  @Override
+  public void note(String text) {
+    sink.note(text);
+  }
+
+  @Override
+  public void warn(String text) {
+    sink.warn(text);
+  }
+
+  @Override
+  public void applied(ReadOption option) {
+    sink.applied(option);
+  }
+
+  @Override
+  public void moved(Column former, Column current) {
+    sink.moved(former, current);
+  }
+
+  @Override
+  public void reserve(long bytes) {
+    sink.reserve(bytes);
+  }
+
+  @Override
+  public void stations(List<StationRecord> stations) {
+    sink.stations(stations);
+  }
+}
