@@ -116,7 +116,7 @@ public final class ContractText {
 
   /** Whether a heading names a column of the contract at another position. */
   private static boolean isReordered(String heading) {
-    List<String> expected = CsvLayout.CONTRACT.names();
+    List<String> expected = CsvLayout.NAMES;
     String[] names = heading.toUpperCase(Locale.ROOT).split(",", -1);
     for (int i = 0; i < names.length; i++) {
       int position = expected.indexOf(names[i].replace("\"", "").strip());

@@ -226,7 +226,7 @@ public final class KnownStations {
   private String network(byte[] b, int off, int end, boolean numeric) {
     int state = number.parse(b, off, end);
     if (state < 0) {
-      if (numeric || DecimalParser.isNotFinite(b, off, end)) {
+      if (numeric) {
         error = RejectReporter.number("MNET", state, b, off, end);
         return "";
       }

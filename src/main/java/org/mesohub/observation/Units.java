@@ -91,6 +91,7 @@ public final class Units {
     unit("kPa", "pressure", "1000", "1", "0", "kilopascal");
     unit("mbar", "pressure", "100", "1", "0", "mb", "millibar", "millibars");
     unit("[in_i'Hg]", "pressure", "3386.388640341", "1", "0", "inhg", "in_hg", "in hg");
+    unit("mm[Hg]", "pressure", "133.322387415", "1", "0", "mmhg");
     unit("m", "length", "1", "1", "0", "meter", "metre", "meters", "metres");
     unit("km", "length", "1000", "1", "0", "kilometer", "kilometre");
     unit("cm", "length", "0.01", "1", "0", "centimeter", "centimetre", "centimeters");

@@ -51,7 +51,6 @@ public class BadInputTest {
   void other_formats_are_named() {
     refused("PAR1........", "Parquet", "supported formats are");
     refused(gzip(gzip(FILE)), "gzip inside gzip");
-    refused("PARM = x\n".getBytes(StandardCharsets.UTF_16LE), "UTF-16");
     refused("\u0000\u0001\u0002 binary", "binary data", "zero byte");
     refused("<html><body>404</body></html>\n", "HTML");
     refused("[{\"a\":1}]", "JSON");
@@ -63,8 +62,8 @@ public class BadInputTest {
   @Test
   void unknown_columns_in_a_heading_are_named() {
     refused(" PARM = MNET;SLAT;FOOB\n", "FOOB");
-    refused("network,station,time,FOOB\n", "FOOB");
-    refused("STN,TIMESTAMP,MNET,SLON,SLAT\n", "contract's");
+    assertThat(Collected.of("network,station,time,TMPF,FOOB\nN,S,2018-03-16T00:00Z,1,2\n").notes)
+        .containsExactly("stored under their own names: FOOB[]");
   }
 
   @Test

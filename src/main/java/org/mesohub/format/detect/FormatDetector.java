@@ -1,131 +1,129 @@
 package org.mesohub.format.detect;
 
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.layout.TableLayouts;
 import org.mesohub.format.mesowest.CsvLayout;
 import org.mesohub.format.mesowest.MesoWestDatReader;
 import org.mesohub.format.mesowest.MesoWestOrCsvReader;
 import org.mesohub.format.mesowest.MesoWestRowParser;
-import org.mesohub.format.mesowest.StationListReader;
 import org.mesohub.format.metar.MetarReader;
-import org.mesohub.format.synoptic.SynopticCsvReader;
+import org.mesohub.format.oklahoma.OklahomaReader;
 import org.mesohub.format.synoptic.SynopticReader;
-import org.mesohub.format.table.IemReader;
-import org.mesohub.format.table.OklahomaReader;
-import org.mesohub.format.table.Toa5Reader;
 import org.mesohub.format.text.CsvFields;
+import org.mesohub.format.text.LineSplitter;
 import org.mesohub.observation.Timestamps;
 
-/** Detects the format of an input from its first bytes. */
+/**
+ * Chooses the reader of a text by its first lines. Whatever has no reader of its own is a table.
+ */
 final class FormatDetector {
   /** What is accepted, for messages. */
   static final String ACCEPTED =
-      "supported formats are MADIS netCDF, Synoptic JSON and CSV, IEM, Oklahoma MDF and MTS,"
-          + " METAR, TOA5, any table with a --mapping, MesoWest .out and .dat, 16-column CSV"
-          + " (STN,yyyy-MM-dd HH:mm:ss,MNET,...), CSV with a heading network,station,time,...,"
-          + " and station lists (mesowest_csv.tbl, catalog.csv), plain or gzip";
+      "supported formats are CSV and other tables with a heading or a --mapping, station lists,"
+          + " TOA5, METAR, MADIS netCDF, Synoptic JSON and CSV, IEM, Oklahoma MDF and MTS, MesoWest"
+          + " .out and .dat, and the others in docs/FORMATS.md, plain or compressed";
 
+  private static final int LINES_MAX = 100;
   private static final int QUOTED_CHARS_MAX = 60;
 
   private FormatDetector() {}
 
-  /**
-   * Makes the reader for a text whose first line that is not blank is given; throws when there is
-   * none.
-   */
-  static FormatReader reader(byte[] b, int off, int length, ReaderOptions options, RowSink sink) {
-    int len = length;
-    while (len > 0 && (b[off + len - 1] == '\r' || b[off + len - 1] == ' ')) {
-      len--;
+  /** The reader for a text that begins with these bytes; throws for what is no text. */
+  static FormatReader reader(byte[] b, int from, int to, ReaderOptions options, RowSink sink) {
+    List<String> lines =
+        new String(b, from, to - from, StandardCharsets.UTF_8)
+            .lines()
+            .filter(line -> !line.isBlank())
+            .limit(LINES_MAX)
+            .map(String::stripTrailing)
+            .toList();
+    if (lines.isEmpty()) {
+      throw new FormatException("input holds only blank lines; " + ACCEPTED, 0);
     }
-    for (int i = off; i < off + len; i++) {
-      if (b[i] == 0) {
-        throw new FormatException(
-            "input is binary data (or UTF-16), its first line holds a zero byte; " + ACCEPTED, i);
-      }
+    if (lines.get(0).indexOf(0) >= 0) {
+      throw new FormatException(
+          "input is binary data, its first line holds a zero byte; " + ACCEPTED, 0);
     }
-    String line = new String(b, off, len, StandardCharsets.UTF_8);
-    String stripped = line.strip();
-    FormatReader named = byBeginning(line.stripTrailing(), options, sink);
-    if (named != null) {
-      return named;
-    }
-    for (StationListReader.Dialect dialect : StationListReader.Dialect.values()) {
-      if (line.toLowerCase(Locale.ROOT).startsWith(dialect.heading)) {
-        return new StationListReader(dialect, options, sink);
-      }
-    }
-    if (stripped.startsWith(MesoWestRowParser.PARM)
-        || stripped.startsWith("STN ")
-        || isMesoWestRecord(b, off, len)) {
-      return new MesoWestOrCsvReader(false, options, sink);
-    }
-    if (isCsv(b, off, len)) {
-      return new MesoWestOrCsvReader(true, options, sink);
-    }
-    throw new FormatException("not a known format: %s; %s".formatted(seen(stripped), ACCEPTED), 0);
+    FormatReader own = options.hints().mapping().isEmpty() ? ownReader(lines, options, sink) : null;
+    return own == null ? TableLayouts.reader(options, sink, FormatDetector::unknown) : own;
   }
 
-  /** The reader of a format that begins in a way of its own; null for none. */
-  private static @Nullable FormatReader byBeginning(
-      String line, ReaderOptions options, RowSink sink) {
-    if (line.startsWith("{")) {
+  private static @Nullable FormatReader ownReader(
+      List<String> lines, ReaderOptions options, RowSink sink) {
+    String first = lines.get(0);
+    if (first.stripLeading().startsWith("{")) {
       return new SynopticReader(options, sink);
     }
-    if (MesoWestDatReader.begins(line)) {
+    if (MesoWestDatReader.begins(first)) {
       return new MesoWestDatReader(options, sink);
     }
-    if (IemReader.begins(line)) {
-      return new IemReader(options, sink);
-    }
-    if (SynopticCsvReader.begins(line)) {
-      return new SynopticCsvReader(options, sink);
-    }
-    if (OklahomaReader.begins(line)) {
+    if (OklahomaReader.begins(first)) {
       return new OklahomaReader(options, sink);
     }
-    if (Toa5Reader.begins(line)) {
-      return new Toa5Reader(options, sink);
+    if (isMesoWest(first)) {
+      return new MesoWestOrCsvReader(false, options, sink);
     }
-    return MetarReader.begins(line) ? new MetarReader(options, sink) : null;
+    if (isContractCsv(lines)) {
+      return new MesoWestOrCsvReader(true, options, sink);
+    }
+    if (MetarReader.begins(first)) {
+      return new MetarReader(options, sink);
+    }
+    if (first.stripLeading().startsWith("<")
+        || first.stripLeading().startsWith("[")
+        || (first.length() >= LineSplitter.LINE_BYTES_MAX && first.indexOf(',') < 0)) {
+      throw unknown(first);
+    }
+    return null;
   }
 
-  private static boolean isMesoWestRecord(byte[] b, int off, int len) {
-    return len > 22 && Timestamps.parseMesoWest(b, off + 9) != Timestamps.INVALID;
+  private static boolean isMesoWest(String line) {
+    byte[] b = line.getBytes(StandardCharsets.UTF_8);
+    return line.strip().startsWith(MesoWestRowParser.PARM)
+        || (line.strip().startsWith("STN ") && line.contains("YYMMDD/HHMM"))
+        || (b.length > 22
+            && ",;\t".indexOf(b[8]) < 0
+            && Timestamps.parseMesoWest(b, 9) != Timestamps.INVALID);
   }
 
-  private static boolean isCsv(byte[] b, int off, int len) {
+  /** Whether the first row, under the contract's heading or none, is as the contract writes it. */
+  private static boolean isContractCsv(List<String> lines) {
+    List<String> first = fields(lines.get(0));
+    if (!CsvLayout.isHeading(first)) {
+      return isContractRow(first);
+    }
+    return lines.size() == 1 || isContractRow(fields(lines.get(1)));
+  }
+
+  private static boolean isContractRow(List<String> fields) {
+    return fields.size() >= CsvLayout.STATION_ROW_FIELDS
+        && fields.size() <= CsvLayout.NAMES.size() + 1
+        && Timestamps.parse(fields.get(1)) != Timestamps.INVALID;
+  }
+
+  private static List<String> fields(String line) {
     var fields = new CsvFields();
-    int count = fields.split(b, off, off + len);
-    if (count < 3) {
-      return false;
-    }
-    int start = fields.start(1);
-    boolean row =
-        count >= CsvLayout.STATION_ROW_FIELDS
-            && count <= CsvLayout.CONTRACT.size() + 1
-            && Timestamps.parse(fields.bytes(), start, fields.end(1) - start) != Timestamps.INVALID;
-    return row || CsvLayout.isHeading(fields.strings());
+    byte[] b = line.getBytes(StandardCharsets.UTF_8);
+    return fields.split(b, 0, b.length) < 0 ? List.of() : fields.strings();
   }
 
-  private static String seen(String line) {
+  private static FormatException unknown(String firstLine) {
+    String line = firstLine.strip();
     String cut =
         line.length() > QUOTED_CHARS_MAX ? line.substring(0, QUOTED_CHARS_MAX) + "..." : line;
-    String printable = cut.replaceAll("\\p{Cntrl}", "?");
-    String quoted = "first line is '" + printable + "'";
-    if (line.startsWith("<")) {
-      return quoted + " (HTML or XML: perhaps an error page was downloaded)";
-    }
-    if (line.startsWith("[")) {
-      return quoted + " (JSON)";
-    }
-    return line.matches("(?s).*[,;\t].*")
-        ? quoted + " (a table: describe its columns with --mapping)"
-        : quoted;
+    String hint =
+        line.startsWith("<")
+            ? " (HTML or XML: perhaps an error page was downloaded)"
+            : line.startsWith("[") ? " (JSON)" : "";
+    return new FormatException(
+        "not a known format: first line is '%s'%s; %s"
+            .formatted(cut.replaceAll("\\p{Cntrl}", "?"), hint, ACCEPTED),
+        0);
   }
 }

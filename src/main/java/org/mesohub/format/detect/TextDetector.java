@@ -6,29 +6,34 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.table.MappedReader;
 import org.mesohub.format.text.LineSplitter;
 
 /**
- * A reader that detects the format: buffers the first bytes until they identify it, then delegates
- * to that format's reader. Two in sequence detect the format inside gzip.
+ * The reader of any text: buffers its beginning, removes what differs between systems (byte order
+ * mark, UTF-16, CR line ends), and delegates to the reader that {@link FormatDetector} chooses.
  */
 public final class TextDetector implements FormatReader {
-  /** Bytes that decide whether any format of {@link FormatDetector#foreign} begins here. */
-  private static final int MAGIC_BYTES = 8;
-
+  private static final int HEAD_BYTES = LineSplitter.LINE_BYTES_MAX + 8;
   private static final byte[] UTF8_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
+
+  /** Leading characters by which UTF-16 without a mark is recognized. */
+  private static final int UTF16_CHARS = 8;
 
   private final ReaderOptions options;
   private final RowSink sink;
-  private byte[] held = new byte[1024];
-  private int heldLen;
-  private boolean any;
+  private final boolean isTranscoded;
+  private byte[] head = new byte[1024];
+  private int headLen;
   private @Nullable FormatReader reader;
 
   public TextDetector(ReaderOptions options, RowSink sink) {
+    this(options, sink, false);
+  }
+
+  private TextDetector(ReaderOptions options, RowSink sink, boolean isTranscoded) {
     this.options = options;
     this.sink = sink;
+    this.isTranscoded = isTranscoded;
   }
 
   @Override
@@ -38,122 +43,81 @@ public final class TextDetector implements FormatReader {
 
   @Override
   public void feed(byte[] buf, int off, int len) {
-    if (reader != null) {
-      reader.feed(buf, off, len);
-      return;
-    }
-    int at = off;
-    int end = off + len;
-    while (at < end) {
-      // In small steps, so that what is held stays small and whole lines are seen as soon as they
-      // are there.
-      int step = Math.min(end - at, LineSplitter.LINE_BYTES_MAX + MAGIC_BYTES - heldLen);
-      hold(buf, at, step);
-      at += step;
-      FormatReader made = decide(heldLen > LineSplitter.LINE_BYTES_MAX);
-      if (made != null) {
-        start(made);
-        made.feed(buf, at, end - at);
-        return;
+    int step = reader == null ? Math.min(len, HEAD_BYTES - headLen) : 0;
+    if (reader == null) {
+      if (headLen + step > head.length) {
+        head = Arrays.copyOf(head, Math.max(headLen + step, 2 * head.length));
       }
+      System.arraycopy(buf, off, head, headLen, step);
+      headLen += step;
+    }
+    if (reader != null || headLen == HEAD_BYTES) {
+      reader().feed(buf, off + step, len - step);
     }
   }
 
   @Override
   public void finish() {
-    if (reader == null) {
-      FormatReader made = decide(true);
-      if (made == null) {
-        throw new FormatException(
-            (any ? "input holds only blank lines; " : "input is empty; ") + FormatDetector.ACCEPTED,
-            0);
-      }
-      start(made);
-      made.finish();
+    reader().finish();
+  }
+
+  private FormatReader reader() {
+    FormatReader known = reader;
+    if (known != null) {
+      return known;
+    }
+    if (headLen == 0) {
+      throw new FormatException("input is empty; " + FormatDetector.ACCEPTED, 0);
+    }
+    int from = startsWith(UTF8_MARK) ? UTF8_MARK.length : 0;
+    boolean littleEndian = isUtf16(1);
+    if (littleEndian || isUtf16(0)) {
+      known = new Utf16Reader(littleEndian, new TextDetector(options, sink, true));
+    } else if (hasCrLineEnds()) {
+      known = new CrLineEndingReader(new TextDetector(options, sink, true));
     } else {
-      reader.finish();
+      known = FormatDetector.reader(head, from, headLen, options, sink);
     }
+    reader = known;
+    known.feed(head, from, headLen - from);
+    head = new byte[0];
+    return known;
   }
 
-  private void start(FormatReader made) {
-    reader = made;
-    boolean utf16 = made instanceof Utf16Reader;
-    int skip = utf16 ? 2 : startsWithMark() ? UTF8_MARK.length : 0;
-    made.feed(held, skip, heldLen - skip);
-    held = new byte[0];
+  private boolean startsWith(byte[] mark) {
+    return headLen >= mark.length && Arrays.equals(head, 0, mark.length, mark, 0, mark.length);
   }
 
-  private void hold(byte[] buf, int off, int len) {
-    any |= len > 0;
-    if (heldLen + len > held.length) {
-      held = Arrays.copyOf(held, Math.max(heldLen + len, held.length * 2));
+  /**
+   * @param high the position of the high byte in a character
+   */
+  private boolean isUtf16(int high) {
+    if (isTranscoded || headLen < 2) {
+      return false;
     }
-    System.arraycopy(buf, off, held, heldLen, len);
-    heldLen += len;
-  }
-
-  /** The reader for what is held, or null when more is needed and may come. */
-  private @Nullable FormatReader decide(boolean all) {
-    if (heldLen >= 2 && isUtf16Mark(held[0] & 0xFF, held[1] & 0xFF)) {
-      return new Utf16Reader((held[0] & 0xFF) == 0xFF, new TextDetector(options, sink));
+    if (head[high] == (byte) 0xFE && head[1 - high] == (byte) 0xFF) {
+      return true;
     }
-    if (heldLen < MAGIC_BYTES && !all) {
-      return null;
-    }
-    int from = startsWithMark() ? UTF8_MARK.length : 0;
-    if (!options.hints().mapping().isEmpty()) {
-      return new MappedReader(options, sink);
-    }
-    if (all && hasReturnsOnly(from)) {
-      return new CrLineEndingReader(new TextDetector(options, sink));
-    }
-    while (from < heldLen) {
-      int lf = from;
-      while (lf < heldLen && held[lf] != '\n') {
-        lf++;
-      }
-      if (lf == heldLen && !all) {
-        return null;
-      }
-      if (!isBlank(from, lf)) {
-        return FormatDetector.reader(held, from, lf - from, options, sink);
-      }
-      from = lf + 1;
-    }
-    if (all && heldLen > LineSplitter.LINE_BYTES_MAX) {
-      throw new FormatException(
-          "the first " + heldLen + " bytes are blank; " + FormatDetector.ACCEPTED, heldLen);
-    }
-    return null;
-  }
-
-  private static boolean isUtf16Mark(int first, int second) {
-    return (first == 0xFF && second == 0xFE) || (first == 0xFE && second == 0xFF);
-  }
-
-  /** Whether lines end in CR, with something after the first, and never in LF. */
-  private boolean hasReturnsOnly(int from) {
-    boolean any = false;
-    for (int i = from; i < heldLen; i++) {
-      if (held[i] == '\n' || held[i] == 0) {
-        return false;
-      }
-      any |= held[i] == '\r' && i + 1 < heldLen;
-    }
-    return any;
-  }
-
-  private boolean startsWithMark() {
-    return heldLen >= UTF8_MARK.length
-        && Arrays.equals(held, 0, UTF8_MARK.length, UTF8_MARK, 0, UTF8_MARK.length);
-  }
-
-  private boolean isBlank(int from, int to) {
-    for (int i = from; i < to; i++) {
-      if (held[i] != ' ' && held[i] != '\r' && held[i] != '\t') {
+    for (int i = 0; i < 2 * UTF16_CHARS; i += 2) {
+      if (i + 1 >= headLen || head[i + high] != 0 || head[i + 1 - high] < '\t') {
         return false;
       }
     }
     return true;
+  }
+
+  /** Whether no LF follows a CR, and CRs are the majority: an LF is then inside a quoted cell. */
+  private boolean hasCrLineEnds() {
+    int returns = 0;
+    int feeds = 0;
+    for (int i = 0; i < headLen; i++) {
+      if (head[i] == 0 || (head[i] == '\n' && i > 0 && head[i - 1] == '\r' && i + 1 < headLen)) {
+        return false;
+      }
+      returns +=
+          head[i] == '\r' && i + 1 < headLen && head[i + 1] != '\r' && head[i + 1] != '\n' ? 1 : 0;
+      feeds += head[i] == '\n' && i + 1 < headLen ? 1 : 0;
+    }
+    return returns > feeds;
   }
 }

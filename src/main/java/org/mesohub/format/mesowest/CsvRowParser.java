@@ -1,68 +1,45 @@
 package org.mesohub.format.mesowest;
 
-import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
+import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.text.DecimalParser;
-import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
-import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
 
 /**
- * Parses CSV rows of a given {@code CsvLayout}. Empty, {@code None} and {@code NULL} are absent;
- * -9999 in any spelling is missing.
+ * Parses rows of the 2018 contract's CSV. Empty, {@code None} and {@code NULL} are absent; -9999 in
+ * any spelling is missing. In a file, an unreadable cell costs only itself; the contract's messages
+ * can only report whole rows.
  */
 public final class CsvRowParser {
-  /** Longest text value, in bytes. */
-  private static final int TEXT_BYTES_MAX = 1024;
-
-  private static final byte[] NONE = "None".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] NULL = "NULL".getBytes(StandardCharsets.US_ASCII);
-  private static final byte[] NULL_LOWER = "null".getBytes(StandardCharsets.US_ASCII);
+  private static final Set<String> ABSENT = Set.of("None", "NULL", "null");
 
   private final BatchFiller filler;
   private final RejectReporter rejects;
+  private final boolean isFile;
   private final CsvFields fields = new CsvFields();
   private final DecimalParser number = new DecimalParser();
-  private CsvLayout layout = CsvLayout.CONTRACT;
-  private int[] columns = new int[0];
+  private final List<String> unreadable = new ArrayList<>();
+  private final int[] columns;
 
+  /** For the messages of the contract. */
   public CsvRowParser(BatchFiller filler, RejectReporter rejects) {
+    this(filler, rejects, false);
+  }
+
+  CsvRowParser(BatchFiller filler, RejectReporter rejects, boolean isFile) {
     this.filler = filler;
     this.rejects = rejects;
-    layout(CsvLayout.CONTRACT);
-  }
-
-  void layout(CsvLayout newLayout) {
-    layout = newLayout;
-    columns = new int[newLayout.size()];
-    for (int i = 0; i < columns.length; i++) {
-      Column column = newLayout.columns().get(i);
-      columns[i] = column == null ? -1 : filler.column(column);
-    }
-  }
-
-  /** Takes the layout of a heading line; false when the line is no heading. */
-  boolean heading(byte[] b, int off, int len) {
-    if (fields.split(b, off, withoutCr(b, off, off + len)) < 3) {
-      return false;
-    }
-    if (!CsvLayout.isHeading(fields.strings())) {
-      return false;
-    }
-    byte[] text = fields.bytes();
-    int start = fields.start(1);
-    if (fields.string(0).equals("STN")
-        && Timestamps.parse(text, start, fields.end(1) - start) != Timestamps.INVALID) {
-      return false;
-    }
-    fields.removeFormulaGuards();
-    layout(CsvLayout.ofHeading(fields.strings()));
-    return true;
+    this.isFile = isFile;
+    this.columns = VariableDictionary.mesowest().stream().mapToInt(filler::column).toArray();
   }
 
   /** Reads a row: one row, one reject, or nothing when blank. */
@@ -71,9 +48,14 @@ public final class CsvRowParser {
     if (end == off) {
       return;
     }
+    unreadable.clear();
     String bad = read(fields.split(b, off, end));
     if (bad != null) {
       rejects.add(line, bad, b, off, end - off);
+      return;
+    }
+    for (int i = 0; i < unreadable.size(); i++) {
+      rejects.addCell(line, unreadable.get(i), b, off, end - off);
     }
   }
 
@@ -85,44 +67,45 @@ public final class CsvRowParser {
     if (isBlank(found)) {
       return null; // what spreadsheets make of an empty row
     }
-    int count = found == layout.size() + 1 && fields.isEmpty(found - 1) ? found - 1 : found;
-    boolean stationRow = layout.contract() && count == CsvLayout.STATION_ROW_FIELDS;
-    if (count != layout.size() && !stationRow) {
-      return "row has " + count + " fields, expected " + layout.size();
-    }
-    if (!layout.contract()) {
-      fields.removeFormulaGuards();
+    int size = CsvLayout.NAMES.size();
+    int count = found == size + 1 && fields.isEmpty(found - 1) ? found - 1 : found;
+    if (count != size && count != CsvLayout.STATION_ROW_FIELDS) {
+      return "row has " + count + " fields, expected " + size;
     }
     byte[] b = fields.bytes();
-    int timeAt = fields.start(layout.time());
-    int timeEnd = fields.end(layout.time());
+    int timeAt = fields.start(CsvLayout.TIME);
+    int timeEnd = fields.end(CsvLayout.TIME);
     long time = Timestamps.parse(b, timeAt, timeEnd - timeAt);
     if (time == Timestamps.INVALID) {
-      return "time "
-          + RejectReporter.quote(b, timeAt, timeEnd)
-          + " is not a date yyyy-MM-dd HH:mm:ss";
+      return isFile && CsvLayout.isHeading(fields.strings())
+          ? null
+          : "time "
+              + RejectReporter.quote(b, timeAt, timeEnd)
+              + " is not a date yyyy-MM-dd HH:mm:ss";
     }
     if (time < TimeRange.TIME_MIN_MICROS || time >= TimeRange.TIME_END_MICROS) {
       return "time " + RejectReporter.quote(b, timeAt, timeEnd) + " is not within 1800 to 2199";
     }
     filler.startRow();
-    for (int i = 0; i < count; i++) {
-      Column column = layout.columns().get(i);
-      if (column != null && !isAbsent(i)) {
-        String bad = value(i, column, columns[i]);
-        if (bad != null) {
-          return bad;
-        }
-      }
+    int values = 0;
+    for (int i = CsvLayout.FIRST_VALUE; i < count; i++) {
+      values += !isAbsent(i) && value(i) ? 1 : 0;
     }
-    int network = layout.network();
+    return !unreadable.isEmpty() && (!isFile || values == 0) ? unreadable.get(0) : endRow(time);
+  }
+
+  private @Nullable String endRow(long time) {
+    byte[] b = fields.bytes();
+    int network = fields.start(CsvLayout.NETWORK);
+    int networkEnd = isAbsent(CsvLayout.NETWORK) ? network : fields.end(CsvLayout.NETWORK);
+    if (networkEnd > network
+        && (b[networkEnd - 1] > '9')
+        && DecimalParser.isNotFinite(b, network, networkEnd)) {
+      return "MNET " + RejectReporter.quote(b, network, networkEnd) + " is not a number";
+    }
     int station =
         filler.stations.intern(
-            b,
-            fields.start(layout.station()),
-            fields.end(layout.station()),
-            fields.start(network),
-            isAbsent(network) ? fields.start(network) : fields.end(network));
+            b, fields.start(CsvLayout.STATION), fields.end(CsvLayout.STATION), network, networkEnd);
     if (station < 0) {
       return filler.stations.error();
     }
@@ -130,37 +113,22 @@ public final class CsvRowParser {
     return null;
   }
 
-  private @Nullable String value(int field, Column column, int index) {
+  /** Puts a cell into the row; returns whether it was readable. */
+  private boolean value(int field) {
     byte[] b = fields.bytes();
-    int start = fields.start(field);
-    int end = fields.end(field);
-    if (column.kind() == ValueKind.TEXT) {
-      if (end - start > TEXT_BYTES_MAX) {
-        return layout.names().get(field) + " is longer than " + TEXT_BYTES_MAX + " bytes";
-      }
-      filler.text(index, fields.string(field));
-      return null;
-    }
-    int state = number.parse(b, start, end);
-    if (state < 0
-        && (column.kind() == ValueKind.DECIMAL || state != DecimalParser.TOO_MANY_DIGITS)) {
-      return RejectReporter.number(layout.names().get(field), state, b, start, end);
-    }
-    if (state >= 0 && Sentinels.isMesoWestMissing(number.unscaled, state)) {
-      filler.missing(index);
-    } else if (column.kind() == ValueKind.DECIMAL) {
-      filler.decimal(index, number.unscaled, state);
+    int column = columns[field - CsvLayout.FIRST_VALUE];
+    int state = number.parse(b, fields.start(field), fields.end(field));
+    if (state >= 0 && !Sentinels.isMesoWestMissing(number.unscaled, state)) {
+      filler.decimal(column, number.unscaled, state);
+    } else if (state >= 0 || (isFile && CellKinds.isMissingWord(fields.string(field)))) {
+      filler.missing(column);
     } else {
-      float value = Float.parseFloat(fields.string(field));
-      if (Float.isInfinite(value)) {
-        return layout.names().get(field)
-            + " "
-            + RejectReporter.quote(b, start, end)
-            + " is too large";
-      }
-      filler.float32(index, value);
+      unreadable.add(
+          RejectReporter.number(
+              CsvLayout.NAMES.get(field), state, b, fields.start(field), fields.end(field)));
+      return false;
     }
-    return null;
+    return true;
   }
 
   private boolean isBlank(int count) {
@@ -176,7 +144,8 @@ public final class CsvRowParser {
     int len = fields.end(field) - fields.start(field);
     return len == 0
         || (len == 4
-            && (fields.is(field, NONE) || fields.is(field, NULL) || fields.is(field, NULL_LOWER)));
+            && fields.bytes()[fields.start(field)] > '9'
+            && ABSENT.contains(fields.string(field)));
   }
 
   private static int withoutCr(byte[] b, int off, int end) {

@@ -120,15 +120,18 @@ public final class MesoWestDatReader extends TableReader {
   private @Nullable String row() {
     byte[] b = fields.bytes();
     filler.startRow();
-    String bad = values(fields, columns);
-    return bad != null
-        ? bad
-        : end(
-            b,
-            fields.start(STATION),
-            fields.end(STATION),
-            fields.start(NETWORK),
-            fields.end(NETWORK),
-            time());
+    for (int i = 0; i < columns.length; i++) {
+      TableCellParser.Cell cell = columns[i];
+      if (cell != null) {
+        rejectCell(cells.put(cell, b, fields.start(i), fields.end(i)));
+      }
+    }
+    return end(
+        b,
+        fields.start(STATION),
+        fields.end(STATION),
+        fields.start(NETWORK),
+        fields.end(NETWORK),
+        time());
   }
 }

@@ -1,7 +1,5 @@
 package org.mesohub.format.mesowest;
 
-import java.nio.charset.StandardCharsets;
-import java.util.stream.IntStream;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
@@ -12,26 +10,23 @@ import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.text.LineSplitter;
 
 /**
- * Reads one file of observations: MesoWest {@code .out} or CSV, as detected from its first line.
+ * Reads one file of observations: MesoWest {@code .out} or the contract's CSV, as detected from its
+ * first line.
  */
 public final class MesoWestOrCsvReader implements FormatReader, LineSplitter.Lines {
-  private static final String HEADING = "network,station,time,";
-
   private final BatchFiller filler;
   private final RejectReporter rejects;
   private final MesoWestRowParser mesowest;
   private final CsvRowParser csv;
   private final boolean isCsv;
   private final LineSplitter splitter = new LineSplitter(this);
-  private boolean first = true;
-  private boolean contractLayout = true;
 
   public MesoWestOrCsvReader(boolean isCsv, ReaderOptions options, RowSink sink) {
     this.isCsv = isCsv;
     this.filler = new BatchFiller(options, sink);
     this.rejects = new RejectReporter(sink);
     this.mesowest = new MesoWestRowParser(filler, rejects);
-    this.csv = new CsvRowParser(filler, rejects);
+    this.csv = new CsvRowParser(filler, rejects, true);
   }
 
   @Override
@@ -67,14 +62,7 @@ public final class MesoWestOrCsvReader implements FormatReader, LineSplitter.Lin
   }
 
   private void csvLine(byte[] b, int off, int len, long line) {
-    if (first && len > 0) {
-      first = false;
-      if (csv.heading(b, off, len)) {
-        contractLayout = new String(b, off, len, StandardCharsets.UTF_8).startsWith("STN");
-        return;
-      }
-    }
-    byte[] split = contractLayout ? FusedFields.split(b, off, len) : null;
+    byte[] split = FusedFields.split(b, off, len);
     if (split == null) {
       csv.record(b, off, len, line);
     } else {
@@ -84,15 +72,6 @@ public final class MesoWestOrCsvReader implements FormatReader, LineSplitter.Lin
 
   @Override
   public void tooLong(byte[] b, int off, int len, long line) {
-    if (isCsv && first && new String(b, off, len, StandardCharsets.UTF_8).startsWith(HEADING)) {
-      int commas = (int) IntStream.range(off, off + len).filter(i -> b[i] == ',').count();
-      BatchFiller.checkColumns(commas - 2);
-      throw new FormatException(
-          "the CSV heading is longer than "
-              + LineSplitter.LINE_BYTES_MAX
-              + " bytes; nothing was stored: split the file by columns",
-          0);
-    }
     rejects.tooLong(line, b, off, len);
   }
 }

@@ -67,9 +67,9 @@ public final class LocalTimeResolver {
       error =
           "time "
               + RejectReporter.quote(b, from, to)
-              + " was shown twice or never in "
+              + " is repeated or skipped by daylight saving time in "
               + zone
-              + ", as clocks were changed: name the offset of the logger's clock";
+              + ": pass the fixed offset of the clock as the zone";
       return Timestamps.INVALID;
     }
     return checked(shown - offset, b, from, to);

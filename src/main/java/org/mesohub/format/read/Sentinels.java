@@ -42,7 +42,7 @@ public final class Sentinels {
   }
 
   /** For the values of a column as its source gives them. */
-  static Sentinels of(Column column) {
+  public static Sentinels of(Column column) {
     return of(column, Double.NaN);
   }
 

@@ -1,11 +1,12 @@
 package org.mesohub.format.read;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.text.LineSplitter;
 
 /**
@@ -18,6 +19,7 @@ public abstract class TableReader implements FormatReader, LineSplitter.Lines {
   final ReaderOptions options;
   public final RejectReporter rejects;
   private final LineSplitter splitter = new LineSplitter(this);
+  private final List<String> unreadable = new ArrayList<>();
 
   public TableReader(ReaderOptions options, RowSink sink) {
     this.options = options;
@@ -49,24 +51,21 @@ public abstract class TableReader implements FormatReader, LineSplitter.Lines {
     filler.flush();
   }
 
-  /** A line in UTF-8, of a file in another encoding. */
-  public byte @Nullable [] decoded(byte[] b, int off, int len) {
-    return null;
-  }
-
   @Override
-  public final void line(byte[] raw, int rawOff, int rawLen, long line) {
-    byte[] decoded = decoded(raw, rawOff, rawLen);
-    byte[] b = decoded == null ? raw : decoded;
-    int off = decoded == null ? rawOff : 0;
-    int end = decoded == null ? rawOff + rawLen : decoded.length;
+  public final void line(byte[] b, int off, int len, long line) {
+    int end = off + len;
     while (end > off && (b[end - 1] == '\r' || b[end - 1] == ' ')) {
       end--;
     }
     if (!isBlank(b, off, end)) {
+      unreadable.clear();
       String bad = line(b, off, end);
       if (bad != null) {
         rejects.add(line, bad, b, off, end - off);
+      } else {
+        for (String reason : unreadable) {
+          rejects.addCell(line, reason, b, off, end - off);
+        }
       }
     }
   }
@@ -86,18 +85,11 @@ public abstract class TableReader implements FormatReader, LineSplitter.Lines {
     rejects.tooLong(line, b, off, len);
   }
 
-  /** Puts the fields of a line into the row that was started; gives what is wrong, if anything. */
-  public final @Nullable String values(CsvFields fields, TableCellParser.@Nullable Cell[] columns) {
-    for (int i = 0; i < columns.length; i++) {
-      TableCellParser.Cell cell = columns[i];
-      if (cell != null) {
-        String bad = cells.put(cell, fields.bytes(), fields.start(i), fields.end(i));
-        if (bad != null) {
-          return bad;
-        }
-      }
+  /** Reports a cell of the current row as unreadable, if there is a reason. */
+  public final void rejectCell(@Nullable String reason) {
+    if (reason != null) {
+      unreadable.add(reason);
     }
-    return null;
   }
 
   /** Makes the row count; the network's slice is empty where the file names none. */

@@ -1,4 +1,4 @@
-/** Reads delimited tables: IEM, Oklahoma Mesonet, TOA5 and tables with a column mapping. */
+/** The reader of delimited tables: separators, quoting, headers, cells and times. */
 @NullMarked
 package org.mesohub.format.table;
 

@@ -4,33 +4,51 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormulaGuard;
 
 /**
- * A CSV tokenizer: splits a line into trimmed fields at commas or another separator. A field in
- * double quotes may contain separators and doubled quotes (RFC 4180, but no line breaks).
+ * A CSV tokenizer: splits a record into trimmed fields at commas, at another separator, or at runs
+ * of blanks. A field in double quotes may contain separators, line breaks and doubled quotes (RFC
+ * 4180). A record without quotes is split in place.
  */
 public final class CsvFields {
+  /** The separator that stands for any run of spaces and tabs. */
+  public static final char BLANKS = ' ';
+
+  /** Result of {@link #split}: a quote is not closed. */
+  public static final int OPEN_QUOTE = -1;
+
+  /** Result of {@link #split}: text follows a closing quote. */
+  public static final int MALFORMED = -2;
+
   private final byte separator;
-  private int[] starts = new int[32];
-  private int[] ends = new int[32];
+  private int[] starts;
+  private int[] ends;
   private int count;
 
-  /** Where the fields lie: the line itself, or a copy without quotes. */
+  /** Where the fields lie: the line itself, or {@link #unquoted}. */
   private byte[] bytes = new byte[0];
+
+  private byte[] unquoted = new byte[0];
+  private int unquotedLen;
+  private @Nullable QuotedLineParser quotedParser;
 
   public CsvFields() {
     this(',');
   }
 
   public CsvFields(char separator) {
-    this.separator = (byte) separator;
+    this(separator, new int[32], new int[32]);
   }
 
-  /**
-   * Cuts a line; returns the number of fields, or -1 when a quote is not closed or not at a field's
-   * edge.
-   */
+  private CsvFields(char separator, int[] starts, int[] ends) {
+    this.separator = (byte) separator;
+    this.starts = starts;
+    this.ends = ends;
+  }
+
+  /** Splits a record; returns the number of fields, {@link #OPEN_QUOTE} or {@link #MALFORMED}. */
   public int split(byte[] b, int off, int end) {
     for (int i = off; i < end; i++) {
       if (b[i] == '"') {
@@ -40,10 +58,13 @@ public final class CsvFields {
     return splitPlain(b, off, end);
   }
 
-  /** Cuts at every separator, quotes or not. */
+  /** Splits at every separator, quotes or not. */
   public int splitPlain(byte[] b, int off, int end) {
     bytes = b;
     count = 0;
+    if (separator == BLANKS) {
+      return splitAtBlanks(b, off, end);
+    }
     int from = off;
     for (int i = off; i < end; i++) {
       if (b[i] == separator) {
@@ -53,6 +74,48 @@ public final class CsvFields {
     }
     add(from, end);
     return count;
+  }
+
+  private int splitAtBlanks(byte[] b, int off, int end) {
+    int from = off;
+    for (int i = off; i <= end; i++) {
+      if (i == end || isBlank(b[i])) {
+        if (i > from) {
+          put(from, i);
+        }
+        from = i + 1;
+      }
+    }
+    return count;
+  }
+
+  public int count() {
+    return count;
+  }
+
+  /** Joins a field with the next one and the separator between them. */
+  public void joinWithNext(int field) {
+    ends[field] = ends[field + 1];
+    count--;
+    System.arraycopy(starts, field + 2, starts, field + 1, count - field - 1);
+    System.arraycopy(ends, field + 2, ends, field + 1, count - field - 1);
+  }
+
+  /** The current fields, independent of the line and of later calls. */
+  public CsvFields copy() {
+    int size = Math.max(count, 1);
+    var copy =
+        new CsvFields((char) separator, Arrays.copyOf(starts, size), Arrays.copyOf(ends, size));
+    if (count > 0) {
+      int from = starts[0];
+      copy.count = count;
+      copy.bytes = Arrays.copyOfRange(bytes, from, ends[count - 1]);
+      for (int i = 0; i < count; i++) {
+        copy.starts[i] -= from;
+        copy.ends[i] -= from;
+      }
+    }
+    return copy;
   }
 
   /** Drops the apostrophes that {@link FormulaGuard} added to the fields of the current line. */
@@ -102,56 +165,57 @@ public final class CsvFields {
   }
 
   private int splitQuoted(byte[] b, int off, int end) {
-    byte[] plain = new byte[end - off];
-    bytes = plain;
-    count = 0;
-    int at = off;
-    int to = 0;
-    while (true) {
-      int from = to;
-      while (at < end && b[at] == ' ') {
-        at++;
-      }
-      if (at < end && b[at] == '"') {
-        at++;
-        while (at < end && (b[at] != '"' || (at + 1 < end && b[at + 1] == '"'))) {
-          at += b[at] == '"' ? 1 : 0;
-          plain[to++] = b[at++];
-        }
-        if (at == end) {
-          return -1;
-        }
-        at++;
-        while (at < end && b[at] == ' ') {
-          at++;
-        }
-        put(from, to);
-      } else {
-        while (at < end && b[at] != separator) {
-          if (b[at] == '"') {
-            return -1;
-          }
-          plain[to++] = b[at++];
-        }
-        add(from, to);
-      }
-      if (at == end) {
-        return count;
-      }
-      if (b[at] != separator) {
-        return -1;
-      }
-      at++;
+    QuotedLineParser parser = quotedParser;
+    if (parser == null) {
+      parser = new QuotedLineParser((char) separator, new Unquoted());
+      quotedParser = parser;
     }
+    if (unquoted.length < end - off + 2) {
+      unquoted = new byte[2 * (end - off + 2)];
+    }
+    bytes = unquoted;
+    return switch (parser.parse(b, off, end)) {
+      case PARSED -> count;
+      case OPEN_QUOTE -> OPEN_QUOTE;
+      case MALFORMED -> MALFORMED;
+    };
+  }
+
+  /** Collects parsed fields into {@link #unquoted}, with a separator after each. */
+  private final class Unquoted implements QuotedLineParser.Fields {
+    @Override
+    public void clear() {
+      count = 0;
+      unquotedLen = 0;
+    }
+
+    @Override
+    public void add(char[] chars, int off, int len, boolean quoted) {
+      int from = unquotedLen;
+      for (int i = 0; i < len; i++) {
+        unquoted[from + i] = (byte) chars[off + i];
+      }
+      unquoted[from + len] = separator;
+      unquotedLen += len + 1;
+      if (quoted) {
+        put(from, from + len);
+      } else if (len > 0 || separator != BLANKS) {
+        CsvFields.this.add(from, from + len);
+      }
+    }
+  }
+
+  private static boolean isBlank(byte b) {
+    return b == ' ' || b == '\t';
   }
 
   private void add(int from, int to) {
     int start = from;
     int end = to;
-    while (start < end && bytes[start] == ' ') {
+    while (start < end && isBlank(bytes[start])) {
       start++;
     }
-    while (end > start && bytes[end - 1] == ' ') {
+    while (end > start && isBlank(bytes[end - 1])) {
       end--;
     }
     put(start, end);

@@ -14,6 +14,7 @@ import org.mesohub.format.Collected;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RealFiles;
+import org.mesohub.format.Reject;
 import org.mesohub.format.SourceHints;
 import org.mesohub.observation.Timestamps;
 
@@ -98,8 +99,8 @@ public class TableReadersTest {
                 + " raw_report[]!text=missing");
     assertThat(all.reasons())
         .containsExactly(
-            "time '2014-03-09 02:30' was shown twice or never in America/Chicago, as clocks were"
-                + " changed: name the offset of the logger's clock",
+            "time '2014-03-09 02:30' is repeated or skipped by daylight saving time in"
+                + " America/Chicago: pass the fixed offset of the clock as the zone",
             "row has 3 fields, expected 12");
     assertThat(Collected.of(IEM.replace(',', '\t').replace("\t AUTO", ", AUTO")).rowCount())
         .isEqualTo(2);
@@ -154,13 +155,14 @@ public class TableReadersTest {
     Collected all = read(SourceHints.NONE.withZone(ZoneId.of("-07:00")), TOA5);
     assertThat(all.rows())
         .containsExactly(
-            "default/Uni_Hill 2014-01-02T06:55:00Z air_temperature[Cel]=21.37 AirTC_Max[Cel]=22.1"
-                + " wind_speed_of_gust[m/s]=5.2 lwe_thickness_of_precipitation_amount[mm]=0"
-                + " BattV_Min[V]=12.9 QNH[hPa]=1013.2",
-            "default/Uni_Hill 2014-01-02T07:00:00Z air_temperature[Cel]=missing"
-                + " AirTC_Max[Cel]=missing wind_speed_of_gust[m/s]=5.2"
-                + " lwe_thickness_of_precipitation_amount[mm]=0.2 BattV_Min[V]=12.9"
-                + " QNH[hPa]=1013.2");
+            "default/Uni_Hill 2014-01-02T06:55:00Z air_temperature[Cel]/300s=21.37"
+                + " AirTC_Max[Cel]/300s=22.1 wind_speed_of_gust[m/s]/300s=5.2"
+                + " lwe_thickness_of_precipitation_amount[mm]/300s=0 BattV_Min[V]/300s=12.9"
+                + " QNH[hPa]=1013.2 altimeter_setting[hPa]=1013.2",
+            "default/Uni_Hill 2014-01-02T07:00:00Z air_temperature[Cel]/300s=missing"
+                + " AirTC_Max[Cel]/300s=missing wind_speed_of_gust[m/s]/300s=5.2"
+                + " lwe_thickness_of_precipitation_amount[mm]/300s=0.2 BattV_Min[V]/300s=12.9"
+                + " QNH[hPa]=1013.2 altimeter_setting[hPa]=1013.2");
   }
 
   @Test
@@ -267,11 +269,14 @@ public class TableReadersTest {
             "uni/Uni_Roof 2018-03-16T22:30:00Z SLAT=52.5 air_temperature[Cel]=-1.25"
                 + " wind_speed[km/h]=12",
             "uni/Uni_Roof 2018-07-16T21:30:00Z SLAT=52.5 air_temperature[Cel]=missing"
-                + " wind_speed[km/h]=missing");
+                + " wind_speed[km/h]=missing",
+            "uni/Uni_Roof 2018-07-16T21:30:00Z SLAT=52.5 wind_speed[km/h]=2");
     assertThat(all.reasons())
         .containsExactly(
-            "time '31.06.2018 23:30' is not in the form of the mapping's timeFormat",
-            "Temp (°C) '1.25' has a point, but the mapping's decimal is another");
+            "time '31.06.2018 23:30' is not in the form of the timeFormat dd.MM.yyyy HH:mm");
+    assertThat(all.rejectedCells)
+        .extracting(Reject::reason)
+        .containsExactly("Temp (°C) '1.25' has the decimal mark '.', but ',' was given");
 
     byte[] windows = table.getBytes(java.nio.charset.Charset.forName("windows-1252"));
     var hints = SourceHints.NONE.withMapping(mapping + "encoding : windows-1252\n");
@@ -281,12 +286,12 @@ public class TableReadersTest {
                     reader -> reader.feed(windows, 0, windows.length))
                 .rows())
         .isEqualTo(all.rows());
-    assertThatThrownBy(
-            () ->
-                Collected.of(
+    assertThat(
+            Collected.of(
                     ReaderOptions.DEFAULTS.withHints(SourceHints.NONE.withMapping(mapping)),
-                    reader -> reader.feed(windows, 0, windows.length)))
-        .hasMessageContaining("encoding : windows-1252");
+                    reader -> reader.feed(windows, 0, windows.length))
+                .rows())
+        .isEqualTo(all.rows());
 
     assertThatThrownBy(() -> read(SourceHints.NONE.withMapping(mapping), "a,b\n1,2\n"))
         .hasMessageContaining("Temp (°C)")
@@ -305,7 +310,10 @@ public class TableReadersTest {
             SourceHints.NONE.withMapping("station:a\ntime=t\nTMPF=b"),
             "t,b\n2018-01-01T10:00:00Z,2\nTotal,2\n,3\n");
     assertThat(summed.rows()).hasSize(1);
-    assertThat(summed.reasons()).containsExactly("'Total' is no time", "'' is no time");
+    assertThat(summed.reasons())
+        .containsExactly(
+            "time 'Total' is not a date yyyy-MM-dd HH:mm:ss",
+            "time '' is not a date yyyy-MM-dd HH:mm:ss");
     Collected named =
         read(
             SourceHints.NONE.withMapping("station:a\ntime=t\nTMPF=b"),

@@ -118,12 +118,12 @@ class WideInputTest {
     var csv = new StringBuilder("network,station,time,note[]!text,a[K]\n");
     for (int row = 0; row < 20_000; row++) {
       boolean bad = row < 10_000;
-      csv.append("N,S,")
+      csv.append(bad ? "N,," : "N,S,")
           .append(TIME)
           .append(',')
           .append(row)
           .append("x".repeat(1_000))
-          .append(bad ? ",no\n" : ",1\n");
+          .append(",1\n");
     }
     Collected read = Collected.of(csv.toString());
 

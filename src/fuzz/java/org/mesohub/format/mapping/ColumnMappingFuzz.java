@@ -1,4 +1,4 @@
-package org.mesohub.format.table;
+package org.mesohub.format.mapping;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package org.mesohub.format.table;
+package org.mesohub.format.oklahoma;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -142,10 +142,7 @@ public final class OklahomaReader extends TableReader {
     for (int i = 0; i < columns.length; i++) {
       TableCellParser.Cell cell = columns[i];
       if (cell != null) {
-        String bad = value(cell, i, b, bounds[2 * i], bounds[2 * i + 1]);
-        if (bad != null) {
-          return bad;
-        }
+        rejectCell(value(cell, i, b, bounds[2 * i], bounds[2 * i + 1]));
       }
     }
     return end(b, bounds[2 * station], bounds[2 * station + 1], 0, 0, micros);

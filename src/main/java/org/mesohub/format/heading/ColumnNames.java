@@ -1,0 +1,177 @@
+package org.mesohub.format.heading;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Named;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.Variable;
+import org.mesohub.observation.VariableDictionary;
+
+/** The columns of names that are defined exactly: labels, HTTP table columns, sources' codes. */
+public final class ColumnNames {
+  /** Interval, level and sensor as HTTP tables append them: {@code _1h_m0p05m_2}. */
+  private static final Pattern TABLE_NAME =
+      Pattern.compile(
+          "([a-z0-9_]+?)(?:_([0-9]{1,5})(d|h|min|s))?(?:_(m?[0-9]{1,4}(?:p[0-9]{1,6})?)m)?(?:_([1-9][0-9]{0,2}))?");
+
+  private static final Map<String, Integer> SECONDS =
+      Map.of("d", 86_400, "h", 3_600, "min", 60, "s", 1);
+
+  /** Codes that are also everyday words, which imply no unit by themselves. */
+  private static final Set<String> WORDS = Set.of("gust", "feel", "elevation", "snowdepth");
+
+  private static final Pattern NO_NAME = Pattern.compile("[^\\p{L}0-9_]+");
+  private static final int NAME_CHARS_MAX = 64;
+  private static final int UNIT_CHARS_MAX = 32;
+  private static final int LABEL_CHARS_MAX = 512;
+
+  private ColumnNames() {}
+
+  /** The column of a label such as {@code air_temperature[Cel]@9}, in any letter case. */
+  public static Optional<Column> label(String text) {
+    int open = text.indexOf('[');
+    int close = text.lastIndexOf(']') + 1;
+    if (open < 0 || close <= open) {
+      return Optional.empty();
+    }
+    return VariableDictionary.byLabel(text)
+        .or(
+            () ->
+                VariableDictionary.byLabel(
+                    text.substring(0, close) + text.substring(close).toLowerCase(Locale.ROOT)))
+        .map(ColumnNames::inDictionaryCase);
+  }
+
+  private static Column inDictionaryCase(Column column) {
+    String id = column.variable().toLowerCase(Locale.ROOT);
+    if (VariableDictionary.variable(id).isEmpty()) {
+      return column;
+    }
+    String unit =
+        Units.code(column.unit())
+            .filter(column.unit()::equalsIgnoreCase)
+            .or(() -> Units.code(column.unit()).map(known -> column.unit()))
+            .or(() -> UnitNames.code(column.unit()))
+            .orElse(column.unit());
+    return new Column(
+        id, column.level(), column.sensor(), column.intervalSeconds(), unit, column.kind());
+  }
+
+  /**
+   * The column of a dictionary id, also with the suffixes of HTTP tables; its unit is the heading's
+   * or {@link HeadingVocabulary#UNKNOWN_UNIT}. Empty if the unit is of another quantity.
+   */
+  public static Optional<Column> dictionary(Heading heading) {
+    String lower = heading.name().toLowerCase(Locale.ROOT).replace(' ', '_');
+    Matcher name = TABLE_NAME.matcher(lower.length() > LABEL_CHARS_MAX ? "" : lower);
+    if (!name.matches()) {
+      return Optional.empty();
+    }
+    String id =
+        name.group(1).replace(VariableDictionary.CLOUD_BASE_ALIAS, VariableDictionary.CLOUD_BASE);
+    return VariableDictionary.variable(id)
+        .flatMap(
+            variable ->
+                unit(variable, heading.unit())
+                    .map(
+                        unit ->
+                            new Column(
+                                id,
+                                level(id, name.group(4) == null ? "" : name.group(4)),
+                                name.group(5) == null ? 0 : Integer.parseInt(name.group(5)) - 1,
+                                name.group(2) == null
+                                    ? 0
+                                    : (int)
+                                        Math.min(
+                                            Integer.MAX_VALUE,
+                                            Long.parseLong(name.group(2))
+                                                * SECONDS.getOrDefault(name.group(3), 1)),
+                                unit,
+                                variable.kind())));
+  }
+
+  private static String level(String id, String suffix) {
+    String level = suffix.replace('m', '-').replace('p', '.');
+    return level.equals(VariableDictionary.usualLevel(id)) ? "" : level;
+  }
+
+  private static Optional<String> unit(Variable variable, String given) {
+    if (variable.unit().isEmpty()) {
+      return Optional.of("");
+    }
+    if (!given.isEmpty()) {
+      return UnitNames.code(given, variable.unit());
+    }
+    boolean implied = variable.unit().equals("deg") || variable.id().equals("relative_humidity");
+    return Optional.of(implied ? variable.unit() : HeadingVocabulary.UNKNOWN_UNIT);
+  }
+
+  /** The column of a code of MesoWest or IEM, such as {@code TMPF}, which defines its unit. */
+  public static Optional<Column> code(String name) {
+    return VariableDictionary.named("mesowest", name.toUpperCase(Locale.ROOT))
+        .or(() -> VariableDictionary.named("iem", name.toLowerCase(Locale.ROOT)))
+        .map(Named::column);
+  }
+
+  /** Whether a name is a code that no table would use in another sense. */
+  public static boolean isDistinctCode(String name) {
+    String lower = name.toLowerCase(Locale.ROOT);
+    return code(name).isPresent() && !WORDS.contains(lower) && lower.length() > 3;
+  }
+
+  /** Whether a name, such as {@code air_temp}, stands for a column without saying its unit. */
+  public static boolean leavesUnitOpen(String name, Column column) {
+    return name.indexOf('[') < 0
+        && !isDistinctCode(name)
+        && !name.equals(name.toUpperCase(Locale.ROOT))
+        && !Set.of("", "%", "deg").contains(column.unit());
+  }
+
+  /** The column of a name that the dictionary does not know. */
+  public static Column custom(String name, String unit, ValueKind kind) {
+    String id = NO_NAME.matcher(Heading.withoutAccents(name.strip())).replaceAll("_");
+    String code = UnitNames.code(unit).orElse(unit.strip());
+    return new Column(
+        id.isEmpty() ? "_" : id.substring(0, Math.min(id.length(), NAME_CHARS_MAX)),
+        "",
+        0,
+        0,
+        kind == ValueKind.TEXT ? "" : code.substring(0, Math.min(code.length(), UNIT_CHARS_MAX)),
+        kind);
+  }
+
+  public static Column withInterval(Column column, int seconds) {
+    return new Column(
+        column.variable(), column.level(), column.sensor(), seconds, column.unit(), column.kind());
+  }
+
+  public static Column withSensor(Column column, int sensor) {
+    return new Column(
+        column.variable(),
+        column.level(),
+        sensor,
+        column.intervalSeconds(),
+        column.unit(),
+        column.kind());
+  }
+
+  /** A column as a mapping names it: always the long label, even for MesoWest's columns. */
+  public static String describe(Column column) {
+    return column.variable()
+        + "["
+        + column.unit()
+        + "]"
+        + (column.level().isEmpty() ? "" : "@" + column.level())
+        + (column.sensor() == 0 ? "" : "#" + column.sensor())
+        + (column.intervalSeconds() == 0 ? "" : "/" + column.intervalSeconds() + "s")
+        + (column.kind() == ValueKind.DECIMAL
+            ? ""
+            : "!" + column.kind().name().toLowerCase(Locale.ROOT));
+  }
+}

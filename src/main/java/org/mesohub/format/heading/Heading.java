@@ -1,0 +1,66 @@
+package org.mesohub.format.heading;
+
+import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The heading of a column, with what stands in brackets or in a row of units set apart.
+ *
+ * @param text as written
+ * @param name without the last brackets
+ * @param unit what these brackets or the row of units hold; empty for nothing
+ * @param words of the name, in lower case and without accents
+ */
+public record Heading(String text, String name, String unit, List<String> words) {
+  /** Longer headings are names as they stand: patterns are not tried on them. */
+  private static final int CHARS_MAX = 256;
+
+  private static final Pattern BRACKETS =
+      Pattern.compile("(?s)(.*?)(?:\\(([^()]*)\\)|\\[((?:[^\\[\\]]|\\[[^\\[\\]]*])*)])\\s*");
+  private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
+  private static final Pattern CAMEL = Pattern.compile("(?<=[a-z])(?=[A-Z])|(?=%)");
+  private static final Pattern GAPS = Pattern.compile("[^\\p{L}\\p{N}%]+");
+  private static final Pattern BLANKS = Pattern.compile("[\\s\\h]+");
+
+  public static Heading of(String text) {
+    return of(text, "");
+  }
+
+  /**
+   * @param unitRow the column's cell in a row of units; empty for none
+   */
+  public static Heading of(String text, String unitRow) {
+    String tidy = BLANKS.matcher(text).replaceAll(" ").strip();
+    if (tidy.length() > CHARS_MAX) {
+      return new Heading(tidy, tidy, "", List.of());
+    }
+    Matcher brackets = BRACKETS.matcher(tidy);
+    if (brackets.matches() && !brackets.group(1).isBlank() && unitRow.isBlank()) {
+      String unit = brackets.group(2) == null ? brackets.group(3) : brackets.group(2);
+      String name = brackets.group(1).strip();
+      return new Heading(tidy, name, unit.strip(), words(name));
+    }
+    Matcher enclosed = BRACKETS.matcher(unitRow.length() > CHARS_MAX ? "" : unitRow.strip());
+    boolean strip = enclosed.matches() && enclosed.group(1).isEmpty() && enclosed.group(2) != null;
+    return new Heading(tidy, tidy, (strip ? enclosed.group(2) : unitRow).strip(), words(tidy));
+  }
+
+  private static List<String> words(String name) {
+    String spaced = CAMEL.matcher(withoutAccents(name)).replaceAll(" ").toLowerCase(Locale.ROOT);
+    return Arrays.stream(GAPS.split(spaced)).filter(word -> !word.isEmpty()).toList();
+  }
+
+  static String withoutAccents(String text) {
+    String decomposed = Normalizer.normalize(text.replace('º', '°'), Normalizer.Form.NFKD);
+    return ACCENTS.matcher(decomposed).replaceAll("").replace("ß", "ss");
+  }
+
+  /** The name for comparisons: {@code Station ID} and {@code station_id} are {@code stationid}. */
+  public String key() {
+    return String.join("", words);
+  }
+}

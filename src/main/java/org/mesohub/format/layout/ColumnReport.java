@@ -1,0 +1,67 @@
+package org.mesohub.format.layout;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.heading.ColumnNames;
+import org.mesohub.format.table.Table;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.VariableDictionary;
+
+/** Collects how the columns of a table were understood, and reports it as notes. */
+public final class ColumnReport {
+  private static final int NAMES_PER_NOTE = 12;
+
+  private final Table table;
+  private final List<String> notes = new ArrayList<>();
+  private final List<String> custom = new ArrayList<>();
+  private final List<String> skipped = new ArrayList<>();
+
+  public ColumnReport(Table table) {
+    this.table = table;
+  }
+
+  /** Columns that identify the row, such as "the time". */
+  public void role(String role, int... indexes) {
+    List<String> names = new ArrayList<>();
+    for (int index : indexes) {
+      names.add("'" + table.name(index) + "'");
+    }
+    if (!names.isEmpty()) {
+      notes.add(String.join(" + ", names) + " is " + role);
+    }
+  }
+
+  public void column(int index, Column column) {
+    if (VariableDictionary.variable(column.variable()).isPresent()) {
+      role(ColumnNames.describe(column), index);
+    } else {
+      custom.add(ColumnNames.describe(column));
+    }
+  }
+
+  public void skipped(int index) {
+    skipped.add(table.name(index).isEmpty() ? "$" + (index + 1) : table.name(index));
+  }
+
+  public void send() {
+    RowSink sink = table.context().sink();
+    notes.forEach(sink::note);
+    list("stored under their own names: ", custom);
+    list("not stored: ", skipped);
+  }
+
+  private void list(String lead, List<String> names) {
+    for (int i = 0; i < names.size(); i += NAMES_PER_NOTE) {
+      table
+          .context()
+          .sink()
+          .note(
+              names.stream()
+                  .skip(i)
+                  .limit(NAMES_PER_NOTE)
+                  .collect(Collectors.joining(", ", lead, "")));
+    }
+  }
+}

@@ -1,0 +1,432 @@
+package org.mesohub.format.layout;
+
+import java.math.BigDecimal;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.MappedVariables;
+import org.mesohub.format.heading.ColumnNames;
+import org.mesohub.format.heading.Heading;
+import org.mesohub.format.heading.UnitNames;
+import org.mesohub.format.mapping.ColumnMapping;
+import org.mesohub.format.mapping.ColumnMapping.Role;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.Field;
+import org.mesohub.format.table.Fields;
+import org.mesohub.format.table.KeyField;
+import org.mesohub.format.table.NumberField;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableContext;
+import org.mesohub.format.table.TablePlan;
+import org.mesohub.format.table.TableRow;
+import org.mesohub.format.table.TableSample;
+import org.mesohub.format.table.TableSection;
+import org.mesohub.format.table.TimeField;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
+
+/**
+ * Plans a table by a {@link ColumnMapping}. The heading is the first record with all columns that
+ * the mapping names. In a table of a known layout, cells are decoded as that layout writes them.
+ */
+final class MappedPlanner {
+  private static final Pattern POSITION = Pattern.compile("\\$([1-9][0-9]{0,3})");
+  private static final int HEADING_CHARS_SHOWN = 300;
+
+  /** Rows of units and processing that may follow a heading. */
+  private static final int HEADER_ROWS_MAX = 3;
+
+  private final ColumnMapping mapping;
+  private final TableContext context;
+  private final Table table;
+  private final @Nullable TableLayout layout;
+  private int lastUsed;
+
+  MappedPlanner(ColumnMapping mapping, TableSample sample, List<TableLayout> known) {
+    this.mapping = mapping;
+    this.context = sample.context();
+    this.table = table(sample);
+    this.layout = known.stream().filter(one -> one.find(sample) != null).findFirst().orElse(null);
+  }
+
+  /** The columns that the heading must have. */
+  private List<String> references() {
+    return Stream.of(
+            mapping.isLong() || mapping.isWide() ? List.<String>of() : mapping.values().keySet(),
+            mapping.roles().values().stream().flatMap(List::stream).toList(),
+            mapping.filters().keySet())
+        .flatMap(names -> names.stream())
+        .filter(name -> !name.equals(ColumnMapping.WILDCARD))
+        .distinct()
+        .toList();
+  }
+
+  private Table table(TableSample sample) {
+    List<String> references = references();
+    Table found;
+    if (mapping.settings().hasHeading()) {
+      boolean byPosition = references.stream().allMatch(name -> POSITION.matcher(name).matches());
+      found =
+          sample.find(
+              candidate ->
+                  references.stream().allMatch(name -> find(candidate, name) >= 0)
+                      && (!byPosition
+                          || mapping.isWide()
+                          || candidate.names().stream().noneMatch(CellKinds::isValue)));
+      if (found == null && byPosition) {
+        found = headless(sample, references);
+      }
+    } else {
+      found = headless(sample, references);
+    }
+    if (found == null) {
+      throw noHeading(sample, references);
+    }
+    return found.hasHeading() && !mapping.isStationList() ? withoutHeaderRows(found) : found;
+  }
+
+  private @Nullable Table headless(TableSample sample, List<String> references) {
+    for (int i = 0; i < sample.rows().size(); i++) {
+      Table candidate = sample.withoutHeading(i);
+      TableRow row = sample.rows().get(i);
+      if (references.stream().allMatch(name -> find(candidate, name) >= 0)
+          && !row.isComment()
+          && row.cells().stream().anyMatch(CellKinds::isValue)
+          && filter(candidate).test(row)) {
+        return candidate;
+      }
+    }
+    return null;
+  }
+
+  private Table withoutHeaderRows(Table headed) {
+    Table rest = headed.withUnitRowIfAny();
+    int time = find(headed, mapping.roles().getOrDefault(Role.TIME, List.of()).get(0));
+    for (int i = 0; i < HEADER_ROWS_MAX; i++) {
+      TableRow next = rest.next();
+      if (next == null
+          || next.cell(time).matches("(?s).*[0-9].*")
+          || next.cells().stream().anyMatch(CellKinds::isValue)) {
+        break;
+      }
+      rest = rest.skipRow();
+    }
+    return rest;
+  }
+
+  private static int find(Table table, String reference) {
+    int named = table.indexOf(reference);
+    Matcher position = POSITION.matcher(reference);
+    if (named < 0 && position.matches()) {
+      int index = Integer.parseInt(position.group(1)) - 1;
+      return index < table.width() ? index : -1;
+    }
+    return named;
+  }
+
+  private FormatException noHeading(TableSample sample, List<String> references) {
+    Table likeliest = sample.likeliest();
+    List<String> names = likeliest == null ? sample.rows().get(0).cells() : likeliest.names();
+    String heading =
+        String.join(String.valueOf(sample.separator()), names).replaceAll("\\p{Cntrl}", " ");
+    List<String> absent =
+        references.stream().filter(name -> likeliest == null || find(likeliest, name) < 0).toList();
+    return new FormatException(
+        "no line has all columns that the mapping names; %s; the likeliest heading is: %s; correct the mapping%s"
+            .formatted(
+                absent.isEmpty()
+                    ? "no row matches its 'where'"
+                    : "missing are: " + String.join(", ", absent),
+                heading.substring(0, Math.min(heading.length(), HEADING_CHARS_SHOWN)),
+                likeliest == null ? ", or name the columns $1, $2 and so on" : ""),
+        0);
+  }
+
+  private int index(String reference) {
+    int index = find(table, reference);
+    if (!POSITION.matcher(reference).matches()
+        && Collections.frequency(table.names(), table.name(index)) > 1) {
+      throw new FormatException(
+          "the table has two columns '%s'; rename one of them, or map it by its position, $%d"
+              .formatted(reference, index + 1),
+          0);
+    }
+    lastUsed = Math.max(lastUsed, index);
+    return index;
+  }
+
+  private int[] indexes(Role role) {
+    return mapping.roles().getOrDefault(role, List.of()).stream().mapToInt(this::index).toArray();
+  }
+
+  private Predicate<TableRow> filter(Table of) {
+    Predicate<TableRow> all = row -> true;
+    for (Map.Entry<String, List<String>> filter : mapping.filters().entrySet()) {
+      int index = find(of, filter.getKey());
+      all = all.and(row -> filter.getValue().contains(row.cell(index)));
+    }
+    return all;
+  }
+
+  TableSection open() {
+    mapping.warnings().forEach(context.sink()::warn);
+    if (!mapping.roles().containsKey(Role.STATION) && context.settings().station().isEmpty()) {
+      throw new FormatException(
+          "the mapping names no station: 'station = COLUMN', or 'station : ID' or --station for all rows",
+          0);
+    }
+    if (mapping.isStationList()) {
+      return stationList();
+    }
+    int[] times = indexes(Role.TIME);
+    ZoneId stated = context.settings().zone() == null ? TimeColumns.statedZone(table, times) : null;
+    var plan =
+        new TablePlan("mapped", table, new TimeField(table, TimeField.Known.zone(stated), times))
+            .network(KeyField.network(context, indexes(Role.NETWORK)));
+    if (!mapping.filters().isEmpty()) {
+      plan.only(filter(table));
+    }
+    if (mapping.isWide()) {
+      planStationColumns(plan);
+    } else {
+      List<Field> fields = constants();
+      if (mapping.isLong()) {
+        fields.add(longField());
+        plan.variableColumn(indexes(Role.VARIABLE)[0]);
+      } else {
+        checkColumnSettings(mapping.values().keySet().stream().map(this::index).toList());
+        mapping
+            .values()
+            .forEach((reference, column) -> fields.add(field(index(reference), reference, column)));
+      }
+      plan.rows(KeyField.station(context, indexes(Role.STATION)), fields);
+    }
+    // Between blanks an empty cell is invisible, so a short row may be shifted.
+    return (table.sample().separator() == ' ' ? plan : plan.lastUsedIndex(lastUsed)).open();
+  }
+
+  private void checkColumnSettings(List<Integer> mapped) {
+    Stream.concat(mapping.columnMissing().keySet().stream(), mapping.scales().keySet().stream())
+        .filter(name -> !mapped.contains(find(table, name)) && !mapping.values().containsKey(name))
+        .findFirst()
+        .ifPresent(
+            name -> {
+              throw new FormatException(
+                  "the mapping has 'missing' or 'scale' for '%s', but maps no such column to a variable; correct the name"
+                      .formatted(name),
+                  0);
+            });
+  }
+
+  private List<Field> constants() {
+    List<Field> fields = new ArrayList<>();
+    mapping
+        .constants()
+        .forEach(
+            (column, text) ->
+                fields.add(Fields.constant(context, column.variable(), column, text)));
+    return fields;
+  }
+
+  /** A column's entry in {@code missing} or {@code scale}, however the mapping refers to it. */
+  private <T> @Nullable T setting(Map<String, T> byColumn, int index, String reference) {
+    T direct = byColumn.get(reference);
+    return direct != null
+        ? direct
+        : byColumn.entrySet().stream()
+            .filter(entry -> find(table, entry.getKey()) == index)
+            .map(Map.Entry::getValue)
+            .findFirst()
+            .orElse(null);
+  }
+
+  private Field field(int index, String reference, Column column) {
+    UnitNames.code(table.heading(index).unit(), column.unit())
+        .filter(unit -> !Units.conversion(unit, column.unit()).isIdentity())
+        .filter(unit -> setting(mapping.scales(), index, reference) == null)
+        .ifPresent(
+            unit ->
+                context
+                    .sink()
+                    .warn(
+                        "the header of '%s' says %s, but the mapping says %s, which is used"
+                            .formatted(table.name(index), unit, column.unit())));
+    boolean isCustomized =
+        setting(mapping.scales(), index, reference) != null
+            || setting(mapping.columnMissing(), index, reference) != null;
+    Field ofLayout =
+        layout == null || isCustomized ? null : layout.mappedField(table, index, column);
+    if (ofLayout != null) {
+      return ofLayout;
+    }
+    context.numbers().observe(column.kind() == ValueKind.TEXT ? List.of() : table.values(index));
+    boolean mayBeText =
+        column.unit().isEmpty()
+            && column.kind() == ValueKind.DECIMAL
+            && VariableDictionary.variable(column.variable()).isEmpty();
+    return mayBeText && !isCustomized && table.values(index).stream().noneMatch(CellKinds::isNumber)
+        ? Fields.inferred(
+            table,
+            index,
+            kind ->
+                configured(table.name(index), index, reference, ColumnGuess.ofKind(column, kind)))
+        : configured(table.name(index), index, reference, column);
+  }
+
+  private Field configured(String name, int index, String reference, Column column) {
+    Field field = Fields.named(context, name, index, column);
+    if (field instanceof NumberField numbers) {
+      List<String> missing = setting(mapping.columnMissing(), index, reference);
+      BigDecimal scale = setting(mapping.scales(), index, reference);
+      if (missing != null) {
+        numbers.missing(missing);
+      }
+      if (scale != null) {
+        numbers.scale(scale);
+      }
+    }
+    return field;
+  }
+
+  private void planStationColumns(TablePlan plan) {
+    int[] times = indexes(Role.TIME);
+    Map<String, Map<Integer, Field>> byStation = new LinkedHashMap<>();
+    List<Integer> taken = new ArrayList<>();
+    Stream.of(times, indexes(Role.NETWORK))
+        .forEach(indexes -> Arrays.stream(indexes).forEach(taken::add));
+    mapping
+        .values()
+        .forEach(
+            (reference, column) -> {
+              Pattern pattern = headingPattern(reference);
+              int before = taken.size();
+              for (int i = 0; i < table.width(); i++) {
+                Matcher heading = pattern.matcher(table.name(i));
+                if (heading.matches() && !taken.contains(i)) {
+                  taken.add(i);
+                  lastUsed = Math.max(lastUsed, i);
+                  byStation
+                      .computeIfAbsent(heading.group(1), id -> new LinkedHashMap<>())
+                      .put(i, field(i, reference, column));
+                }
+              }
+              if (taken.size() == before) {
+                throw new FormatException(
+                    "no heading matches the mapping's '" + reference + "'; correct it", 0);
+              }
+            });
+    checkColumnSettings(taken);
+    byStation.forEach(
+        (id, columns) -> {
+          List<Field> fields = constants();
+          fields.addAll(columns.values());
+          plan.stationColumns(KeyField.station(context, id), fields, List.copyOf(columns.keySet()));
+        });
+  }
+
+  private static Pattern headingPattern(String reference) {
+    int star = reference.indexOf(ColumnMapping.WILDCARD);
+    if (star < 0) {
+      throw new FormatException(
+          "the mapping has 'station = *', so '%s' needs a * where the headings name the station"
+              .formatted(reference),
+          0);
+    }
+    return Pattern.compile(
+        Pattern.quote(reference.substring(0, star))
+            + "(.+)"
+            + Pattern.quote(reference.substring(star + 1)),
+        Pattern.CASE_INSENSITIVE);
+  }
+
+  private Field longField() {
+    int value = indexes(Role.VALUE)[0];
+    int[] unit = indexes(Role.UNIT);
+    checkColumnSettings(List.of(value));
+    context.numbers().observe(table.values(value));
+    return new LongField(
+        table,
+        indexes(Role.VARIABLE)[0],
+        value,
+        unit.length == 0 ? -1 : unit[0],
+        this::longMeaning,
+        (name, column) -> configured(name, value, name, column));
+  }
+
+  /** By the mapping's line for the name; else by the name and unit; else as a mapping's target. */
+  private ColumnGuess longMeaning(Heading name) {
+    Column mapped = mapping.values().get(name.text());
+    if (mapped != null) {
+      return new ColumnGuess(mapped, ColumnGuess.Basis.EXACT);
+    }
+    ColumnGuess guess = ColumnGuess.of(name, false, ColumnNames.isDistinctCode(name.text()));
+    if (!guess.lacksUnit()) {
+      return guess;
+    }
+    Optional<Column> named =
+        name.unit().isEmpty() ? MappedVariables.column(name.text()) : Optional.empty();
+    if (named.isEmpty()) {
+      throw new FormatException(
+          "the variable '%s' has no unit; nothing was stored: add '%s = %s' to the mapping, with the unit for the ?"
+              .formatted(name.text(), ColumnNames.describe(guess.column()), name.text()),
+          0);
+    }
+    context
+        .sink()
+        .warn(
+            "the table gives no unit for %s, which stands for %s; for another unit, add '%s = %s' to the mapping"
+                .formatted(
+                    name.text(),
+                    ColumnNames.describe(named.get()),
+                    ColumnNames.describe(guess.column()),
+                    name.text()));
+    return guess.with(named.get());
+  }
+
+  private TableSection stationList() {
+    if (mapping.isWide()
+        || !mapping.filters().isEmpty()
+        || !mapping.scales().isEmpty()
+        || !mapping.columnMissing().isEmpty()
+        || !mapping.constants().isEmpty()) {
+      throw new FormatException(
+          "the mapping has no time, so it describes a station list, which takes no *, 'where', 'scale', 'missing COLUMN' or constant position; remove that",
+          0);
+    }
+    var list =
+        new StationListSection(
+            table,
+            KeyField.station(context, indexes(Role.STATION)),
+            KeyField.network(context, indexes(Role.NETWORK)));
+    Map<Role, StationListSection.Text> texts = new EnumMap<>(Role.class);
+    texts.put(Role.NAME, StationListSection.Text.NAME);
+    texts.put(Role.STATE, StationListSection.Text.STATE);
+    texts.put(Role.COUNTRY, StationListSection.Text.COUNTRY);
+    texts.put(Role.STATUS, StationListSection.Text.STATUS);
+    texts.put(Role.TIMEZONE, StationListSection.Text.TIME_ZONE);
+    texts.forEach(
+        (role, text) -> {
+          int[] indexes = indexes(role);
+          list.text(
+              text,
+              indexes.length == 0 ? -1 : indexes[0],
+              mapping.roleConstants().getOrDefault(role, ""));
+        });
+    mapping.values().forEach((reference, column) -> list.position(index(reference), column));
+    return list;
+  }
+}

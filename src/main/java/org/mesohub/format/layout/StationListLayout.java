@@ -1,0 +1,125 @@
+package org.mesohub.format.layout;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.heading.Heading;
+import org.mesohub.format.heading.HeadingVocabulary;
+import org.mesohub.format.heading.KeyHeadings;
+import org.mesohub.format.layout.StationListSection.Text;
+import org.mesohub.format.read.TableCellParser;
+import org.mesohub.format.table.KeyField;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableSample;
+import org.mesohub.format.table.TableSection;
+import org.mesohub.observation.Column;
+
+/**
+ * Station lists, read by their headings: a table that names stations and has neither a time nor an
+ * observed variable. That covers {@code mesohub stations}, MesoWest's {@code mesowest_csv.tbl},
+ * {@code catalog.csv} and wis2box.
+ */
+final class StationListLayout implements TableLayout {
+  private static final Set<String> POSITION = Set.of("latitude", "longitude", "surface_altitude");
+
+  private static final List<String> IDS =
+      Stream.concat(
+              KeyHeadings.STATION.stream(),
+              Stream.of("id", "code", "site", "stationname", "sitename", "name"))
+          .toList();
+
+  private static final Map<Text, List<String>> TEXTS =
+      Map.of(
+          Text.NAME, List.of("name", "stationname", "sitename", "description", "location"),
+          Text.STATE, List.of("state", "province", "region"),
+          Text.COUNTRY, List.of("country", "countrycode", "ctry", "territoryname"),
+          Text.NETWORK_NAME, List.of("networkname", "mesonet"),
+          Text.STATUS, List.of("status", "active"),
+          Text.TIME_ZONE, List.of("timezone", "tz", "tzname"));
+
+  /** Headings of the lists that do not quote their names. */
+  private static final List<String> UNQUOTED_LISTS = List.of("mesowestnetworkid", "agl");
+
+  /** Headings of the lists whose format defines elevations as metres. */
+  private static final List<String> METRIC_LISTS =
+      List.of("mesowestnetworkid", "agl", "wigosstationidentifier", "iemnetwork");
+
+  /** Dates that belong to a station rather than to an observation. */
+  private static final Pattern LIFETIME =
+      Pattern.compile(
+          ".*(zone|start|begin|end|first|last|from|since|until|install|open|close|creat|updat).*");
+
+  @Override
+  public @Nullable Table find(TableSample sample) {
+    Table table = sample.likeliest();
+    if (table == null || table.indexOfKey(IDS) < 0) {
+      return null;
+    }
+    int positions = 0;
+    for (Heading heading : table.headings()) {
+      ColumnGuess guess = ColumnGuess.of(heading, false, false);
+      if (POSITION.contains(guess.column().variable())) {
+        positions++;
+      } else if (guess.basis() != ColumnGuess.Basis.NONE
+          || Set.of("year", "yyyy", "yr").contains(heading.key())
+          || (KeyHeadings.isTime(heading) && !LIFETIME.matcher(heading.key()).matches())) {
+        return null;
+      }
+    }
+    boolean namesStations =
+        table.indexOfKey(List.of("network")) >= 0
+            && table.indexOfKey(List.of("name", "timezone")) >= 0;
+    return positions >= 2 || namesStations ? table : null;
+  }
+
+  @Override
+  public TableSection open(Table table) {
+    int id = table.indexOfKey(IDS);
+    int network = table.indexOfKey(KeyHeadings.NETWORK);
+    var list =
+        new StationListSection(
+            table,
+            KeyField.station(table.context(), id),
+            network < 0
+                ? KeyField.network(table.context())
+                : KeyField.network(table.context(), network));
+    var report = new ColumnReport(table);
+    report.role("the station", id);
+    TEXTS.forEach((text, keys) -> list.text(text, table.indexOfKey(keys), ""));
+    for (int i = 0; i < table.width(); i++) {
+      Optional<Column> column = HeadingVocabulary.column(table.heading(i));
+      if (column.isPresent()) {
+        position(table, i, column.get(), list, report);
+      }
+    }
+    if (table.indexOfKey(UNQUOTED_LISTS) >= 0) {
+      list.allowUnquotedNames();
+    } else if (!table.hasAll("network", "station")) {
+      report.send();
+    }
+    return list;
+  }
+
+  private static void position(
+      Table table, int index, Column given, StationListSection list, ColumnReport report) {
+    Column column = given;
+    if (column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)) {
+      if (table.indexOfKey(METRIC_LISTS) < 0) {
+        table
+            .context()
+            .sink()
+            .warn(
+                "column '%s' has no unit and is not stored: rename it to elevation_m or elevation_ft"
+                    .formatted(table.name(index)));
+        return;
+      }
+      column = TableCellParser.withUnit(column, "m");
+    }
+    list.position(index, column);
+    report.column(index, column);
+  }
+}

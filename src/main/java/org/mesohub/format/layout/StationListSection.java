@@ -1,0 +1,198 @@
+package org.mesohub.format.layout;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ReadOption;
+import org.mesohub.format.StationRecord;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.read.Sentinels;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.table.KeyField;
+import org.mesohub.format.table.NumberSyntax;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableContext;
+import org.mesohub.format.table.TableRow;
+import org.mesohub.format.table.TableSection;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueRange;
+import org.mesohub.observation.VariableDictionary;
+
+/** Reads the rows of a station list. */
+public final class StationListSection implements TableSection {
+  private static final int STATIONS_PER_CALL = 4096;
+  private static final String ELEVATION = "surface_altitude";
+
+  /** The texts that describe a station. */
+  public enum Text {
+    NAME,
+    STATE,
+    COUNTRY,
+    NETWORK_NAME,
+    STATUS,
+    TIME_ZONE
+  }
+
+  private final Table table;
+  private final TableContext context;
+  private final KeyField station;
+  private final KeyField network;
+  private final Map<Text, Integer> textIndexes = new EnumMap<>(Text.class);
+  private final Map<Text, String> textConstants = new EnumMap<>(Text.class);
+  private final Map<Integer, Column> positions = new LinkedHashMap<>();
+  private List<StationRecord> stations = new ArrayList<>();
+  private boolean namesAreUnquoted;
+
+  public StationListSection(Table table, KeyField station, KeyField network) {
+    this.table = table;
+    this.context = table.context();
+    this.station = station;
+    this.network = network;
+    context.sink().applied(ReadOption.DECIMAL);
+  }
+
+  /**
+   * @param index -1 for none
+   * @param otherwise the text of rows that have none
+   */
+  public void text(Text text, int index, String otherwise) {
+    textIndexes.put(text, index);
+    textConstants.put(text, otherwise);
+  }
+
+  /** Reads a column as latitude, longitude or surface altitude. */
+  public void position(int index, Column column) {
+    context.numbers().observe(table.values(index));
+    positions.put(index, column);
+  }
+
+  /** For lists that do not quote separators in names: a row's surplus fields belong to its name. */
+  public void allowUnquotedNames() {
+    namesAreUnquoted = true;
+  }
+
+  @Override
+  public String format() {
+    return DelimitedReader.STATION_LIST;
+  }
+
+  @Override
+  public Table table() {
+    return table;
+  }
+
+  @Override
+  public @Nullable String read(TableRow row) {
+    int name = textIndexes.getOrDefault(Text.NAME, -1);
+    if (namesAreUnquoted && name >= 0) {
+      while (row.count() > table.paddedWidth()) {
+        row.fields().joinWithNext(name);
+      }
+    }
+    // A time zone in the last column may be left out.
+    int widthMin =
+        table.width() - (textIndexes.getOrDefault(Text.TIME_ZONE, -1) == table.width() - 1 ? 1 : 0);
+    if (row.count() < widthMin || !row.isEmptyFrom(table.paddedWidth())) {
+      return "station row has " + row.count() + " fields, expected " + table.width();
+    }
+    if (row.isComment() || row.cells().equals(table.names())) {
+      return "the row is a heading or a comment";
+    }
+    Map<String, Decimal> position = new LinkedHashMap<>();
+    for (Map.Entry<Integer, Column> column : positions.entrySet()) {
+      String fault = readPosition(row, column.getKey(), column.getValue(), position);
+      if (fault != null && !column.getValue().variable().equals(ELEVATION)) {
+        return fault;
+      } else if (fault != null) {
+        context.rejectCell(row, fault);
+      }
+    }
+    String networkId = network.id(row);
+    var record =
+        new StationRecord(
+            new StationKey(
+                networkId.isEmpty() ? context.options().defaultNetwork() : networkId,
+                station.id(row)),
+            text(Text.NAME, row),
+            text(Text.STATE, row),
+            text(Text.COUNTRY, row),
+            position.get("latitude"),
+            position.get("longitude"),
+            position.get(ELEVATION),
+            text(Text.NETWORK_NAME, row),
+            status(text(Text.STATUS, row)),
+            text(Text.TIME_ZONE, row));
+    String fault = record.wrong();
+    if (fault == null) {
+      stations.add(record);
+      if (stations.size() == STATIONS_PER_CALL) {
+        finish();
+      }
+    }
+    return fault;
+  }
+
+  private @Nullable String readPosition(
+      TableRow row, int index, Column column, Map<String, Decimal> position) {
+    String cell = row.cell(index);
+    if (cell.isEmpty()
+        || CellKinds.isMissingWord(cell)
+        || context.settings().missing().contains(cell)) {
+      return null;
+    }
+    boolean isElevation = column.variable().equals(ELEVATION);
+    String name =
+        (isElevation ? "elevation" : column.variable()) + " " + RejectReporter.quote(cell);
+    ValueRange possible = VariableDictionary.range(column).orElse(null);
+    NumberSyntax numbers = context.numbers();
+    int state = numbers.parse(cell, possible);
+    if (state < 0) {
+      return name + " " + numbers.fault;
+    }
+    var value = new Decimal(numbers.unscaled, state);
+    if (Sentinels.isMesoWestMissing(numbers.unscaled, state)
+        || value.toDouble() == -999
+        || value.toDouble() == -999.9) {
+      return null;
+    }
+    if (possible != null && !possible.contains(value.toDouble())) {
+      return name + " is not within %.0f to %.0f".formatted(possible.min(), possible.max());
+    }
+    if (isElevation && !Units.convertible(column.unit(), "m")) {
+      return name + " has the unknown unit " + column.unit();
+    }
+    position.put(column.variable(), isElevation ? Units.convert(value, column.unit(), "m") : value);
+    return null;
+  }
+
+  private String text(Text text, TableRow row) {
+    String cell = row.cell(textIndexes.getOrDefault(text, -1));
+    boolean isAbsent = cell.isEmpty() || cell.equalsIgnoreCase("null") || cell.equals("#N/A");
+    return isAbsent ? textConstants.getOrDefault(text, "") : cell;
+  }
+
+  private static String status(String text) {
+    return switch (text.toLowerCase(Locale.ROOT)) {
+      case "true" -> "ACTIVE";
+      case "false" -> "INACTIVE";
+      default -> text;
+    };
+  }
+
+  @Override
+  public void finish() {
+    if (!stations.isEmpty()) {
+      List<StationRecord> full = stations;
+      stations = new ArrayList<>();
+      context.sink().stations(full);
+    }
+  }
+}

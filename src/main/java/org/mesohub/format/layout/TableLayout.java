@@ -1,0 +1,29 @@
+package org.mesohub.format.layout;
+
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.table.Field;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableSample;
+import org.mesohub.format.table.TableSection;
+import org.mesohub.observation.Column;
+
+/** A format of delimited tables. Stateless; {@link TableLayouts} lists them. */
+public interface TableLayout {
+  /** The table in a sample if it has this layout, with its header consumed; else null. */
+  @Nullable Table find(TableSample sample);
+
+  /**
+   * Plans how the rows of a table from {@link #find} are read.
+   *
+   * @throws org.mesohub.format.FormatException if the header is unusable or an option is missing
+   */
+  TableSection open(Table table);
+
+  /**
+   * The field for a column that a user's mapping assigns, if this format has its own way of writing
+   * these cells, such as scaled integers, flags or missing codes; else null.
+   */
+  default @Nullable Field mappedField(Table table, int index, Column column) {
+    return null;
+  }
+}

@@ -1,0 +1,93 @@
+package org.mesohub.format.layout;
+
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.Function;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.FormatReader;
+import org.mesohub.format.ReadOption;
+import org.mesohub.format.ReadSettings;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.SourceHints;
+import org.mesohub.format.mapping.ColumnMapping;
+import org.mesohub.format.mapping.ColumnMapping.Role;
+import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableContext;
+import org.mesohub.format.table.TableSample;
+import org.mesohub.format.table.TableSection;
+import org.mesohub.format.table.TableSettings;
+
+/** Makes the reader of a delimited table: by its mapping, a known layout, or its headings. */
+public final class TableLayouts {
+  /** The most specific first. */
+  private static final List<TableLayout> KNOWN =
+      List.of(
+          new Toa5Layout(),
+          new SynopticCsvLayout(),
+          new IemLayout(),
+          new Wis2boxLayout(),
+          new StationListLayout());
+
+  private TableLayouts() {}
+
+  /**
+   * @param notATable makes the error for an input that is no table, from its first line
+   */
+  public static FormatReader reader(
+      ReaderOptions options, RowSink sink, Function<String, FormatException> notATable) {
+    ColumnMapping mapping = ColumnMapping.parse(options.hints().mapping());
+    var context = new TableContext(options, settings(options.hints(), mapping), sink);
+    sink.applied(ReadOption.MAPPING);
+    return new DelimitedReader(
+        context,
+        sample ->
+            mapping.describesColumns()
+                ? new MappedPlanner(mapping, sample, KNOWN).open()
+                : detect(sample, notATable));
+  }
+
+  private static TableSection detect(
+      TableSample sample, Function<String, FormatException> notATable) {
+    for (TableLayout layout : KNOWN) {
+      Table table = layout.find(sample);
+      if (table != null) {
+        return layout.open(table);
+      }
+    }
+    Table table = PlainPlanner.find(sample);
+    if (table == null) {
+      throw notATable.apply(sample.rows().get(0).text());
+    }
+    return new PlainPlanner(table).open();
+  }
+
+  /** Options go before the mapping, so that one mapping can serve many stations. */
+  private static TableSettings settings(SourceHints hints, ColumnMapping mapping) {
+    ReadSettings options = hints.settings();
+    ColumnMapping.Settings mapped = mapping.settings();
+    ZoneId zone = hints.zone();
+    if (zone != null
+        && mapped.zone() != null
+        && !zone.getRules().equals(mapped.zone().getRules())) {
+      throw new FormatException(
+          "--zone is %s, but the mapping's zone is %s; nothing was stored: remove one of them"
+              .formatted(zone, mapped.zone()),
+          0);
+    }
+    return new TableSettings(
+        options.station().isEmpty()
+            ? mapping.roleConstants().getOrDefault(Role.STATION, "")
+            : options.station(),
+        mapping.roleConstants().getOrDefault(Role.NETWORK, ""),
+        zone == null ? mapped.zone() : zone,
+        options.timeFormat().isEmpty() ? mapped.timeFormat() : options.timeFormat(),
+        options.decimal().isEmpty()
+            ? mapped.decimal()
+            : Character.valueOf(options.decimal().charAt(0)),
+        mapped.missing(),
+        mapped.separator(),
+        mapped.encoding());
+  }
+}

@@ -1,0 +1,210 @@
+package org.mesohub.format.layout;
+
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.heading.Heading;
+import org.mesohub.format.heading.KeyHeadings;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TimeField;
+import org.mesohub.format.time.TimeSample;
+import org.mesohub.format.time.TimeScanner;
+
+/**
+ * The columns that hold the time of a table's rows, found by their headings and cells.
+ *
+ * @param indexes empty if there is no time, or several that are equally likely
+ * @param format the pattern of the joined cells; empty if it can be detected
+ */
+record TimeColumns(List<Integer> indexes, String format) {
+  private static final TimeColumns NONE = new TimeColumns(List.of(), "");
+  private static final int CELLS_MAX = 50;
+  private static final int UNNAMED_COLUMNS_MAX = 64;
+
+  private enum Kind {
+    TIMESTAMP,
+    DATE,
+    CLOCK,
+    OTHER
+  }
+
+  static TimeColumns find(Table table) {
+    List<Kind> kinds = IntStream.range(0, table.width()).mapToObj(i -> kind(table, i)).toList();
+    int timestamp = best(table, kinds, Kind.TIMESTAMP);
+    int date = best(table, kinds, Kind.DATE);
+    int clock = best(table, kinds, Kind.CLOCK);
+    boolean namedTimestamp = timestamp >= 0 && KeyHeadings.isOnlyTime(table.heading(timestamp));
+    if (namedTimestamp && (clock < 0 || !isAtMidnight(table, timestamp))) {
+      return of(timestamp);
+    }
+    int day = date >= 0 ? date : timestamp >= 0 && isAtMidnight(table, timestamp) ? timestamp : -1;
+    if (day >= 0 && clock >= 0 && isClockOfRow(table, clock)) {
+      return of(day, clock);
+    }
+    if (timestamp >= 0
+        && (date < 0
+            || !KeyHeadings.isOnlyTime(table.heading(date))
+            || KeyHeadings.isTime(table.heading(timestamp)))) {
+      return of(timestamp);
+    }
+    return date >= 0 ? withClockParts(table, List.of(date)) : fromParts(table);
+  }
+
+  private static TimeColumns of(Integer... indexes) {
+    return new TimeColumns(List.of(indexes), "");
+  }
+
+  /** Not the time of a day's maximum, or of sunrise. */
+  private static boolean isClockOfRow(Table table, int index) {
+    Heading heading = table.heading(index);
+    return !heading.key().matches(".*(max|min|high|low|peak|gust|sun).*");
+  }
+
+  private static boolean isAtMidnight(Table table, int index) {
+    return table.values(index).stream().allMatch(cell -> cell.endsWith("00:00:00"));
+  }
+
+  private static TimeColumns fromParts(Table table) {
+    int year = table.indexOfKey(List.of("year", "yyyy", "yr", "yy", "jahr"));
+    int month = table.indexOfKey(List.of("month", "mon", "mo", "monat"));
+    int day = table.indexOfKey(List.of("day", "dd", "dy", "tag"));
+    if (month < 0) {
+      month = table.names().indexOf("MM");
+    }
+    if (year >= 0 && month >= 0 && day >= 0) {
+      TimeColumns parts = withClockParts(table, List.of(year, month, day));
+      boolean shortYears = table.values(year).stream().anyMatch(cell -> cell.length() == 2);
+      return shortYears
+          ? new TimeColumns(parts.indexes, "yy M d" + clockFormat(table, parts.indexes, 3))
+          : parts;
+    }
+    int dayOfYear = table.indexOfKey(List.of("doy", "dayofyear", "jday", "julianday"));
+    if (year < 0 || dayOfYear < 0) {
+      return NONE;
+    }
+    List<Integer> indexes = withClockParts(table, List.of(year, dayOfYear)).indexes;
+    return new TimeColumns(indexes, "yyyy D" + clockFormat(table, indexes, 2));
+  }
+
+  private static String clockFormat(Table table, List<Integer> indexes, int dateParts) {
+    if (indexes.size() == dateParts) {
+      return "";
+    }
+    List<String> hours = table.values(indexes.get(dateParts));
+    if (hours.stream().anyMatch(cell -> cell.contains(":"))) {
+      return "";
+    }
+    return hours.stream().anyMatch(cell -> cell.length() > 2)
+        ? " HHmm"
+        : " H m s".substring(0, 2 * (indexes.size() - dateParts));
+  }
+
+  private static TimeColumns withClockParts(Table table, List<Integer> date) {
+    List<Integer> indexes = new ArrayList<>(date);
+    List<List<String>> parts =
+        List.of(
+            List.of(
+                "hour", "hh", "hr", "hhmm", "hrmn", "time", "stunde", "uhrzeit", "hourutc",
+                "timeutc"),
+            List.of("minute", "min", "mn"),
+            List.of("second", "sec", "ss"));
+    for (List<String> part : parts) {
+      int index = table.indexOfKey(part);
+      if (index < 0 && part.contains("minute") && indexes.size() == 4) {
+        index = table.names().indexOf("mm");
+      }
+      if (index < 0 || indexes.contains(index)) {
+        break;
+      }
+      indexes.add(index);
+    }
+    return new TimeColumns(indexes, "");
+  }
+
+  /** The only column of a kind with the most fitting heading; -1 for none or several. */
+  private static int best(Table table, List<Kind> kinds, Kind kind) {
+    List<Integer> found =
+        IntStream.range(0, kinds.size())
+            .filter(i -> kinds.get(i) == kind)
+            .boxed()
+            .sorted(Comparator.comparing(i -> -rank(table.heading(i))))
+            .toList();
+    boolean tie =
+        found.size() > 1 && rank(table.heading(found.get(0))) == rank(table.heading(found.get(1)));
+    return found.isEmpty() || tie ? -1 : found.get(0);
+  }
+
+  private static int rank(Heading heading) {
+    if (!KeyHeadings.isTime(heading)) {
+      return 0;
+    }
+    return (KeyHeadings.isOnlyTime(heading) ? 3 : 1)
+        + (KeyHeadings.zone(heading) == null ? 0 : 4)
+        + (heading.key().equals("time") ? 1 : 0);
+  }
+
+  private static Kind kind(Table table, int index) {
+    boolean named = KeyHeadings.isTime(table.heading(index));
+    if (!named && index >= UNNAMED_COLUMNS_MAX) {
+      return Kind.OTHER;
+    }
+    List<String> cells =
+        table.rows().stream()
+            .limit(CELLS_MAX)
+            .map(row -> row.cell(index))
+            .filter(cell -> !cell.isEmpty())
+            .toList();
+    var scanner = new TimeScanner(false);
+    int timestamps = 0;
+    int dates = 0;
+    int clocks = 0;
+    for (String cell : cells) {
+      if (CellKinds.isNumber(cell) && !named) {
+        continue;
+      }
+      if (scanner.scan(cell)) {
+        timestamps += scanner.hasClock() ? 1 : 0;
+        dates += scanner.hasClock() ? 0 : 1;
+      } else if (TimeSample.isEpoch(cell) || cell.matches("[1-6][0-9]{4}[.,][0-9]+")) {
+        timestamps++;
+      } else if (scanner.isClock(cell)) {
+        clocks++;
+      }
+    }
+    if (2 * (timestamps + dates) > cells.size()) {
+      return timestamps > 0 ? Kind.TIMESTAMP : Kind.DATE;
+    }
+    if (2 * clocks > cells.size()) {
+      return Kind.CLOCK;
+    }
+    // Times in an unknown form are rejected row by row, with the reason.
+    boolean bareClock =
+        !cells.isEmpty() && cells.stream().allMatch(cell -> cell.matches("[0-9]{1,4}"));
+    return KeyHeadings.isOnlyTime(table.heading(index)) && !bareClock ? Kind.TIMESTAMP : Kind.OTHER;
+  }
+
+  int[] positions() {
+    return indexes.stream().mapToInt(Integer::intValue).toArray();
+  }
+
+  /** The zone that the headings of some columns state; null for none. */
+  static @Nullable ZoneId statedZone(Table table, int... indexes) {
+    return IntStream.of(indexes)
+        .mapToObj(index -> KeyHeadings.zone(table.heading(index)))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  TimeField field(Table table) {
+    return new TimeField(
+        table,
+        TimeField.Known.zone(statedZone(table, positions())).withFormat(format),
+        positions());
+  }
+}

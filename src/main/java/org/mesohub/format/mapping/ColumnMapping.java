@@ -1,0 +1,96 @@
+package org.mesohub.format.mapping;
+
+import java.math.BigDecimal;
+import java.nio.charset.Charset;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+
+/**
+ * A user's description of a table; docs/MAPPINGS.md has the syntax. Columns are named by their
+ * heading, or as {@code $1}, {@code $2} and so on. A mapping with settings alone leaves the columns
+ * to be detected.
+ *
+ * @param roles by {@link Role}, the columns that hold it; several are joined
+ * @param roleConstants by {@link Role}, its text for all rows
+ * @param values by column, or by variable name in a long table, what it holds
+ * @param constants variables that have the same value in all rows
+ * @param columnMissing by column, its own codes for a missing value
+ * @param scales by column, the factor of its values
+ * @param filters by column, the values of the rows to read
+ * @param settings how the table is written
+ * @param warnings what the user should check
+ */
+public record ColumnMapping(
+    Map<Role, List<String>> roles,
+    Map<Role, String> roleConstants,
+    Map<String, Column> values,
+    Map<Column, String> constants,
+    Map<String, List<String>> columnMissing,
+    Map<String, BigDecimal> scales,
+    Map<String, List<String>> filters,
+    Settings settings,
+    List<String> warnings) {
+  /** Stands for the station's name in the headings of a table with one column per station. */
+  public static final String WILDCARD = "*";
+
+  /** What a column can be besides a variable. */
+  public enum Role {
+    STATION,
+    NETWORK,
+    TIME,
+    VARIABLE,
+    VALUE,
+    UNIT,
+    NAME,
+    STATE,
+    COUNTRY,
+    STATUS,
+    TIMEZONE
+  }
+
+  /**
+   * Null and empty mean unstated.
+   *
+   * @param zone zone of times without an offset
+   * @param timeFormat pattern or keyword of the times
+   * @param missing words and numbers for a missing value
+   * @param separator between cells; a space for any run of blanks
+   * @param decimal the decimal mark
+   * @param encoding a single-byte encoding
+   * @param hasHeading whether a line names the columns
+   */
+  public record Settings(
+      @Nullable ZoneId zone,
+      String timeFormat,
+      List<String> missing,
+      @Nullable Character separator,
+      @Nullable Character decimal,
+      @Nullable Charset encoding,
+      boolean hasHeading) {}
+
+  /** Throws a {@code FormatException} that names the line. */
+  public static ColumnMapping parse(String text) {
+    return new MappingParser().parse(text);
+  }
+
+  public boolean describesColumns() {
+    return !roles.isEmpty() || !values.isEmpty();
+  }
+
+  /** Whether each row holds one variable's name and value. */
+  public boolean isLong() {
+    return roles.containsKey(Role.VALUE);
+  }
+
+  /** Whether each station has its own columns. */
+  public boolean isWide() {
+    return List.of(WILDCARD).equals(roles.get(Role.STATION));
+  }
+
+  public boolean isStationList() {
+    return !roles.containsKey(Role.TIME);
+  }
+}

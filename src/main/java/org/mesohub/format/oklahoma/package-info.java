@@ -1,0 +1,5 @@
+/** Files of the Oklahoma Mesonet. */
+@NullMarked
+package org.mesohub.format.oklahoma;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,100 @@
+package org.mesohub.format.table;
+
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ValueKind;
+
+/** Makes the usual fields. */
+public final class Fields {
+  private Fields() {}
+
+  /** Numbers or text, as the column's kind says. */
+  public static Field of(Table table, int index, Column column) {
+    return column.kind() == ValueKind.TEXT
+        ? TextField.of(table, index, column)
+        : NumberField.of(table, index, column);
+  }
+
+  /** As {@link #of}, with a name for messages, and without learning from a sample. */
+  public static Field named(TableContext context, String name, int index, Column column) {
+    return column.kind() == ValueKind.TEXT
+        ? new TextField(context, name, index, column)
+        : new NumberField(context, name, index, column);
+  }
+
+  /** The same value in every row. It does not count as a value of a row that has no other. */
+  public static Field constant(TableContext context, String name, Column column, String value) {
+    Field field;
+    if (column.kind() == ValueKind.TEXT) {
+      var texts = new TextField(context, name, -1, column);
+      field = (row, out) -> texts.write(value, out);
+    } else {
+      // A constant has either decimal mark, whatever the table has.
+      var syntax = new NumberSyntax(null);
+      int state = syntax.parse(value.strip().replace(',', '.'), null);
+      if (state < 0) {
+        throw new FormatException(
+            "the constant %s of %s is not a number; correct it"
+                .formatted(RejectReporter.quote(value), name),
+            0);
+      }
+      var numbers = new NumberField(context, name, -1, column).missing(List.of());
+      field = (row, out) -> numbers.store(syntax.unscaled, state, out);
+    }
+    return (row, out) -> {
+      int values = out.values;
+      field.read(row, out);
+      out.values = values;
+    };
+  }
+
+  /**
+   * A column whose kind only its cells show: those of the sample, or else its first value.
+   *
+   * @param ofKind makes the field once the kind is known
+   */
+  public static Field inferred(Table table, int index, Function<ValueKind, Field> ofKind) {
+    return switch (CellKinds.content(table.values(index))) {
+      case NUMBERS -> ofKind.apply(ValueKind.DECIMAL);
+      case TEXT -> ofKind.apply(ValueKind.TEXT);
+      case UNKNOWN -> new Deferred(index, ofKind);
+    };
+  }
+
+  private static final class Deferred implements Field {
+    private final int index;
+    private final Function<ValueKind, Field> ofKind;
+    private @Nullable Field field;
+
+    Deferred(int index, Function<ValueKind, Field> ofKind) {
+      this.index = index;
+      this.ofKind = ofKind;
+    }
+
+    @Override
+    public void read(TableRow row, CellWriter out) {
+      if (field == null && !row.fields().isEmpty(index)) {
+        field =
+            switch (CellKinds.content(List.of(row.cell(index)))) {
+              case NUMBERS -> ofKind.apply(ValueKind.DECIMAL);
+              case TEXT -> ofKind.apply(ValueKind.TEXT);
+              case UNKNOWN -> null;
+            };
+      }
+      if (field != null) {
+        field.read(row, out);
+      }
+    }
+
+    @Override
+    public void finish() {
+      if (field != null) {
+        field.finish();
+      }
+    }
+  }
+}

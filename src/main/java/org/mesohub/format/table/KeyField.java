@@ -1,0 +1,152 @@
+package org.mesohub.format.table;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import org.mesohub.format.ReadOption;
+import org.mesohub.format.text.CsvFields;
+import org.mesohub.observation.StationKey;
+
+/**
+ * The station or network of each row: from columns, or else a constant. Ids cannot contain blanks,
+ * so these become underscores, with a warning.
+ */
+public final class KeyField {
+  /** More than any valid id has, so that a longer one is still rejected as too long. */
+  static final int BYTES_MAX = StationKey.ID_BYTES_MAX + 1;
+
+  private static final List<byte[]> NO_ID =
+      List.of("None", "NULL", "null", "NaN", "#N/A").stream()
+          .map(word -> word.getBytes(StandardCharsets.US_ASCII))
+          .toList();
+
+  private final TableContext context;
+  private final boolean isStation;
+  private final int[] indexes;
+  private final byte[] constant;
+  private final byte[] given;
+  private String joint = " ";
+  private boolean usedGiven;
+  private boolean warned;
+
+  private KeyField(TableContext context, boolean isStation, int[] indexes, String constant) {
+    this.context = context;
+    this.isStation = isStation;
+    this.indexes = indexes;
+    this.constant = constant.strip().getBytes(StandardCharsets.UTF_8);
+    this.given = (isStation ? context.settings().station() : "").getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Stations from columns, which are joined; where these are empty, the sender's station. */
+  public static KeyField station(TableContext context, int... indexes) {
+    return new KeyField(context, true, indexes, context.settings().station());
+  }
+
+  /** One station for all rows. */
+  public static KeyField station(TableContext context, String id) {
+    return new KeyField(context, true, new int[0], id);
+  }
+
+  /** Networks from columns; where there are none or these are empty, the default network. */
+  public static KeyField network(TableContext context, int... indexes) {
+    return new KeyField(context, false, indexes, context.settings().network());
+  }
+
+  /** Sets what stands between the cells of several columns. */
+  public KeyField joinedBy(String text) {
+    joint = text;
+    return this;
+  }
+
+  /** The id of a row. */
+  public String id(TableRow row) {
+    byte[] id = new byte[BYTES_MAX];
+    return new String(id, 0, write(row, id, 0), StandardCharsets.UTF_8);
+  }
+
+  /** Writes the id of a row, at most {@link #BYTES_MAX} bytes; returns where it ends. */
+  int write(TableRow row, byte[] out, int at) {
+    int end = at;
+    if (indexes.length == 1 && indexes[0] < row.count()) {
+      CsvFields fields = row.fields();
+      int from = fields.start(indexes[0]);
+      int to = fields.end(indexes[0]);
+      end = isNoId(fields.bytes(), from, to) ? at : copy(fields.bytes(), from, to, out, at);
+    } else if (indexes.length > 1) {
+      List<String> parts = Arrays.stream(indexes).mapToObj(row::cell).toList();
+      byte[] joined = String.join(joint, parts).getBytes(StandardCharsets.UTF_8);
+      end = copy(joined, 0, joined.length, out, at);
+    }
+    if (end == at) {
+      end = copy(constant, 0, constant.length, out, at);
+      if (Arrays.equals(constant, given)) {
+        noteGiven();
+      }
+    } else if (!usedGiven && Arrays.equals(out, at, end, given, 0, given.length)) {
+      noteGiven();
+    }
+    return end;
+  }
+
+  private void noteGiven() {
+    if (!usedGiven && isStation) {
+      context.sink().applied(ReadOption.STATION);
+    }
+    usedGiven = true;
+  }
+
+  private boolean isNoId(byte[] b, int from, int to) {
+    if (to - from < 3 || to - from > 4 || (isStation && b[from] != '#')) {
+      return false;
+    }
+    for (byte[] word : NO_ID) {
+      if (Arrays.equals(b, from, to, word, 0, word.length)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private int copy(byte[] b, int start, int end, byte[] out, int at) {
+    int from = start;
+    int to = end;
+    while (blankLength(b, from, to) > 0) {
+      from += blankLength(b, from, to);
+    }
+    while (to > from && (b[to - 1] == ' ' || (to - from > 1 && blankLength(b, to - 2, to) == 2))) {
+      to -= b[to - 1] == ' ' ? 1 : 2;
+    }
+    int written = at;
+    boolean altered = false;
+    for (int i = from; i < to && written - at < BYTES_MAX; ) {
+      int blank = blankLength(b, i, to);
+      altered |= blank > 0;
+      out[written++] = blank > 0 ? (byte) '_' : b[i];
+      i += Math.max(blank, 1);
+    }
+    if (altered && !warned && written - at < BYTES_MAX) {
+      warned = true;
+      context
+          .sink()
+          .warn(
+              "ids cannot contain spaces: %s '%s' is stored as '%s'%s"
+                  .formatted(
+                      isStation ? "station" : "network",
+                      new String(b, from, to - from, StandardCharsets.UTF_8),
+                      new String(out, at, written - at, StandardCharsets.UTF_8),
+                      indexes.length == 0 ? "" : ", and others likewise"));
+    }
+    return written;
+  }
+
+  /** Bytes of a space or a no-break space at a position; 0 for anything else. */
+  private static int blankLength(byte[] b, int at, int to) {
+    if (at >= to) {
+      return 0;
+    }
+    if (b[at] == ' ') {
+      return 1;
+    }
+    return b[at] == (byte) 0xC2 && at + 1 < to && b[at + 1] == (byte) 0xA0 ? 2 : 0;
+  }
+}

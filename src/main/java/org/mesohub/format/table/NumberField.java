@@ -1,0 +1,262 @@
+package org.mesohub.format.table;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ReadOption;
+import org.mesohub.format.heading.ColumnNames;
+import org.mesohub.format.heading.UnitNames;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.read.Sentinels;
+import org.mesohub.format.text.CsvFields;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.ValueRange;
+import org.mesohub.observation.VariableDictionary;
+
+/**
+ * A column of numbers. An empty cell is absent. Declared codes, words such as NaN, and impossible
+ * values that look like codes are missing. Other impossible values are stored with a warning.
+ */
+public final class NumberField implements Field {
+  private static final Pattern WITH_UNIT = Pattern.compile("(.*[0-9]) ?([^0-9 ].{0,15})");
+  private static final Pattern WRAPPED = Pattern.compile("=\"(.*)\"|'(.*)");
+
+  /** A number that may be too large or too small for a decimal. */
+  private static final Pattern FLOAT =
+      Pattern.compile(
+          "[-+]?(?:[0-9]++(?:\\.[0-9]*+)?[eE][-+]?[0-9]++|(?=.{19})[0-9]++(?:\\.[0-9]*+)?)");
+
+  private static final int WORD_CHARS_MAX = 64;
+
+  private final TableContext context;
+  private final NumberSyntax numbers;
+  private final String heading;
+  private final int index;
+  private final Column column;
+  private final int slot;
+  private final Sentinels sentinels;
+  private final @Nullable ValueRange possible;
+  private MissingCodes ownCodes = new MissingCodes(List.of());
+  private MissingCodes tableCodes;
+  private @Nullable BigDecimal factor;
+  private boolean verbatim;
+  private boolean missingIsAbsent;
+
+  private final Tally codes = new Tally();
+  private final Tally impossible = new Tally();
+  private final Tally possibleCodes = new Tally();
+
+  /** How often something happened, and the first value to which it did. */
+  private static final class Tally {
+    long count;
+    String first = "";
+
+    void add(long unscaled, int state) {
+      if (count++ == 0) {
+        first = new Decimal(unscaled, state).toString();
+      }
+    }
+  }
+
+  /**
+   * @param index position in the rows; unused if the caller passes the cells to {@link #write}
+   */
+  public NumberField(TableContext context, String heading, int index, Column column) {
+    this.context = context;
+    this.numbers = context.numbers();
+    this.heading = heading.substring(0, Math.min(heading.length(), 2 * WORD_CHARS_MAX));
+    this.index = index;
+    this.column = column;
+    this.slot = context.cells.slot(column);
+    this.sentinels = Sentinels.of(column);
+    this.possible = VariableDictionary.range(column).orElse(null);
+    this.tableCodes = new MissingCodes(context.settings().missing());
+    context.sink().applied(ReadOption.DECIMAL);
+  }
+
+  /** The field of a table's column, whose sample shows the decimal mark. */
+  public static NumberField of(Table table, int index, Column column) {
+    table.context().numbers().observe(table.values(index));
+    return new NumberField(table.context(), table.name(index), index, column);
+  }
+
+  /** Sets the column's own missing codes, which replace the numbers among the table's. */
+  public NumberField missing(List<String> columnCodes) {
+    List<String> words = new ArrayList<>(context.settings().missing());
+    words.removeIf(CellKinds::isNumber);
+    ownCodes = new MissingCodes(columnCodes);
+    tableCodes = new MissingCodes(words);
+    return this;
+  }
+
+  /** Sets the column's own missing codes, in addition to the table's. */
+  public NumberField alsoMissing(List<String> columnCodes) {
+    ownCodes = new MissingCodes(columnCodes);
+    return this;
+  }
+
+  /** Multiplies each value, after the comparison with missing codes. */
+  public NumberField scale(BigDecimal by) {
+    factor = by;
+    return this;
+  }
+
+  /** For Mesohub's own CSV: only -9999 is a code, null is absent, and any value is possible. */
+  public NumberField verbatim() {
+    verbatim = true;
+    return this;
+  }
+
+  /** For tables that write NaN for every cell without a value. */
+  public NumberField missingAsAbsent() {
+    missingIsAbsent = true;
+    return this;
+  }
+
+  @Override
+  public void read(TableRow row, CellWriter out) {
+    CsvFields fields = row.fields();
+    int from = fields.start(index);
+    int to = fields.end(index);
+    if (from < to) {
+      int state = numbers.parsePlain(fields.bytes(), from, to);
+      if (state >= 0) {
+        store(numbers.unscaled, state, out);
+      } else {
+        write(fields.string(index), out);
+      }
+    }
+  }
+
+  /** Writes the value of a text. */
+  public void write(String cell, CellWriter out) {
+    String text = cell.replace('\u00A0', ' ').replace('\u202F', ' ').strip();
+    if (text.isEmpty() || (verbatim && TextField.isNull(text))) {
+      return;
+    }
+    if (ownCodes.hasWord(text)
+        || (tableCodes.hasWord(text) && !CellKinds.isNumber(text))
+        || CellKinds.isMissingWord(text)) {
+      if (!missingIsAbsent) {
+        out.missing(slot);
+      }
+      return;
+    }
+    if (column.kind() == ValueKind.FLOAT32 && FLOAT.matcher(text).matches()) {
+      float value = Float.parseFloat(text);
+      if (Float.isFinite(value)) {
+        out.float32(slot, value);
+        return;
+      }
+    }
+    int state = numbers.parse(text.length() > WORD_CHARS_MAX ? text : bare(text), possible);
+    if (state >= 0) {
+      store(numbers.unscaled, state, out);
+      return;
+    }
+    BigDecimal meant = text.length() > WORD_CHARS_MAX ? null : NumberWords.number(column, text);
+    if (meant != null) {
+      state = numbers.of(meant);
+      put(numbers.unscaled, state, out);
+    } else if (NumberWords.isNoDirection(column, text)) {
+      out.missing(slot);
+    } else {
+      out.reject(heading + " " + RejectReporter.quote(text) + " " + numbers.fault);
+    }
+  }
+
+  /** Without a spreadsheet's mark for text, and without the column's own unit. */
+  private String bare(String text) {
+    Matcher wrapped = WRAPPED.matcher(text);
+    if (wrapped.matches()) {
+      return wrapped.group(1) == null ? wrapped.group(2) : wrapped.group(1);
+    }
+    Matcher withUnit = WITH_UNIT.matcher(text);
+    boolean ownUnit =
+        withUnit.matches()
+            && UnitNames.code(withUnit.group(2), column.unit()).equals(Optional.of(column.unit()));
+    return ownUnit ? withUnit.group(1) : text;
+  }
+
+  /** Writes a number, unless it is a code for a missing value. */
+  public void store(long unscaled, int state, CellWriter out) {
+    double value = Decimal.toDouble(unscaled, state);
+    if (ownCodes.hasNumber(value)) {
+      out.missing(slot);
+    } else if (tableCodes.hasNumber(value)) {
+      if (factor == null && possible != null && possible.contains(value)) {
+        possibleCodes.add(unscaled, state);
+      }
+      out.missing(slot);
+    } else if (verbatim
+        ? Sentinels.isMesoWestMissing(unscaled, state)
+        : sentinels.isMissing(value)) {
+      out.missing(slot);
+    } else if (factor != null) {
+      storeScaled(unscaled, state, factor, out);
+    } else if (verbatim || possible == null || possible.contains(value)) {
+      put(unscaled, state, out);
+    } else {
+      storeImpossible(unscaled, state, unscaled, state, out);
+    }
+  }
+
+  private void storeScaled(long unscaled, int state, BigDecimal by, CellWriter out) {
+    BigDecimal raw = BigDecimal.valueOf(unscaled, CellState.scale(state));
+    int scaled = numbers.of(raw.multiply(by));
+    if (scaled < 0) {
+      out.reject(heading + " '" + raw.toPlainString() + "' " + numbers.fault);
+    } else if (possible == null || possible.contains(Decimal.toDouble(numbers.unscaled, scaled))) {
+      put(numbers.unscaled, scaled, out);
+    } else {
+      storeImpossible(unscaled, state, numbers.unscaled, scaled, out);
+    }
+  }
+
+  private void storeImpossible(
+      long written, int writtenState, long unscaled, int state, CellWriter out) {
+    if (MissingCodes.looksLikeCode(written, CellState.scale(writtenState))) {
+      codes.add(written, writtenState);
+      out.missing(slot);
+    } else {
+      impossible.add(unscaled, state);
+      put(unscaled, state, out);
+    }
+  }
+
+  private void put(long unscaled, int state, CellWriter out) {
+    if (column.kind() == ValueKind.DECIMAL) {
+      out.decimal(slot, unscaled, state);
+    } else {
+      out.float32(slot, Float.parseFloat(new Decimal(unscaled, state).toString()));
+    }
+  }
+
+  @Override
+  public void finish() {
+    warn(codes, "impossible, and taken for a missing-value code");
+    warn(
+        impossible,
+        "impossible for " + ColumnNames.describe(column) + ", and stored anyway: check the unit");
+    warn(
+        possibleCodes,
+        "possible, but declared missing for all columns: use 'missing COLUMN : CODE' in the mapping");
+  }
+
+  private void warn(Tally tally, String finding) {
+    if (tally.count > 0) {
+      String values =
+          tally.count == 1
+              ? tally.first + " is"
+              : tally.count + " values such as " + tally.first + " are";
+      context.sink().warn("column '%s': %s %s".formatted(heading, values, finding));
+    }
+  }
+}

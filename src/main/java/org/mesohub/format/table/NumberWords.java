@@ -1,0 +1,59 @@
+package org.mesohub.format.table;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+
+/** The words that stand for numbers in some columns: compass points, and a trace. */
+final class NumberWords {
+  /** A trace of precipitation in any unit, as IEM writes it. */
+  private static final BigDecimal TRACE = new BigDecimal("0.0001");
+
+  private static final List<String> POINTS =
+      List.of(
+          "N", "NNE", "NE", "ENE", "E", "ESE", "SE", "SSE", "S", "SSW", "SW", "WSW", "W", "WNW",
+          "NW", "NNW");
+
+  private static final BigDecimal POINT_DEGREES = new BigDecimal("22.5");
+  private static final Set<String> NO_DIRECTION = Set.of("VRB", "VAR", "VARIABLE", "CALM", "C");
+
+  private NumberWords() {}
+
+  /** The number that a word means in a column; null if none. */
+  static @Nullable BigDecimal number(Column column, String word) {
+    String upper = word.toUpperCase(Locale.ROOT);
+    if (isDirection(column)) {
+      int point =
+          POINTS.indexOf(upper.replaceAll("(?<=[NS])(?:ORTH|OUTH)|(?<=E)AST|(?<=W)EST|[- ]", ""));
+      // North is 360, because 0 means calm in most archives.
+      return point < 0
+          ? null
+          : POINT_DEGREES
+              .multiply(BigDecimal.valueOf(point == 0 ? 16 : point))
+              .stripTrailingZeros();
+    }
+    if (upper.equals("CALM") && column.variable().equals("wind_speed")) {
+      return BigDecimal.ZERO;
+    }
+    return (upper.equals("T") || upper.equals("TRACE")) && hasTraces(column) ? TRACE : null;
+  }
+
+  /** Whether a word says that the wind has no direction. */
+  static boolean isNoDirection(Column column, String word) {
+    return isDirection(column) && NO_DIRECTION.contains(word.toUpperCase(Locale.ROOT));
+  }
+
+  private static boolean isDirection(Column column) {
+    return column.variable().endsWith("from_direction");
+  }
+
+  private static boolean hasTraces(Column column) {
+    String variable = column.variable();
+    return variable.contains("precipitation")
+        || variable.contains("snow")
+        || variable.contains("ice_accretion");
+  }
+}

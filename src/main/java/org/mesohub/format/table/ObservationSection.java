@@ -1,0 +1,173 @@
+package org.mesohub.format.table;
+
+import java.time.zone.ZoneOffsetTransition;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.read.BatchFiller;
+import org.mesohub.observation.Timestamps;
+
+/**
+ * Executes a {@link TablePlan}. A row is rejected if its shape, time or station is unreadable, or
+ * if it has unreadable cells and no value; otherwise an unreadable cell costs only itself.
+ */
+final class ObservationSection implements TableSection {
+  /** Rows of a long table that are joined into one observation. */
+  private static final int GROUP_ROWS_MAX = 256;
+
+  private final TablePlan plan;
+  private final TableContext context;
+  private final BatchFiller filler;
+  private final CellWriter cells;
+  private final RepeatedHours repeated;
+  private final int width;
+  private final int paddedWidth;
+  private final byte[] key = new byte[2 * KeyField.BYTES_MAX];
+  private final List<TableRow> group = new ArrayList<>();
+  private String groupKey = "";
+  private long groupMicros;
+  private long skipped;
+
+  ObservationSection(TablePlan plan) {
+    this.plan = plan;
+    this.context = plan.table.context();
+    this.filler = context.filler;
+    this.cells = context.cells;
+    this.repeated = new RepeatedHours(context, this::write);
+    this.width = plan.table.width();
+    this.paddedWidth = plan.table.paddedWidth();
+  }
+
+  @Override
+  public String format() {
+    return plan.format;
+  }
+
+  @Override
+  public Table table() {
+    return plan.table;
+  }
+
+  @Override
+  public @Nullable String read(TableRow row) {
+    if (plan.filter != null && !plan.filter.test(row)) {
+      skipped++;
+      return null;
+    }
+    if (row.hasStrayQuote && !plan.allowsStrayQuotes) {
+      return "a double quote is not closed or stands inside a field";
+    }
+    if (row.count() < plan.widthMin || !row.isEmptyFrom(paddedWidth)) {
+      return "row has " + row.count() + " fields, expected " + width;
+    }
+    long micros = plan.time.read(row);
+    if (micros != Timestamps.INVALID) {
+      if (!row.isEmptyFrom(width)) {
+        context.rejectCell(row, "a cell after the last column has no heading");
+      }
+      repeated.observe(micros);
+      write(row, micros);
+      return null;
+    }
+    ZoneOffsetTransition overlap = plan.time.zone.overlap;
+    if (overlap == null) {
+      return plan.time.error;
+    }
+    String series = stationOf(row) + " " + row.cell(plan.variableIndex);
+    repeated.hold(series, overlap, row, plan.time.shownMicros(), plan.time.error);
+    return null;
+  }
+
+  private String stationOf(TableRow row) {
+    return plan.network.id(row) + " " + plan.series.get(0).station().id(row);
+  }
+
+  private void write(TableRow row, long micros) {
+    if (plan.variableIndex >= 0) {
+      addToGroup(row, micros);
+      return;
+    }
+    for (int i = 0; i < plan.series.size(); i++) {
+      TablePlan.Series series = plan.series.get(i);
+      if (hasCells(series, row)) {
+        cells.startRow();
+        readFields(series, row);
+        if (cells.values == 0 && !cells.rejected.isEmpty()) {
+          context.reject(row, cells.rejected.get(0));
+        } else if (endRow(series, row, micros)) {
+          for (int cell = 0; cell < cells.rejected.size(); cell++) {
+            context.rejectCell(row, cells.rejected.get(cell));
+          }
+        }
+      }
+    }
+  }
+
+  private static boolean hasCells(TablePlan.Series series, TableRow row) {
+    return series.indexes().isEmpty()
+        || series.indexes().stream().anyMatch(index -> !row.fields().isEmpty(index));
+  }
+
+  private void readFields(TablePlan.Series series, TableRow row) {
+    List<Field> fields = series.fields();
+    for (int i = 0; i < fields.size(); i++) {
+      fields.get(i).read(row, cells);
+    }
+  }
+
+  private boolean endRow(TablePlan.Series series, TableRow row, long micros) {
+    int stationEnd = series.station().write(row, key, 0);
+    int networkEnd = plan.network.write(row, key, stationEnd);
+    int station = filler.stations.intern(key, 0, stationEnd, stationEnd, networkEnd);
+    if (station < 0) {
+      context.reject(row, filler.stations.error());
+      return false;
+    }
+    filler.endRow(station, micros);
+    return true;
+  }
+
+  private void addToGroup(TableRow row, long micros) {
+    String station = stationOf(row);
+    if (micros != groupMicros || !station.equals(groupKey) || group.size() == GROUP_ROWS_MAX) {
+      writeGroup();
+    }
+    groupKey = station;
+    groupMicros = micros;
+    group.add(row.copy());
+  }
+
+  /** Each row of a long table is one value, so an unreadable value rejects its row. */
+  private void writeGroup() {
+    if (group.isEmpty()) {
+      return;
+    }
+    TablePlan.Series series = plan.series.get(0);
+    cells.startRow();
+    TableRow readable = null;
+    for (TableRow row : group) {
+      readFields(series, row);
+      if (cells.rejected.isEmpty()) {
+        readable = row;
+      } else {
+        context.reject(row, cells.rejected.get(0));
+        cells.rejected.clear();
+      }
+    }
+    if (readable != null) {
+      endRow(series, readable, groupMicros);
+    }
+    group.clear();
+  }
+
+  @Override
+  public void finish() {
+    repeated.finish();
+    writeGroup();
+    plan.time.finish();
+    plan.series.forEach(series -> series.fields().forEach(Field::finish));
+    if (skipped > 0) {
+      context.sink().note(skipped + " rows of other kinds were skipped");
+    }
+  }
+}

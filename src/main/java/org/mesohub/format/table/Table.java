@@ -1,0 +1,205 @@
+package org.mesohub.format.table;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.heading.Heading;
+import org.mesohub.format.heading.UnitNames;
+
+/** A sample seen under one heading: the names and units of its columns, and its first rows. */
+public final class Table {
+  /** Rows whose cells decide the kind and the decimal mark of a column. */
+  private static final int VALUES_MAX = 500;
+
+  private static final Set<String> UNIT_WORDS = Set.of("utc", "text", "code");
+
+  private final TableSample sample;
+  private final int headingRow;
+  private final int firstRow;
+  private final List<String> names;
+  private final List<String> units;
+  private @Nullable List<Heading> headings;
+  private @Nullable List<TableRow> rows;
+
+  Table(TableSample sample, int headingRow, int firstRow) {
+    this(sample, headingRow, firstRow, names(sample, headingRow, firstRow), List.of());
+  }
+
+  private Table(
+      TableSample sample, int headingRow, int firstRow, List<String> names, List<String> units) {
+    this.sample = sample;
+    this.headingRow = headingRow;
+    this.firstRow = Math.min(firstRow, sample.rows().size());
+    this.names = names;
+    this.units = units;
+  }
+
+  private static List<String> names(TableSample sample, int headingRow, int firstRow) {
+    if (headingRow < 0) {
+      int width = sample.rows().get(firstRow).count();
+      return IntStream.rangeClosed(1, width).mapToObj(number -> "$" + number).toList();
+    }
+    List<String> names = new ArrayList<>(sample.rows().get(headingRow).cells());
+    if (sample.separator() == ' ' && names.get(0).equals("#")) {
+      names.remove(0);
+    }
+    while (!names.isEmpty() && names.get(names.size() - 1).isEmpty()) {
+      names.remove(names.size() - 1);
+    }
+    return names;
+  }
+
+  public TableSample sample() {
+    return sample;
+  }
+
+  public TableContext context() {
+    return sample.context();
+  }
+
+  public boolean hasHeading() {
+    return headingRow >= 0;
+  }
+
+  /** The records above the heading. */
+  public List<TableRow> preamble() {
+    return sample.rows().subList(0, headingRow < 0 ? firstRow : headingRow);
+  }
+
+  /** Position in the sample of the first row of data. */
+  public int firstRow() {
+    return firstRow;
+  }
+
+  /** The record where the rows begin so far; null at the end of the sample. */
+  public @Nullable TableRow next() {
+    return firstRow < sample.rows().size() ? sample.rows().get(firstRow) : null;
+  }
+
+  /** The same table with one more record in its header. */
+  public Table skipRow() {
+    return new Table(sample, headingRow, firstRow + 1, names, units);
+  }
+
+  /** The same table with the next record as its row of units. */
+  public Table takeUnitRow() {
+    TableRow next = next();
+    return next == null ? this : new Table(sample, headingRow, firstRow + 1, names, next.cells());
+  }
+
+  /** {@link #takeUnitRow} if the next record has units and no values. */
+  public Table withUnitRowIfAny() {
+    TableRow next = next();
+    if (next == null || headingRow < 0) {
+      return this;
+    }
+    List<String> cells = next.cells();
+    boolean isUnits =
+        cells.stream().noneMatch(cell -> !cell.equals("1") && CellKinds.isValue(cell))
+            && cells.stream().anyMatch(Table::isUnit);
+    return isUnits ? takeUnitRow() : this;
+  }
+
+  private static boolean isUnit(String cell) {
+    return UNIT_WORDS.contains(cell.toLowerCase(Locale.ROOT))
+        || (!cell.equals("1") && UnitNames.code(Heading.of("unit", cell).unit()).isPresent());
+  }
+
+  /** The same table with given names, for a format that defines its columns. */
+  public Table withNames(List<String> defined) {
+    return new Table(sample, headingRow, firstRow, defined, units);
+  }
+
+  public int width() {
+    return names.size();
+  }
+
+  /** The fields of the heading, including empty ones at its end. */
+  public int paddedWidth() {
+    int fields = headingRow < 0 ? 0 : sample.rows().get(headingRow).count();
+    return sample.separator() == ' ' ? width() : Math.max(width(), fields);
+  }
+
+  public List<String> names() {
+    return names;
+  }
+
+  public String name(int index) {
+    return names.get(index);
+  }
+
+  /** A column's cell in the row of units; empty for none. */
+  public String unit(int index) {
+    return index < units.size() ? units.get(index) : "";
+  }
+
+  public List<Heading> headings() {
+    List<Heading> known = headings;
+    if (known == null) {
+      known =
+          IntStream.range(0, width()).mapToObj(i -> Heading.of(uncommented(i), unit(i))).toList();
+      headings = known;
+    }
+    return known;
+  }
+
+  public Heading heading(int index) {
+    return headings().get(index);
+  }
+
+  private String uncommented(int index) {
+    return index == 0 && name(0).startsWith("#") ? name(0).substring(1) : name(index);
+  }
+
+  /** Position of a column by its name, exact or else in any case; -1 if there is none. */
+  public int indexOf(String name) {
+    int exact = names.indexOf(name);
+    for (int i = 0; exact < 0 && i < width(); i++) {
+      if (uncommented(i).strip().equalsIgnoreCase(name) || name(i).equalsIgnoreCase(name)) {
+        return i;
+      }
+    }
+    return exact;
+  }
+
+  /** Position of the column with the earliest of these {@link Heading#key}s; -1 for none. */
+  public int indexOfKey(List<String> keys) {
+    List<String> own = headings().stream().map(Heading::key).toList();
+    return keys.stream().mapToInt(own::indexOf).filter(i -> i >= 0).findFirst().orElse(-1);
+  }
+
+  public boolean hasAll(String... wanted) {
+    return List.of(wanted).stream().allMatch(name -> indexOf(name) >= 0);
+  }
+
+  /** The sampled rows of full width, up to the next heading. */
+  public List<TableRow> rows() {
+    List<TableRow> known = rows;
+    if (known == null) {
+      known = new ArrayList<>();
+      for (TableRow row : sample.rows().subList(firstRow, sample.rows().size())) {
+        if (DelimitedReader.beginsTable(row, headingText())) {
+          break;
+        }
+        if (row.count() >= width() && row.isEmptyFrom(paddedWidth())) {
+          known.add(row);
+        }
+      }
+      rows = known;
+    }
+    return known;
+  }
+
+  /** A cell that only this table's heading has; empty without a heading. */
+  String headingText() {
+    return headingRow < 0 ? "" : sample.rows().get(headingRow).firstCell();
+  }
+
+  /** The first cells of a column. */
+  public List<String> values(int index) {
+    return rows().stream().limit(VALUES_MAX).map(row -> row.cell(index)).toList();
+  }
+}

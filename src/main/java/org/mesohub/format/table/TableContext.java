@@ -1,0 +1,75 @@
+package org.mesohub.format.table;
+
+import java.time.LocalDate;
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.time.DateOrder;
+import org.mesohub.observation.Day;
+
+/** The state of one input that all its tables share. */
+public final class TableContext {
+  private final ReaderOptions options;
+  private final TableSettings settings;
+  private final RowSink sink;
+  private final RejectReporter rejects;
+  private final NumberSyntax numbers;
+  final BatchFiller filler;
+  final CellWriter cells;
+
+  /** The order of dates that an earlier table of this input has settled. */
+  @Nullable DateOrder dateOrder;
+
+  /** The zone that a comment of this input has declared for its tables. */
+  public @Nullable ZoneId declaredZone;
+
+  public TableContext(ReaderOptions options, TableSettings settings, RowSink sink) {
+    this.options = options;
+    this.settings = settings;
+    this.sink = sink;
+    this.rejects = new RejectReporter(sink);
+    this.numbers = new NumberSyntax(settings.decimal());
+    this.filler = new BatchFiller(options, sink);
+    this.cells = new CellWriter(filler);
+  }
+
+  public ReaderOptions options() {
+    return options;
+  }
+
+  public TableSettings settings() {
+    return settings;
+  }
+
+  public RowSink sink() {
+    return sink;
+  }
+
+  public CellWriter cells() {
+    return cells;
+  }
+
+  public NumberSyntax numbers() {
+    return numbers;
+  }
+
+  /** The latest year that two digits may stand for: the year after the input arrived. */
+  public int yearMax() {
+    return LocalDate.ofEpochDay(Day.epochDayOf(options.hints().arrivalMicros())).getYear() + 1;
+  }
+
+  void reject(TableRow row, String reason) {
+    rejects.add(row.line, reason, row.raw, row.rawFrom, row.rawTo - row.rawFrom);
+  }
+
+  public void rejectCell(TableRow row, String reason) {
+    rejects.addCell(row.line, reason, row.raw, row.rawFrom, row.rawTo - row.rawFrom);
+  }
+
+  void rejectLongLine(long line, byte[] b, int off, int len) {
+    rejects.tooLong(line, b, off, len);
+  }
+}

@@ -1,0 +1,138 @@
+package org.mesohub.format.table;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.heading.ColumnNames;
+import org.mesohub.format.heading.Heading;
+import org.mesohub.format.heading.HeadingVocabulary;
+import org.mesohub.format.heading.KeyHeadings;
+
+/** The first records of a table, from which a layout makes its plan. */
+public final class TableSample {
+  /** Records that may precede the heading. */
+  private static final int TITLE_ROWS_MAX = 100;
+
+  private static final int CELLS_SCORED_MAX = 64;
+
+  /** Thrown by {@link #requireLonger}; the reader then plans again with more rows. */
+  static final class TooShort extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    TooShort() {
+      super(null, null, false, false);
+    }
+  }
+
+  private final TableContext context;
+  private final List<TableRow> rows;
+  private final char separator;
+  private final boolean mayGrow;
+
+  TableSample(TableContext context, List<TableRow> rows, char separator, boolean mayGrow) {
+    this.context = context;
+    this.rows = rows;
+    this.separator = separator;
+    this.mayGrow = mayGrow;
+  }
+
+  public TableContext context() {
+    return context;
+  }
+
+  /** Never empty. */
+  public List<TableRow> rows() {
+    return rows;
+  }
+
+  public char separator() {
+    return separator;
+  }
+
+  /** Abandons planning if more rows can be sampled; returns if not. */
+  public void requireLonger() {
+    if (mayGrow) {
+      throw new TooShort();
+    }
+  }
+
+  /** The table under the first record that is the wanted heading; null if there is none. */
+  public @Nullable Table find(Predicate<Table> isWanted) {
+    for (int i = 0; i < Math.min(rows.size(), TITLE_ROWS_MAX); i++) {
+      Table table = under(i);
+      if (isWanted.test(table)) {
+        return table;
+      }
+    }
+    return null;
+  }
+
+  /** The table whose heading is a record. */
+  public Table under(int heading) {
+    return new Table(this, heading, heading + 1);
+  }
+
+  /** The table without a heading, from a record on. Its columns are named $1, $2 and so on. */
+  public Table withoutHeading(int firstRow) {
+    return new Table(this, -1, firstRow);
+  }
+
+  /**
+   * The table under the record that looks most like a heading: no values, and the most known names.
+   * Null if there is none.
+   */
+  public @Nullable Table likeliest() {
+    int best = -1;
+    int bestScore = 0;
+    for (int i = 0; i < Math.min(rows.size(), TITLE_ROWS_MAX); i++) {
+      TableRow row = rows.get(i);
+      if (mayBeHeading(row)) {
+        int score = score(row);
+        if (score > bestScore) {
+          best = i;
+          bestScore = score;
+        }
+      } else if (best >= 0 && isRowOf(rows.get(best), row) && isHeading(rows.get(best))) {
+        break;
+      }
+    }
+    return best < 0 ? null : under(best);
+  }
+
+  private static boolean isRowOf(TableRow heading, TableRow row) {
+    return row.count() == heading.count() && !row.isComment();
+  }
+
+  private static int score(TableRow row) {
+    int score = 0;
+    for (int i = 0; i < Math.min(row.count(), CELLS_SCORED_MAX); i++) {
+      if (!row.cell(i).isEmpty()) {
+        score += isKnown(Heading.of(row.cell(i))) ? 4 : 1;
+      }
+    }
+    return score;
+  }
+
+  private static boolean isKnown(Heading heading) {
+    return KeyHeadings.isOnlyTime(heading)
+        || KeyHeadings.STATION.contains(heading.key())
+        || ColumnNames.code(heading.name()).isPresent()
+        || ColumnNames.dictionary(heading).isPresent()
+        || HeadingVocabulary.column(heading).isPresent();
+  }
+
+  private static boolean mayBeHeading(TableRow row) {
+    List<String> cells = row.cells().stream().filter(cell -> !cell.isEmpty()).toList();
+    return cells.size() >= 2 && cells.stream().noneMatch(CellKinds::isValue);
+  }
+
+  /** Whether a record is a heading beyond doubt: it has no values, and names a time or station. */
+  static boolean isHeading(TableRow row) {
+    return mayBeHeading(row)
+        && row.cells().stream()
+            .map(Heading::of)
+            .anyMatch(
+                heading ->
+                    KeyHeadings.isOnlyTime(heading) || KeyHeadings.STATION.contains(heading.key()));
+  }
+}

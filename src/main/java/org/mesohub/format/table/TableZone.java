@@ -1,0 +1,151 @@
+package org.mesohub.format.table;
+
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.zone.ZoneOffsetTransition;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.ReadOption;
+import org.mesohub.format.read.LocalTimeResolver;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.time.ClockTime;
+import org.mesohub.format.time.ZoneNames;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Timestamps;
+
+/**
+ * Converts a table's timestamps to instants: by their own offset, else by the zone that the header
+ * states, else by the sender's. A zone of the sender that contradicts the table is an error.
+ */
+final class TableZone {
+  static final String NO_ZONE =
+      "the table's timestamps have no time zone; nothing was stored: pass --zone UTC, -07:00 or"
+          + " America/Denver, or add 'zone : UTC' to the mapping";
+
+  private static final long SECOND = 1_000_000L;
+
+  private final TableContext context;
+  private final @Nullable ZoneId given;
+  private final @Nullable ZoneId stated;
+  private @Nullable ZoneId zone;
+  private @Nullable LocalTimeResolver resolver;
+  private boolean assumed;
+  private boolean sawLocal;
+  private boolean agreed;
+  private @Nullable ZoneOffset contradicting;
+
+  /** Why the last time was invalid. */
+  String error = "";
+
+  /** The change of clocks that showed the last time twice; null if it was invalid otherwise. */
+  @Nullable ZoneOffsetTransition overlap;
+
+  /**
+   * @param stated the zone that the header states
+   */
+  TableZone(TableContext context, @Nullable ZoneId stated) {
+    this.context = context;
+    this.given = context.settings().zone();
+    this.stated = stated;
+    if (given != null && stated != null && !isSame(given, stated)) {
+      throw new FormatException(
+          "the zone %s was given, but the table's header states %s; nothing was stored: put it without --zone"
+              .formatted(name(given), name(stated)),
+          0);
+    }
+    use(stated == null ? given : stated);
+  }
+
+  private static boolean isSame(ZoneId a, ZoneId b) {
+    return a.normalized().equals(b.normalized()) || a.getRules().equals(b.getRules());
+  }
+
+  private static String name(ZoneId zone) {
+    return zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
+  }
+
+  private void use(@Nullable ZoneId local) {
+    zone = local;
+    resolver = local == null ? null : new LocalTimeResolver(local);
+  }
+
+  /** Reads local times as UTC, with a warning, if nobody states their zone. */
+  void assumeUtc() {
+    if (zone == null) {
+      assumed = true;
+      use(ZoneOffset.UTC);
+    }
+  }
+
+  boolean isKnown() {
+    return zone != null;
+  }
+
+  /** The instant of a time whose text is given for messages; else {@link Timestamps#INVALID}. */
+  long toUtc(ClockTime time, byte[] b, int from, int to) {
+    overlap = null;
+    if (time.offsetSeconds == ClockTime.NO_OFFSET || time.offsetSeconds == ZoneNames.AMBIGUOUS) {
+      return ofLocal(time, b, from, to);
+    }
+    long micros = time.shownMicros - time.offsetSeconds * SECOND;
+    if (!TimeRange.ALL.contains(micros)) {
+      return outOfRange(b, from, to);
+    }
+    if (given != null && !agreed) {
+      ZoneOffset offset = ZoneOffset.ofTotalSeconds(time.offsetSeconds);
+      agreed = given.getRules().getOffset(Instant.ofEpochSecond(micros / SECOND)).equals(offset);
+      contradicting = offset;
+    }
+    return micros;
+  }
+
+  private long ofLocal(ClockTime time, byte[] b, int from, int to) {
+    if (!TimeRange.ALL.contains(time.shownMicros)) {
+      return outOfRange(b, from, to);
+    }
+    if (resolver == null
+        || zone == null
+        || (assumed && time.offsetSeconds == ZoneNames.AMBIGUOUS)) {
+      throw new FormatException(NO_ZONE, 0);
+    }
+    sawLocal = true;
+    long micros = resolver.toUtc(time.shownMicros, b, from, to);
+    if (micros == Timestamps.INVALID) {
+      error = resolver.error;
+      ZoneOffsetTransition change =
+          zone.getRules()
+              .getTransition(
+                  LocalDateTime.ofEpochSecond(
+                      Math.floorDiv(time.shownMicros, SECOND), 0, ZoneOffset.UTC));
+      overlap = change != null && change.isOverlap() ? change : null;
+    }
+    return micros;
+  }
+
+  private long outOfRange(byte[] b, int from, int to) {
+    error = "time " + RejectReporter.quote(b, from, to) + " is not within 1800 to 2199";
+    return Timestamps.INVALID;
+  }
+
+  void finish() {
+    if (assumed && sawLocal) {
+      context
+          .sink()
+          .warn("times without an offset were read as UTC; pass --zone if they are local");
+    }
+    if (given == null) {
+      return;
+    }
+    if (sawLocal || agreed || stated != null) {
+      context.sink().applied(ReadOption.ZONE);
+    } else if (contradicting != null) {
+      context
+          .sink()
+          .warn(
+              "the zone %s was not used: the timestamps have their own offset, such as %s"
+                  .formatted(name(given), contradicting.getId()));
+    }
+  }
+}

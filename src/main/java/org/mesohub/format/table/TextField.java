@@ -1,0 +1,63 @@
+package org.mesohub.format.table;
+
+import java.util.Set;
+import org.mesohub.observation.Column;
+
+/** A column of text. An empty cell is absent. */
+public final class TextField implements Field {
+  private static final Set<String> NULLS = Set.of("None", "NULL", "null");
+
+  private static final Set<String> MISSING =
+      Set.of("M", "NAN", "NaN", "nan", "NA", "N/A", "#N/A", "-", "--", "/");
+
+  private final String heading;
+  private final int index;
+  private final int slot;
+  private final MissingCodes codes;
+  private boolean verbatim;
+
+  /**
+   * @param index position in the rows; unused if the caller passes the cells to {@link #write}
+   */
+  public TextField(TableContext context, String heading, int index, Column column) {
+    this.heading = heading;
+    this.index = index;
+    this.slot = context.cells.slot(column);
+    this.codes = new MissingCodes(context.settings().missing());
+  }
+
+  public static TextField of(Table table, int index, Column column) {
+    return new TextField(table.context(), table.name(index), index, column);
+  }
+
+  /** Whether a text is a database's or Python's word for no value. */
+  static boolean isNull(String text) {
+    return NULLS.contains(text);
+  }
+
+  /** For Mesohub's own CSV: no word means missing, and null is absent. */
+  public TextField verbatim() {
+    verbatim = true;
+    return this;
+  }
+
+  @Override
+  public void read(TableRow row, CellWriter out) {
+    if (!row.fields().isEmpty(index)) {
+      write(row.fields().string(index), out);
+    }
+  }
+
+  /** Writes a text that is not empty. */
+  public void write(String text, CellWriter out) {
+    if (verbatim) {
+      if (!isNull(text)) {
+        out.text(slot, heading, text);
+      }
+    } else if (isNull(text) || MISSING.contains(text) || codes.hasWord(text)) {
+      out.missing(slot);
+    } else {
+      out.text(slot, heading, text.replace("\r\n", "\n"));
+    }
+  }
+}

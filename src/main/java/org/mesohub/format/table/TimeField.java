@@ -1,0 +1,232 @@
+package org.mesohub.format.table;
+
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.ReadOption;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.text.CsvFields;
+import org.mesohub.format.time.ClockTime;
+import org.mesohub.format.time.CommonTimeSyntax;
+import org.mesohub.format.time.DateOrder;
+import org.mesohub.format.time.PatternTimeSyntax;
+import org.mesohub.format.time.TimeSample;
+import org.mesohub.format.time.TimeSyntax;
+import org.mesohub.observation.Timestamps;
+
+/** The time of each row, from one column or from several that are joined by spaces. */
+public final class TimeField {
+  private final Table table;
+  private final TableContext context;
+  private final int[] indexes;
+  private final TimeJoiner joiner;
+  private final ClockTime parsed = new ClockTime();
+  private final TimeSyntax syntax;
+  private final boolean hasLocalTimes;
+  private boolean sawShortYear;
+  private String formatQuestion = "";
+  private String orderNote = "";
+  final TableZone zone;
+
+  /** Why the last time was invalid. */
+  String error = "";
+
+  /**
+   * What a layout knows about its times.
+   *
+   * @param format pattern or keyword, unless the sender gives one; empty to detect the syntax
+   * @param zone the zone that the header or the format states; null for none
+   * @param order the usual order of this format's dates, where they show no other
+   * @param american whether zone abbreviations are North American
+   */
+  public record Known(
+      String format, @Nullable ZoneId zone, @Nullable DateOrder order, boolean american) {
+    public static final Known NOTHING = new Known("", null, null, false);
+
+    public static Known zone(@Nullable ZoneId zone) {
+      return new Known("", zone, null, false);
+    }
+
+    public Known withFormat(String pattern) {
+      return new Known(pattern, zone, order, american);
+    }
+  }
+
+  public TimeField(Table table, Known known, int... indexes) {
+    this.table = table;
+    this.context = table.context();
+    this.indexes = indexes;
+    this.zone = new TableZone(context, known.zone);
+    String given = context.settings().timeFormat();
+    String format = given.isEmpty() ? known.format : given;
+    this.joiner = new TimeJoiner(table, indexes, format.isEmpty());
+    List<String> texts = table.rows().stream().map(joiner::text).toList();
+    context.sink().applied(ReadOption.TIME_FORMAT);
+    if (format.isEmpty()) {
+      ZoneId local = context.settings().zone();
+      boolean american =
+          known.american || (local != null && local.getId().matches("(America|US)/.*"));
+      var sample = new TimeSample(texts, context.yearMax(), american);
+      TimeSyntax counted = sample.counted();
+      syntax =
+          counted == null
+              ? new CommonTimeSyntax(order(sample, known.order), context.yearMax(), american)
+              : counted;
+      hasLocalTimes = sample.hasLocalTimes() || sample.looksLikeExcel();
+    } else {
+      syntax = PatternTimeSyntax.of(format, context.yearMax());
+      hasLocalTimes = texts.stream().limit(1).anyMatch(this::isLocal);
+    }
+  }
+
+  private boolean isLocal(String text) {
+    return parse(text) && parsed.offsetSeconds == ClockTime.NO_OFFSET;
+  }
+
+  private boolean parse(String text) {
+    byte[] b = text.getBytes(StandardCharsets.UTF_8);
+    return b.length > 0 && syntax.parse(b, 0, b.length, parsed);
+  }
+
+  private @Nullable DateOrder order(TimeSample sample, @Nullable DateOrder usual) {
+    if (sample.looksLikeExcel()) {
+      formatQuestion =
+          "the times are plain numbers; if they are a spreadsheet's date numbers, pass"
+              + " --time-format excel (timeFormat in a mapping)";
+    }
+    if (!sample.needsOrder()) {
+      return null;
+    }
+    Set<DateOrder> orders = sample.orders();
+    DateOrder known = context.dateOrder == null ? usual : context.dateOrder;
+    if (orders.size() == 1) {
+      DateOrder only = orders.iterator().next();
+      context.dateOrder = only;
+      orderNote =
+          "dates such as '%s' are read as %s".formatted(sample.example(), only.description());
+      return only;
+    }
+    if (known != null && orders.contains(known)) {
+      return known;
+    }
+    if (!orders.isEmpty()) {
+      table.sample().requireLonger();
+      if (!sample.ordersDiffer()) {
+        return orders.iterator().next();
+      }
+    }
+    formatQuestion = orderQuestion(sample, orders);
+    return null;
+  }
+
+  private static String orderQuestion(TimeSample sample, Set<DateOrder> orders) {
+    String choices =
+        sample.patterns().entrySet().stream()
+            .filter(choice -> orders.isEmpty() || orders.contains(choice.getKey()))
+            .map(Map.Entry::getValue)
+            .map(pattern -> "--time-format " + pattern)
+            .collect(Collectors.joining(" or "));
+    return (orders.isEmpty()
+                ? "the dates, such as '%s', do not all have day and month in the same order"
+                : "the date '%s' is ambiguous, and no other row shows the order of day and month")
+            .formatted(sample.example())
+        + ": pass "
+        + choices
+        + " (timeFormat in a mapping)";
+  }
+
+  /** Reads local times as UTC, with a warning, if nobody states their zone. */
+  public TimeField orUtc() {
+    zone.assumeUtc();
+    return this;
+  }
+
+  /** Whether the sample has local times whose zone is unknown. */
+  public boolean needsZone() {
+    return hasLocalTimes && !zone.isKnown();
+  }
+
+  /** What the sender must say about the form of the times; empty if nothing. */
+  public String formatQuestion() {
+    return formatQuestion;
+  }
+
+  /** The text of a row's time. */
+  public String text(TableRow row) {
+    return joiner.text(row);
+  }
+
+  /** What the clock showed in the sampled rows, as if it were UTC; skips unreadable times. */
+  public long[] sampledClockTimes() {
+    requireAnswers();
+    return table.rows().stream()
+        .mapToLong(row -> parse(joiner.text(row)) ? parsed.shownMicros : Timestamps.INVALID)
+        .filter(micros -> micros != Timestamps.INVALID)
+        .toArray();
+  }
+
+  /** Throws {@link FormatException} if the times cannot be read without another option. */
+  void requireAnswers() {
+    if (!formatQuestion.isEmpty()) {
+      throw new FormatException(
+          formatQuestion + (needsZone() ? ", and --zone" : "") + "; nothing was stored", 0);
+    }
+    if (needsZone()) {
+      throw new FormatException(TableZone.NO_ZONE, 0);
+    }
+  }
+
+  /** The instant of a row, or {@link Timestamps#INVALID}. */
+  long read(TableRow row) {
+    if (indexes.length == 1) {
+      CsvFields fields = row.fields();
+      int from = fields.start(indexes[0]);
+      int to = fields.end(indexes[0]);
+      if (from < to && syntax.parse(fields.bytes(), from, to, parsed)) {
+        return toUtc(fields.bytes(), from, to);
+      }
+    }
+    byte[] b = joiner.text(row).getBytes(StandardCharsets.UTF_8);
+    if (b.length > 0 && syntax.parse(b, 0, b.length, parsed)) {
+      return toUtc(b, 0, b.length);
+    }
+    zone.overlap = null;
+    error = "time " + RejectReporter.quote(b, 0, b.length) + " is not " + syntax.expected();
+    return Timestamps.INVALID;
+  }
+
+  /** What the clock showed in the row read last. */
+  long shownMicros() {
+    return parsed.shownMicros;
+  }
+
+  private long toUtc(byte[] b, int from, int to) {
+    if (parsed.hasShortYear && !sawShortYear) {
+      sawShortYear = true;
+      context
+          .sink()
+          .warn(
+              "two-digit years are read as %d to %d: '%s' is %s"
+                  .formatted(
+                      context.yearMax() - 99,
+                      context.yearMax(),
+                      new String(b, from, to - from, StandardCharsets.UTF_8),
+                      Timestamps.formatPlain(parsed.shownMicros)));
+    }
+    long micros = zone.toUtc(parsed, b, from, to);
+    error = zone.error;
+    return micros;
+  }
+
+  void finish() {
+    if (!orderNote.isEmpty()) {
+      context.sink().note(orderNote);
+    }
+    zone.finish();
+  }
+}
