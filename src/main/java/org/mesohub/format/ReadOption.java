@@ -12,7 +12,7 @@ public enum ReadOption {
   NETWORK("--network", "its rows name their networks"),
   TIME_FORMAT("--time-format", "its format defines how times are written"),
   DECIMAL("--decimal", "its format defines how numbers are written"),
-  INTERVAL("--interval", "it is not a logger table with averages, extremes or totals");
+  INTERVAL("--table-interval", "it is not a logger table with averages, extremes or totals");
 
   private final String flag;
   private final String whyUnused;

@@ -84,6 +84,10 @@ public final class Collected implements RowSink {
     return rejects.stream().map(Reject::reason).toList();
   }
 
+  public List<String> cellReasons() {
+    return rejectedCells.stream().map(Reject::reason).toList();
+  }
+
   public int rowCount() {
     return batches.stream().mapToInt(ObservationBatch::rows).sum();
   }

@@ -52,7 +52,7 @@ final class PutOptionsGroup {
   String decimal = "";
 
   @Option(
-      names = "--interval",
+      names = "--table-interval",
       paramLabel = "DURATION",
       description =
           "Interval of a logger table's averages and totals, such as 10m (default: detected).")
@@ -117,7 +117,9 @@ final class PutOptionsGroup {
         .orElseThrow(
             () ->
                 CliException.usage(
-                    "--interval " + interval + ": expected a duration such as 30s, 10m, 1h or 1d"));
+                    "--table-interval "
+                        + interval
+                        + ": expected a duration such as 30s, 10m, 1h or 1d"));
   }
 
   /** Tells what of the mapping may be misspelled. */

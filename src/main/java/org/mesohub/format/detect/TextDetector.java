@@ -106,18 +106,15 @@ public final class TextDetector implements FormatReader {
     return true;
   }
 
-  /** Whether no LF follows a CR, and CRs are the majority: an LF is then inside a quoted cell. */
+  /** Whether the first line ends in CR and none in CRLF: any LF is then inside a quoted cell. */
   private boolean hasCrLineEnds() {
-    int returns = 0;
-    int feeds = 0;
-    for (int i = 0; i < headLen; i++) {
-      if (head[i] == 0 || (head[i] == '\n' && i > 0 && head[i - 1] == '\r' && i + 1 < headLen)) {
+    boolean sawCr = false;
+    for (int i = 0; i + 1 < headLen; i++) {
+      if (head[i] == 0 || (head[i] == '\n' && (!sawCr || head[i - 1] == '\r'))) {
         return false;
       }
-      returns +=
-          head[i] == '\r' && i + 1 < headLen && head[i + 1] != '\r' && head[i + 1] != '\n' ? 1 : 0;
-      feeds += head[i] == '\n' && i + 1 < headLen ? 1 : 0;
+      sawCr |= head[i] == '\r' && head[i + 1] != '\r' && head[i + 1] != '\n';
     }
-    return returns > feeds;
+    return sawCr;
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.mesohub.observation.Units;
 
 /**
  * The heading of a column, with what stands in brackets or in a row of units set apart.
@@ -38,15 +39,29 @@ public record Heading(String text, String name, String unit, List<String> words)
     if (tidy.length() > CHARS_MAX) {
       return new Heading(tidy, tidy, "", List.of());
     }
+    String ofRow = unitOfRow(unitRow);
     Matcher brackets = BRACKETS.matcher(tidy);
-    if (brackets.matches() && !brackets.group(1).isBlank() && unitRow.isBlank()) {
-      String unit = brackets.group(2) == null ? brackets.group(3) : brackets.group(2);
-      String name = brackets.group(1).strip();
-      return new Heading(tidy, name, unit.strip(), words(name));
+    if (brackets.matches() && !brackets.group(1).isBlank()) {
+      String unit = enclosed(brackets);
+      if (ofRow.isEmpty() || UnitNames.code(unit).isPresent()) {
+        String name = brackets.group(1).strip();
+        return new Heading(tidy, name, unit, words(name));
+      }
     }
-    Matcher enclosed = BRACKETS.matcher(unitRow.length() > CHARS_MAX ? "" : unitRow.strip());
-    boolean strip = enclosed.matches() && enclosed.group(1).isEmpty() && enclosed.group(2) != null;
-    return new Heading(tidy, tidy, (strip ? enclosed.group(2) : unitRow).strip(), words(tidy));
+    return new Heading(tidy, tidy, ofRow, words(tidy));
+  }
+
+  private static String enclosed(Matcher brackets) {
+    return (brackets.group(2) == null ? brackets.group(3) : brackets.group(2)).strip();
+  }
+
+  /** Without brackets around it; a dash means no unit. */
+  private static String unitOfRow(String cell) {
+    String text = cell.length() > CHARS_MAX ? "" : cell.strip();
+    Matcher brackets = BRACKETS.matcher(text);
+    boolean isEnclosed = brackets.matches() && brackets.group(1).isEmpty();
+    String unit = isEnclosed && Units.code(text).isEmpty() ? enclosed(brackets) : text;
+    return unit.equals("-") ? "" : unit;
   }
 
   private static List<String> words(String name) {

@@ -89,7 +89,8 @@ public final class HeadingVocabulary {
 
     Name(List<String> words) {
       var joined = new StringBuilder();
-      for (String word : words) {
+      for (int i = 0; i < words.size(); i++) {
+        String word = words.get(i);
         Matcher level = HEIGHT.matcher(word);
         Matcher period = PERIOD.matcher(word);
         if (level.matches()) {
@@ -97,12 +98,20 @@ public final class HeadingVocabulary {
           height = new BigDecimal(level.group(2)).movePointLeft(word.endsWith("cm") ? 2 : 0);
         } else if (period.matches()) {
           intervalSeconds = Integer.parseInt(period.group(1)) * (word.endsWith("min") ? 60 : 3600);
-        } else if (!NEUTRAL.contains(word)) {
+        } else if (!NEUTRAL.contains(word) && !introducesUnit(words, i)) {
           joined.append(word);
         }
         wordEnds.add(joined.length());
       }
       text = joined.toString();
+    }
+
+    /** The word in "Temperature in °C", not that in "inTemp" or "in Hg". */
+    private static boolean introducesUnit(List<String> words, int i) {
+      return words.get(i).equals("in")
+          && i > 0
+          && i + 1 < words.size()
+          && !words.get(i + 1).matches("hg|hr?|hour");
     }
 
     /** Takes the end of the name for a unit: {@code wind_ms}, {@code tempf}. */

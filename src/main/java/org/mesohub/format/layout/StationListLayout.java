@@ -14,6 +14,7 @@ import org.mesohub.format.layout.StationListSection.Text;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.observation.Column;
@@ -73,7 +74,14 @@ final class StationListLayout implements TableLayout {
     boolean namesStations =
         table.indexOfKey(List.of("network")) >= 0
             && table.indexOfKey(List.of("name", "timezone")) >= 0;
-    return positions >= 2 || namesStations ? table : null;
+    return positions >= 2 || namesStations ? withUnits(table) : null;
+  }
+
+  /** A station without a position has no values either, but it has an id. */
+  private static Table withUnits(Table table) {
+    TableRow next = table.next();
+    boolean hasId = next != null && next.cell(table.indexOfKey(IDS)).matches(".*[\\p{L}0-9].*");
+    return hasId ? table : table.withUnitRowIfAny();
   }
 
   @Override

@@ -153,7 +153,7 @@ public final class StationListSection implements TableSection {
         (isElevation ? "elevation" : column.variable()) + " " + RejectReporter.quote(cell);
     ValueRange possible = VariableDictionary.range(column).orElse(null);
     NumberSyntax numbers = context.numbers();
-    int state = numbers.parse(cell, possible);
+    int state = numbers.parse(cell, possible, column.unit());
     if (state < 0) {
       return name + " " + numbers.fault;
     }

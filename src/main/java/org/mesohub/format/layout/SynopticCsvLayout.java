@@ -85,11 +85,7 @@ final class SynopticCsvLayout implements TableLayout {
         boolean numbered = name.matches();
         Field field =
             numbered
-                ? field(
-                    table,
-                    i,
-                    table.name(i).substring(0, name.end(1)),
-                    Math.max(0, Integer.parseInt(name.group(2)) - 1))
+                ? field(table, i, name.group(1), Math.max(0, Integer.parseInt(name.group(2)) - 1))
                 : field(table, i, table.name(i), 0);
         (numbered && !name.group(3).isEmpty() ? fields : measured).add(field);
       }

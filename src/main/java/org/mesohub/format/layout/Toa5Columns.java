@@ -61,7 +61,7 @@ final class Toa5Columns {
     this.prefix = mayBeDaily ? name + "_" : "";
     if (lacksInterval) {
       sink.warn(
-          "neither the name of table '%s' nor its one record shows its interval, so its averages and totals %s; pass --interval"
+          "neither the name of table '%s' nor its one record shows its interval, so its averages and totals %s; pass --table-interval"
               .formatted(
                   name,
                   mayBeDaily

@@ -38,12 +38,20 @@ final class Toa5Layout implements TableLayout {
 
   @Override
   public @Nullable Table find(TableSample sample) {
-    return sample.find(
-        table -> {
-          List<TableRow> above = table.preamble();
-          return !above.isEmpty()
-              && above.get(above.size() - 1).firstCell().equalsIgnoreCase("TOA5");
-        });
+    return sample.find(table -> !logger(table).isEmpty() || hasTimeUnit(table));
+  }
+
+  /** The cells of the line that describes the logger; empty if somebody has removed it. */
+  private static List<String> logger(Table table) {
+    List<TableRow> above = table.preamble();
+    return above.isEmpty() || !above.get(above.size() - 1).firstCell().equalsIgnoreCase("TOA5")
+        ? List.of()
+        : above.get(above.size() - 1).cells().stream().dropWhile(String::isEmpty).toList();
+  }
+
+  private static boolean hasTimeUnit(Table table) {
+    TableRow units = table.next();
+    return units != null && units.cell(table.indexOf(TIME)).equals("TS");
   }
 
   @Override
@@ -65,10 +73,7 @@ final class Toa5Layout implements TableLayout {
               + " --zone=-07:00 or --zone=UTC; nothing was stored",
           0);
     }
-    List<String> logger =
-        table.preamble().get(table.preamble().size() - 1).cells().stream()
-            .dropWhile(String::isEmpty)
-            .toList();
+    List<String> logger = logger(table);
     KeyField station = station(table, logger);
     var columns = new Toa5Columns(table, processing, item(logger, TABLE), time.sampledClockTimes());
     return new TablePlan("toa5", table, time).rows(station, columns.fields(timeIndex)).open();
@@ -91,8 +96,7 @@ final class Toa5Layout implements TableLayout {
     RowSink sink = table.context().sink();
     String name = item(logger, STATION);
     if (name.isEmpty()) {
-      throw new FormatException(
-          "the first line of the TOA5 table names no station; pass --station", 0);
+      throw new FormatException("the TOA5 table names no station; pass --station", 0);
     }
     boolean isDefault =
         DEFAULT_NAME.matcher(name).matches() || name.equalsIgnoreCase(item(logger, MODEL));

@@ -3,13 +3,10 @@ package org.mesohub.format.table;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.heading.ColumnNames;
-import org.mesohub.format.heading.UnitNames;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.text.CsvFields;
@@ -25,8 +22,6 @@ import org.mesohub.observation.VariableDictionary;
  * values that look like codes are missing. Other impossible values are stored with a warning.
  */
 public final class NumberField implements Field {
-  private static final Pattern WITH_UNIT = Pattern.compile("(.*[0-9]) ?([^0-9 ].{0,15})");
-  private static final Pattern WRAPPED = Pattern.compile("=\"(.*)\"|'(.*)");
 
   /** A number that may be too large or too small for a decimal. */
   private static final Pattern FLOAT =
@@ -156,7 +151,7 @@ public final class NumberField implements Field {
         return;
       }
     }
-    int state = numbers.parse(text.length() > WORD_CHARS_MAX ? text : bare(text), possible);
+    int state = numbers.parse(text, possible, column.unit());
     if (state >= 0) {
       store(numbers.unscaled, state, out);
       return;
@@ -170,19 +165,6 @@ public final class NumberField implements Field {
     } else {
       out.reject(heading + " " + RejectReporter.quote(text) + " " + numbers.fault);
     }
-  }
-
-  /** Without a spreadsheet's mark for text, and without the column's own unit. */
-  private String bare(String text) {
-    Matcher wrapped = WRAPPED.matcher(text);
-    if (wrapped.matches()) {
-      return wrapped.group(1) == null ? wrapped.group(2) : wrapped.group(1);
-    }
-    Matcher withUnit = WITH_UNIT.matcher(text);
-    boolean ownUnit =
-        withUnit.matches()
-            && UnitNames.code(withUnit.group(2), column.unit()).equals(Optional.of(column.unit()));
-    return ownUnit ? withUnit.group(1) : text;
   }
 
   /** Writes a number, unless it is a code for a missing value. */

@@ -5,8 +5,11 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.heading.UnitNames;
 import org.mesohub.format.text.DecimalParser;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ValueRange;
@@ -32,6 +35,8 @@ public final class NumberSyntax {
   private static final Pattern VALUE_AND_FLAG =
       Pattern.compile("(?:[-+]?0[0-9]{2,}|\\+[0-9]{4,}),[0-9]");
 
+  private static final Pattern WITH_UNIT = Pattern.compile("(.*[0-9]) ?([^0-9 ].{0,15})");
+  private static final Pattern WRAPPED = Pattern.compile("=\"(.*)\"|'(.*)");
   private static final MathContext DIGITS = new MathContext(17, RoundingMode.HALF_EVEN);
   private static final int CHARS_MAX = 64;
 
@@ -93,6 +98,30 @@ public final class NumberSyntax {
     return state;
   }
 
+  /** As {@link #parse(String, ValueRange)}, also as a spreadsheet's text or with its own unit. */
+  public int parse(String cell, @Nullable ValueRange possible, String unit) {
+    String text = tidy(cell);
+    Matcher wrapped = WRAPPED.matcher(text);
+    if (wrapped.matches()) {
+      return parse(wrapped.group(1) == null ? wrapped.group(2) : wrapped.group(1), possible);
+    }
+    Matcher withUnit = WITH_UNIT.matcher(text);
+    boolean hasUnit =
+        withUnit.matches() && UnitNames.code(withUnit.group(2), unit).equals(Optional.of(unit));
+    return parse(hasUnit ? withUnit.group(1) : text, possible);
+  }
+
+  /** With ordinary digits and spaces, and cut to one character more than a number can have. */
+  private static String tidy(String cell) {
+    var text = new StringBuilder();
+    for (int i = 0; i < Math.min(cell.length(), CHARS_MAX + 1); i++) {
+      char c = cell.charAt(i);
+      boolean isFullWidth = c >= '！' && c <= '～';
+      text.append(isFullWidth ? (char) (c - '！' + '!') : Character.isSpaceChar(c) ? ' ' : c);
+    }
+    return cell.length() > CHARS_MAX ? text.toString() : text.toString().strip();
+  }
+
   /**
    * Parses a number in any convention.
    *
@@ -146,7 +175,7 @@ public final class NumberSyntax {
         return small ? fraction : thousands;
       }
     }
-    if (given != null) {
+    if (sawComma != sawPoint) {
       return thousands;
     }
     fault = "may be %s or %s: pass --decimal . or --decimal ,".formatted(fraction, thousands);

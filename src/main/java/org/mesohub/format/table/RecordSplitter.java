@@ -64,7 +64,7 @@ final class RecordSplitter {
     }
     int end = trimmed(b, from, to);
     int count = fields.split(b, from, end);
-    if (count == CsvFields.OPEN_QUOTE && b[from] != '#') {
+    if (count == CsvFields.OPEN_QUOTE) {
       open.add(new Line(Arrays.copyOfRange(b, from, to), number));
     } else {
       emit(b, from, end, number, count < 0);

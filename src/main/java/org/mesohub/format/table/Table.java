@@ -14,7 +14,7 @@ public final class Table {
   /** Rows whose cells decide the kind and the decimal mark of a column. */
   private static final int VALUES_MAX = 500;
 
-  private static final Set<String> UNIT_WORDS = Set.of("utc", "text", "code");
+  private static final Set<String> UNIT_WORDS = Set.of("utc", "text", "code", "-", "[-]", "(-)");
 
   private final TableSample sample;
   private final int headingRow;

@@ -99,12 +99,14 @@ final class QuotedLineParser {
     private byte[] bytes = new byte[0];
     private int at;
     private int end;
+    private boolean inQuotes;
     boolean exhausted;
 
     void load(byte[] b, int from, int to) {
       bytes = b;
       at = from;
       end = to;
+      inQuotes = false;
       exhausted = false;
     }
 
@@ -118,7 +120,8 @@ final class QuotedLineParser {
       boolean blanks = separator == ' ';
       for (int i = 0; i < count; i++) {
         int c = bytes[at + i] & 0xFF;
-        out[off + i] = c == '\r' ? HIDDEN_CR : blanks && c == '\t' ? ' ' : (char) c;
+        out[off + i] = c == '\r' ? HIDDEN_CR : blanks && c == '\t' && !inQuotes ? ' ' : (char) c;
+        inQuotes ^= c == '"';
       }
       at += count;
       if (at == end && count < len) {

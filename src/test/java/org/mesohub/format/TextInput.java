@@ -1,0 +1,66 @@
+package org.mesohub.format;
+
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.util.List;
+import org.mesohub.observation.Timestamps;
+
+/** A text and the options of its put, which happens in 2026. */
+public record TextInput(String text, SourceHints hints) {
+  public static final SourceHints HINTS =
+      SourceHints.NONE.withArrival(Timestamps.parse("2026-06-01"));
+
+  public static TextInput of(String... lines) {
+    return new TextInput(String.join("\n", lines) + "\n", HINTS);
+  }
+
+  public TextInput zone(String zone) {
+    return new TextInput(text, hints.withZone(ZoneId.of(zone)));
+  }
+
+  public TextInput mapping(String... lines) {
+    return new TextInput(text, hints.withMapping(String.join("\n", lines)));
+  }
+
+  public TextInput station(String id) {
+    return new TextInput(text, hints.withSettings(hints.settings().withStation(id)));
+  }
+
+  public TextInput timeFormat(String pattern) {
+    return new TextInput(text, hints.withSettings(hints.settings().withTimeFormat(pattern)));
+  }
+
+  public TextInput decimal(String mark) {
+    return new TextInput(text, hints.withSettings(hints.settings().withDecimal(mark)));
+  }
+
+  public TextInput interval(int seconds) {
+    return new TextInput(text, hints.withSettings(hints.settings().withInterval(seconds)));
+  }
+
+  public Collected read() {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    return Collected.of(
+        ReaderOptions.DEFAULTS.withHints(hints), reader -> reader.feed(bytes, 0, bytes.length));
+  }
+
+  /** The rows of a text that has no rejects, without the default network. */
+  public List<String> rows() {
+    Collected all = read();
+    if (!all.rejects.isEmpty() || !all.rejectedCells.isEmpty()) {
+      throw new AssertionError(all.reasons() + " " + all.cellReasons());
+    }
+    return all.rows().stream().map(row -> row.replaceFirst("^default/", "")).toList();
+  }
+
+  /** The message with which the text is refused. */
+  public String refusal() {
+    FormatException refusal = catchThrowableOfType(FormatException.class, this::read);
+    if (refusal == null) {
+      throw new AssertionError("the text was read: " + read().rows());
+    }
+    return refusal.getMessage();
+  }
+}
