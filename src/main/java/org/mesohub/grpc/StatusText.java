@@ -5,6 +5,7 @@ import io.vertx.grpc.common.GrpcHeaderNames;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /** The words that a call ended with, for clients. */
 public final class StatusText {
@@ -20,7 +21,8 @@ public final class StatusText {
   }
 
   /** Words as they are written; empty for none. */
-  static String decoded(@Nullable String encoded) {
+  @Internal
+  public static String decoded(@Nullable String encoded) {
     if (encoded == null) {
       return "";
     }

@@ -15,11 +15,13 @@ import io.vertx.grpc.server.StatusException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
+import org.mesohub.api.Refusal;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Statuses;
@@ -40,6 +42,12 @@ public final class Call {
 
   /** Trailer of gRPC's own that tells clients after how many milliseconds to try again. */
   public static final String RETRY_AFTER = "grpc-retry-pushback-ms";
+
+  /** Trailer of a request that is too large, for which gRPC has no status of its own. */
+  public static final String TOO_LARGE = "mesohub-too-large";
+
+  /** A message of this length fits any client's headers, however it is encoded. */
+  private static final int SHORT_MESSAGE_CHARS = 300;
 
   private static final long RETRY_MS_MIN = 500;
 
@@ -81,6 +89,8 @@ public final class Call {
 
   /** Whether a message is waited for, so that the bytes must stay paused. */
   private boolean bytesWait;
+
+  private boolean longErrors;
 
   private Runnable cleanup = () -> {};
 
@@ -353,8 +363,37 @@ public final class Call {
       if (failure instanceof ApiException e && e.reason() == ApiException.Reason.OVERLOADED) {
         response.trailers().set(RETRY_AFTER, Long.toString(retryAfterMillis()));
       }
-      outflow.end(() -> response.fail(status), false, stalls);
+      if (status.status() == GrpcStatus.INVALID_ARGUMENT
+          && !(failure instanceof StatusException)
+          && Refusal.of(failure).reason() == ApiException.Reason.TOO_LARGE) {
+        response.trailers().set(TOO_LARGE, "true");
+      }
+      StatusException sent = fitted(status.status(), text(failure, status));
+      outflow.end(() -> response.fail(sent), false, stalls);
     }
+  }
+
+  /** Sends INVALID messages as long as the client takes, for calls whose errors quote a file. */
+  public void allowLongErrors() {
+    longErrors = true;
+  }
+
+  /** Vert.x triples every blank and cuts nothing, so a long message goes in as a trailer. */
+  private StatusException fitted(GrpcStatus status, String text) {
+    if (text.length() <= SHORT_MESSAGE_CHARS) {
+      return new StatusException(status, text);
+    }
+    response.trailers().set(RawStatus.MESSAGE, StatusMessage.encode(text, bytes));
+    return new StatusException(status);
+  }
+
+  private String text(Throwable failure, StatusException status) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    String text =
+        longErrors && cause instanceof ApiException e && e.reason() == ApiException.Reason.INVALID
+            ? e.getMessage()
+            : status.message();
+    return text == null ? status.status().name() : text;
   }
 
   /** Different for each, so that those who were turned away do not come back together. */

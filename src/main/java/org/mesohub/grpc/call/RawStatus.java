@@ -2,9 +2,10 @@ package org.mesohub.grpc.call;
 
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.grpc.common.GrpcStatus;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.grpc.Statuses;
 
@@ -43,11 +44,27 @@ public final class RawStatus {
       }
       var metadata = begun ? response.trailers() : response.headers();
       metadata.set(STATUS, Integer.toString(status.code));
-      metadata.set(MESSAGE, encoded(message));
+      metadata.set(MESSAGE, StatusMessage.encode(message, request));
       trailers.forEach(metadata::set);
       response.end();
     }
     drain(request);
+  }
+
+  /** The status that a header names; UNKNOWN for none, or for a code that gRPC does not define. */
+  public static GrpcStatus parse(@Nullable String code) {
+    GrpcStatus known = code == null ? null : GrpcStatus.valueOf(Integer.parseInt(code));
+    return known == null ? GrpcStatus.UNKNOWN : known;
+  }
+
+  /**
+   * Asks an HTTP/1 client to close its connection if it is refused while it awaits {@code 100
+   * Continue}: its next request would be taken for the body.
+   */
+  public static void closeIfBodyWithheld(HttpServerRequest request) {
+    if (request.version() != HttpVersion.HTTP_2 && request.headers().contains("expect")) {
+      request.response().putHeader("connection", "close");
+    }
   }
 
   /** Reads away what still comes. */
@@ -62,21 +79,6 @@ public final class RawStatus {
 
   /** Percent-encoding as gRPC wants it: printable ASCII but % stays. */
   public static String encoded(String text) {
-    if (text.chars().allMatch(RawStatus::isPlain)) {
-      return text;
-    }
-    var out = new StringBuilder(text.length() + 16);
-    for (byte b : text.getBytes(StandardCharsets.UTF_8)) {
-      if (isPlain(b)) {
-        out.append((char) b);
-      } else {
-        out.append('%').append("%02X".formatted(b & 0xff));
-      }
-    }
-    return out.toString();
-  }
-
-  private static boolean isPlain(int character) {
-    return character >= 0x20 && character < 0x7f && character != '%';
+    return StatusMessage.encode(text, StatusMessage.BYTES_MAX);
   }
 }

@@ -3,6 +3,7 @@ package org.mesohub.grpc.proxy;
 import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
+import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
@@ -23,6 +24,7 @@ import org.mesohub.grpc.call.JsonResponseHandler;
 import org.mesohub.grpc.call.LeaderMethod;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
+import org.mesohub.grpc.call.StatusMessage;
 import org.mesohub.grpc.wire.GrpcTimeout;
 import org.mesohub.http.Outflow;
 import org.mesohub.http.StallWatch;
@@ -318,7 +320,7 @@ final class ProxiedCall {
       lost(new IllegalStateException("HTTP status " + answer.statusCode()));
       return;
     }
-    answer.headers().forEach((name, value) -> response.headers().add(name, value));
+    copy(answer.headers(), response.headers());
 
     answer.handler(
         bytes -> {
@@ -361,9 +363,18 @@ final class ProxiedCall {
 
   private void finish(HttpClientResponse answer, String status) {
     done(status);
-    answer.trailers().forEach((name, value) -> response.trailers().add(name, value));
+    copy(answer.trailers(), response.trailers());
     response.end();
     stopSending();
+  }
+
+  /** The client may take shorter headers than this node does. */
+  private void copy(MultiMap from, MultiMap to) {
+    from.forEach(
+        (name, value) ->
+            to.add(
+                name,
+                name.equals(RawStatus.MESSAGE) ? StatusMessage.refit(value, request) : value));
   }
 
   /** The leader's side broke. */

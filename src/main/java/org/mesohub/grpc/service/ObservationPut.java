@@ -63,6 +63,7 @@ final class ObservationPut {
 
   static void handle(NodeApi node, Call call) {
     var put = new ObservationPut(node, call);
+    call.allowLongErrors();
     Inbound.feed(call, put::message, put::finish);
   }
 
