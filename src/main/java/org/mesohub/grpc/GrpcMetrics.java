@@ -112,6 +112,15 @@ public final class GrpcMetrics {
     corrected.increment((double) outcome.corrected());
   }
 
+  /** Counts an upload over plain HTTP among the HTTP requests; its put is counted as a call. */
+  @Internal
+  public void upload(int status, long nanos) {
+    Timer.builder("mesohub.http.requests")
+        .tags("interface", "observations", "status", Integer.toString(status))
+        .register(registry)
+        .record(nanos, TimeUnit.NANOSECONDS);
+  }
+
   @Internal
   public void rowsRead(int rows) {
     queryRows.increment(rows);

@@ -1,5 +1,6 @@
 package org.mesohub.grpc;
 
+import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;
@@ -22,9 +23,12 @@ import org.mesohub.grpc.call.LeaderMethod;
 import org.mesohub.grpc.call.LoadShedder;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
+import org.mesohub.grpc.call.UpgradeFilter;
 import org.mesohub.grpc.proxy.HttpLeaderProxy;
 import org.mesohub.grpc.proxy.LeaderProxy;
 import org.mesohub.grpc.web.CallTranscoder;
+import org.mesohub.grpc.web.JsonResponse;
+import org.mesohub.grpc.web.UploadTranscoder;
 import org.mesohub.grpc.wire.GrpcTimeout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -161,15 +165,21 @@ public final class GrpcServerVerticle extends VerticleBase {
     }
     Handler<HttpServerRequest> grpc = calls;
     var web = new CallTranscoder(vertx, served, guard, call -> call(call, grpc));
+    var uploads =
+        new UploadTranscoder(services.principals(), services.metrics(), call -> call(call, grpc));
     vertx.setPeriodic(SWEEP_MS, timer -> guard.connections().sweep());
     return vertx
         .createHttpServer(serverOptions(options, guard.limits()))
         .connectionHandler(guard.connections()::opened)
-        .requestHandler(request -> handle(request, grpc, web))
+        .requestHandler(request -> handle(request, grpc, web, uploads))
+        .invalidRequestHandler(GrpcServerVerticle::malformed)
         .listen(options.port() == 0 ? ANY_PORT : options.port(), options.host())
         .map(
             open -> {
               server = open;
+              if (options.tls() == null) {
+                UpgradeFilter.install(open, uri -> uri.startsWith(UploadTranscoder.PATH));
+              }
               LOG.debug("listening host={} port={}", options.host(), open.actualPort());
               return open;
             });
@@ -189,7 +199,17 @@ public final class GrpcServerVerticle extends VerticleBase {
   }
 
   private void handle(
-      HttpServerRequest request, Handler<HttpServerRequest> grpc, CallTranscoder web) {
+      HttpServerRequest request,
+      Handler<HttpServerRequest> grpc,
+      CallTranscoder web,
+      UploadTranscoder uploads) {
+    if (UploadTranscoder.takes(request) && !options.contractOnly()) {
+      guard.connections().arrived(request);
+      if (hosts.admits(request)) {
+        uploads.handle(request);
+      }
+      return;
+    }
     guard.connections().requested(request);
     if (!hosts.admits(request) || (mayChange(request) && !hosts.admitsOrigin(request))) {
       return;
@@ -203,6 +223,22 @@ public final class GrpcServerVerticle extends VerticleBase {
     } else {
       plain(request);
     }
+  }
+
+  private static void malformed(HttpServerRequest request) {
+    if (!(request.decoderResult().cause() instanceof TooLongHttpLineException)) {
+      HttpServerRequest.DEFAULT_INVALID_REQUEST_HANDLER.handle(request);
+      return;
+    }
+    String text =
+        "the URL is longer than %d bytes: shorten it; mesohub put takes a longer mapping as a file"
+            .formatted(HEADER_BYTES_MAX);
+    request
+        .response()
+        .setStatusCode(414)
+        .putHeader("content-type", "application/json")
+        .end(JsonResponse.error(text));
+    request.connection().close();
   }
 
   private static boolean mayChange(HttpServerRequest request) {

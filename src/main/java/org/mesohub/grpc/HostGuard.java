@@ -106,6 +106,7 @@ public final class HostGuard {
           .putHeader("grpc-status", Integer.toString(GrpcStatus.PERMISSION_DENIED.code))
           .putHeader("grpc-message", RawStatus.encoded(message));
     }
+    RawStatus.closeIfBodyWithheld(request);
     Responses.end(request, JsonResponse.error(message));
     RawStatus.drain(request);
   }

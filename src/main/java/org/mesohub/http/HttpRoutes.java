@@ -28,6 +28,7 @@ public final class HttpRoutes {
         HTTP   /                a map of the stations and the state of the cluster, in a browser
                /erddap/info/index.csv and /erddap/tabledap/observations.csv?...   ERDDAP tables
                /events?...     new observations as they arrive, as server-sent events
+               /observations   POST or PUT a file to store it
                /openapi.json   the OpenAPI description
                /mesohub.v1.ObservationService/Days   and other calls, POSTed as JSON or gRPC-Web
                /v2/stations/... the Mesonet API of MesoWest and Synoptic Data

@@ -121,12 +121,16 @@ public final class ConnectionTracker {
     }
   }
 
-  /** A request whose headers are whole. */
+  /** A request whose headers are whole, and whose body is wanted at once. */
   public void requested(HttpServerRequest request) {
+    answerExpectation(request);
+    arrived(request);
+  }
+
+  /** A request whose headers are whole; its handler calls {@link #answerExpectation}. */
+  public void arrived(HttpServerRequest request) {
     Watch watch = open.get(request.connection());
-    if (request.version() != HttpVersion.HTTP_1_0) {
-      answerExpectation(request);
-    } else if (watch != null && watch.context != null) {
+    if (request.version() == HttpVersion.HTTP_1_0 && watch != null && watch.context != null) {
       TruncationGuard.install(watch.context);
     }
     if (watch == null || (!watch.waiting && request.version() == HttpVersion.HTTP_2)) {
@@ -147,11 +151,12 @@ public final class ConnectionTracker {
   }
 
   /**
-   * The header is removed, so that a leader to which the request is relayed does not answer it
-   * again.
+   * Sends {@code 100 Continue} if the client awaits it. The header is removed, so that a leader to
+   * which the request is relayed does not answer it again.
    */
-  private static void answerExpectation(HttpServerRequest request) {
-    if ("100-continue".equalsIgnoreCase(request.getHeader("expect"))) {
+  public static void answerExpectation(HttpServerRequest request) {
+    if (request.version() != HttpVersion.HTTP_1_0
+        && "100-continue".equalsIgnoreCase(request.getHeader("expect"))) {
       request.headers().remove("expect");
       request.response().writeContinue();
     }

@@ -90,7 +90,7 @@ public final class ProxyHeaders {
   public static void pass(MultiMap from, MultiMap to) {
     from.forEach(
         (name, value) -> {
-          if (!OWN.contains(name) && !name.startsWith(":")) {
+          if (!OWN.contains(name.toLowerCase(Locale.ROOT)) && !name.startsWith(":")) {
             to.add(name, value);
           }
         });

@@ -12,8 +12,6 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.JsonObject;
 import io.vertx.grpc.common.GrpcStatus;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -24,6 +22,7 @@ import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.SendBudget.Charge;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Refusal;
+import org.mesohub.grpc.StatusText;
 import org.mesohub.grpc.call.JsonResponseHandler;
 import org.mesohub.grpc.call.LeaderMethod;
 import org.mesohub.grpc.call.PeerFailures;
@@ -212,7 +211,7 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
     boolean lines = method.isServerStreaming() && (status == null || status.equals("0"));
     marked(response)
         .setChunked(true)
-        .setStatusCode(status == null ? 200 : httpStatus(status))
+        .setStatusCode(status == null ? 200 : httpStatus(RawStatus.parse(status)))
         .putHeader("content-type", lines ? "application/x-ndjson" : "application/json")
         .putHeader("cache-control", "no-store");
   }
@@ -229,12 +228,7 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
       breakOff();
       return Future.succeededFuture();
     }
-    String text = trailers.get(RawStatus.MESSAGE);
-    return response.end(
-        error(
-            text == null
-                ? ""
-                : URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8)));
+    return response.end(error(StatusText.decoded(trailers.get(RawStatus.MESSAGE))));
   }
 
   public static Buffer error(String text) {
@@ -242,9 +236,8 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
   }
 
   /** The same as plain HTTP has for the same failures, as far as gRPC tells them apart. */
-  private static int httpStatus(String status) {
-    GrpcStatus known = GrpcStatus.valueOf(Integer.parseInt(status));
-    return switch (known == null ? GrpcStatus.UNKNOWN : known) {
+  static int httpStatus(GrpcStatus status) {
+    return switch (status) {
       case OK -> 200;
       case INVALID_ARGUMENT, OUT_OF_RANGE -> 400;
       case UNAUTHENTICATED -> 401;

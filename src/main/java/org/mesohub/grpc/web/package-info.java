@@ -1,4 +1,4 @@
-/** Transcodes gRPC-Web and JSON calls. */
+/** Transcodes gRPC-Web calls, JSON calls and file uploads. */
 @NullMarked
 package org.mesohub.grpc.web;
 

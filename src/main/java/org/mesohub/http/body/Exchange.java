@@ -9,7 +9,6 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.RoutingContext;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,6 +37,7 @@ import org.mesohub.cache.ResultCache;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.Completeness;
+import org.mesohub.http.Credentials;
 import org.mesohub.http.PartialPolicy;
 import org.mesohub.http.PublicUrl;
 import org.mesohub.http.Responses;
@@ -53,9 +53,6 @@ public final class Exchange {
 
   /** In every tag, so that none outlives the process: another release may write other bodies. */
   private static volatile UUID tagSeed = UUID.randomUUID();
-
-  private static final String BEARER = "bearer ";
-  private static final String BASIC = "basic ";
 
   /** Trailers that browsers may read, and headers. */
   private static final String EXPOSED =
@@ -181,25 +178,8 @@ public final class Exchange {
 
   /** That of the header goes first: URLs are kept in logs and histories. */
   private @Nullable String token(@Nullable String ofUrl) {
-    String header = rc.request().getHeader("authorization");
-    String folded = header == null ? "" : header.toLowerCase(Locale.ROOT);
-    if (header != null && folded.startsWith(BEARER)) {
-      return header.substring(BEARER.length()).strip();
-    }
-    if (header != null && folded.startsWith(BASIC)) {
-      return password(header.substring(BASIC.length()).strip());
-    }
-    return ofUrl == null || ofUrl.isEmpty() ? null : ofUrl;
-  }
-
-  /** For clients that know names and passwords only: the password is the token. */
-  private static @Nullable String password(String encoded) {
-    try {
-      String pair = new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
-      return pair.substring(pair.indexOf(':') + 1);
-    } catch (IllegalArgumentException e) {
-      return null;
-    }
+    String ofHeader = Credentials.token(rc.request().getHeader("authorization"));
+    return ofHeader != null || ofUrl == null || ofUrl.isEmpty() ? ofHeader : ofUrl;
   }
 
   public Vertx vertx() {

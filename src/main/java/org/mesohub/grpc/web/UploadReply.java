@@ -1,0 +1,54 @@
+package org.mesohub.grpc.web;
+
+import com.google.gson.JsonObject;
+import io.vertx.core.http.HttpHeaders;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import org.mesohub.grpc.GrpcMetrics;
+import org.mesohub.grpc.call.RawStatus;
+import org.mesohub.http.Responses;
+
+/** Sends the one response of an upload, which may precede the end of its body. */
+final class UploadReply {
+  private final HttpServerRequest request;
+  private final GrpcMetrics metrics;
+  private final long startedNanos = System.nanoTime();
+  private boolean sent;
+
+  UploadReply(HttpServerRequest request, GrpcMetrics metrics) {
+    this.request = request;
+    this.metrics = metrics;
+  }
+
+  boolean isSent() {
+    return sent;
+  }
+
+  void error(int status, String text) {
+    var body = new JsonObject();
+    body.addProperty("error", text);
+    send(status, body);
+  }
+
+  void send(int status, JsonObject body) {
+    sent = true;
+    HttpServerResponse response = request.response();
+    if (response.closed() || response.ended()) {
+      return;
+    }
+    response
+        .setStatusCode(status)
+        .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
+        .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
+    if (status == 401) {
+      response.headers().add("www-authenticate", "Basic realm=\"mesohub\"");
+      response.headers().add("www-authenticate", "Bearer");
+    } else if (status == 429 || status == 503 || status == 504) {
+      response.putHeader("retry-after", "1");
+    }
+    metrics.upload(status, System.nanoTime() - startedNanos);
+    RawStatus.closeIfBodyWithheld(request);
+    Responses.end(request, body + "\n");
+    RawStatus.drain(request);
+  }
+}

@@ -1,0 +1,119 @@
+package org.mesohub.grpc.web;
+
+import com.google.gson.JsonObject;
+import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import io.vertx.grpc.common.GrpcStatus;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.grpc.MessageJson;
+import org.mesohub.grpc.StatusText;
+import org.mesohub.grpc.call.Call;
+import org.mesohub.grpc.call.RawStatus;
+import org.mesohub.grpc.wire.Messages;
+import org.mesohub.proto.v1.PutResponse;
+
+/** Transcodes the response of a gRPC put to the status and the JSON report of an upload. */
+final class UploadResponse extends TranscodedResponse {
+  private static final int PREFIX_BYTES = 5;
+
+  /** Named by every reader that finds the input too long, which fails as INVALID. */
+  private static final String SIZE_LIMIT_KEY = "limits.putBytesMax";
+
+  private static final String CURL_HINT =
+      "the body has no line break, and curl -d removes them: use curl --data-binary @FILE";
+
+  private final UploadOptions options;
+  private final UploadBody body;
+  private final UploadReply reply;
+
+  /** The one message of the response, with its prefix. */
+  private final Buffer message = Buffer.buffer();
+
+  UploadResponse(
+      HttpServerRequest request, UploadOptions options, UploadBody body, UploadReply reply) {
+    super(request);
+    this.options = options;
+    this.body = body;
+    this.reply = reply;
+  }
+
+  @Override
+  Future<Void> messages(Buffer bytes) {
+    message.appendBuffer(bytes);
+    return Future.succeededFuture();
+  }
+
+  /** The status depends on the report, so nothing is sent before the end. */
+  @Override
+  void begin(HttpServerResponse response, @Nullable String status) {}
+
+  @Override
+  Future<Void> end(HttpServerResponse response, MultiMap trailers, boolean alone) {
+    GrpcStatus status = RawStatus.parse(trailers.get(RawStatus.STATUS));
+    if (status == GrpcStatus.OK) {
+      report(
+          Messages.parse(PutResponse.parser(), message.getBytes(PREFIX_BYTES, message.length())));
+    } else {
+      fail(status, StatusText.decoded(trailers.get(RawStatus.MESSAGE)), trailers);
+    }
+    return Future.succeededFuture();
+  }
+
+  private void report(PutResponse done) {
+    JsonObject report = MessageJson.object(done);
+    report.addProperty("file", options.file());
+    String error = error(done);
+    if (error != null) {
+      report.addProperty("error", error);
+    }
+    reply.send(error == null ? 200 : 422, report);
+  }
+
+  /** Why a put that was carried out counts as failed; null if it does not. */
+  private @Nullable String error(PutResponse done) {
+    long read = done.getStored() + done.getUnchanged() + done.getCorrected();
+    if (read == 0 && body.isSingleLineForm()) {
+      return "no row could be read; " + CURL_HINT;
+    }
+    if (read == 0 && done.getRejected() > 0) {
+      return "no row could be read; firstRejects gives the causes";
+    }
+    if (options.strict() && done.getRejected() + done.getRejectedCells() > 0) {
+      return "strict: rows or cells were rejected, and firstRejects gives the causes"
+          + (options.header().getDryRun() ? "" : "; the others were stored");
+    }
+    return null;
+  }
+
+  private void fail(GrpcStatus status, String text, MultiMap trailers) {
+    switch (status) {
+      case INVALID_ARGUMENT -> invalid(text, trailers.contains(Call.TOO_LARGE));
+      case ALREADY_EXISTS ->
+          reply.error(
+              409,
+              "this Idempotency-Key was used with another body; nothing was stored, use a new key");
+      case FAILED_PRECONDITION ->
+          reply.error(
+              412,
+              "this Idempotency-Key was used before and its outcome has expired; nothing was"
+                  + " stored now: check what is stored, then use a new key");
+      case UNKNOWN ->
+          reply.error(
+              504, text.replace("the same token", "the same body and the same Idempotency-Key"));
+      default -> reply.error(JsonResponse.httpStatus(status), text);
+    }
+  }
+
+  private void invalid(String text, boolean tooLarge) {
+    if (tooLarge || text.contains(SIZE_LIMIT_KEY)) {
+      reply.error(413, text);
+    } else if (body.isEmpty()) {
+      reply.error(400, "the body is empty: send the file, as in curl --data-binary @FILE URL");
+    } else {
+      reply.error(400, body.isSingleLineForm() ? CURL_HINT + "\n" + text : text);
+    }
+  }
+}
