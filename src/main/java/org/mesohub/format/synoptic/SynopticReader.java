@@ -3,7 +3,7 @@ package org.mesohub.format.synoptic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
@@ -15,11 +15,11 @@ import org.mesohub.format.json.JsonParts;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
-import org.mesohub.format.synoptic.SynopticStation.Units;
 
 /**
  * Reads JSON responses of Synoptic's (MesoWest's) Mesonet API v2, time series as well as latest
  * values, station by station. A response whose first station has no observations is a station list.
+ * Stations that precede the UNITS of the response are deferred until its end.
  */
 public final class SynopticReader implements FormatReader, JsonParts.Parts {
   private static final String STATION = "STATION";
@@ -32,14 +32,13 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
   private final BatchFiller filler;
   private final TableCellParser cells;
   private final RejectReporter rejects;
-  private final JsonParts parts = new JsonParts(this);
+  private final SynopticTimes times;
+  private final DeferredStations deferred;
 
-  /** Units of the whole answer; empty before they come, or where each station has its own. */
-  private Units units = Units.NONE;
+  /** Null after the end of the input, so that its buffer is free for the deferred stations. */
+  private @Nullable JsonParts parts = new JsonParts(this);
 
-  /** Whether some station had to go by the usual units. */
-  private boolean assumed;
-
+  private SynopticUnits units = SynopticUnits.NONE;
   private boolean known;
   private boolean isList;
   private List<StationRecord> listed = new ArrayList<>();
@@ -52,6 +51,8 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
     this.filler = new BatchFiller(options, sink);
     this.cells = new TableCellParser(filler);
     this.rejects = new RejectReporter(sink);
+    this.times = new SynopticTimes(options.hints().zone(), sink);
+    this.deferred = new DeferredStations(options.temporary());
   }
 
   @Override
@@ -61,17 +62,21 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
 
   @Override
   public void feed(byte[] buf, int off, int len) {
-    parts.feed(buf, off, len);
+    Objects.requireNonNull(parts, "the input has ended").feed(buf, off, len);
   }
 
   @Override
   public void finish() {
-    if (!parts.ended()) {
+    if (parts != null && !parts.ended()) {
       throw new FormatException(
           "the JSON ends too early: the file is truncated; put the complete file", 0);
     }
     if (!known) {
       throw notSynoptic();
+    }
+    parts = null;
+    if (!deferred.isEmpty()) {
+      deferred.replay(this);
     }
     if (stations == 0 && !message.isEmpty() && !message.equals("OK")) {
       throw new FormatException(
@@ -93,8 +98,14 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
     }
     known = true;
     switch (name) {
-      case STATION -> station(json);
-      case "UNITS" -> units(Units.of(json));
+      case STATION -> {
+        if (parts != null && (units.isEmpty() || !deferred.isEmpty())) {
+          deferred.add(json);
+        } else {
+          station(json);
+        }
+      }
+      case "UNITS" -> units(json);
       case "SUMMARY" -> summary(json);
       default -> {
         // Of quality control and licences there are texts for people.
@@ -110,7 +121,7 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
 
   private void station(JsonCursor json) {
     stations++;
-    var station = new SynopticStation(json, units, filler, cells);
+    var station = new SynopticStation(json, units, times, filler, cells, sink);
     isList = stations == 1 ? !station.hasObservations() : isList;
     if (isList) {
       String wrong = list(station);
@@ -119,9 +130,9 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
       }
       return;
     }
-    assumed |= station.assumesUnits();
     station.read(
-        reason -> rejects.add(stations, "station: " + reason, json.bytes, 0, json.length()));
+        reason -> rejects.add(stations, "station: " + reason, json.bytes, 0, json.length()),
+        reason -> rejects.addCell(stations, "station: " + reason, json.bytes, 0, json.length()));
   }
 
   private @Nullable String list(SynopticStation station) {
@@ -147,16 +158,14 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
     }
   }
 
-  private void units(Units told) {
-    Map<String, String> differing = told.unusual();
-    if (assumed && !differing.isEmpty()) {
+  private void units(JsonCursor json) {
+    SynopticUnits stated = SynopticUnits.NONE.plus(json);
+    if (units.isEmpty()) {
+      units = stated;
+    } else if (!stated.isEmpty() && !stated.equals(units)) {
       throw new FormatException(
-          "the response names its units after its stations, and "
-              + differing
-              + " differs from the default: request units=metric, or move UNITS before STATION",
-          0);
+          "the response has two UNITS that differ; nothing was stored: remove the wrong one", 0);
     }
-    units = told;
   }
 
   private void summary(JsonCursor json) {

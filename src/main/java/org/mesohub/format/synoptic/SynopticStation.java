@@ -1,7 +1,6 @@
 package org.mesohub.format.synoptic;
 
 import java.nio.charset.StandardCharsets;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -13,10 +12,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.LocalTimeResolver;
+import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.text.DecimalParser;
 import org.mesohub.observation.CellLimits;
@@ -24,6 +25,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
@@ -39,9 +41,6 @@ final class SynopticStation {
   private static final String TIME = "date_time";
   private static final int NUMBER_DIGITS_MAX = 9;
 
-  /** Entries of UNITS, which may name variables that no station has. */
-  private static final int UNITS_MAX = 65_536;
-
   /** Members of OBSERVATIONS or QC: each column may be given as measured and as derived. */
   private static final int MEMBERS_MAX = 2 * CellLimits.PUT_COLUMNS_MAX + 1;
 
@@ -50,45 +49,6 @@ final class SynopticStation {
 
   /** Values of a variable that are indexed at a time in a larger station. */
   private static final int WINDOW_VALUES = 128;
-
-  /** Units by variable, as an answer tells them. */
-  record Units(Map<String, String> byVariable) {
-    static final Units NONE = new Units(Map.of());
-
-    static Units of(JsonCursor json) {
-      Map<String, String> units = new LinkedHashMap<>();
-      if (json.enter('{')) {
-        for (String name = json.name(); name != null; name = json.name()) {
-          units.put(name, json.text());
-          if (units.size() > UNITS_MAX) {
-            throw new FormatException(
-                "UNITS names more than "
-                    + UNITS_MAX
-                    + " variables; nothing was stored: request fewer variables per file",
-                0);
-          }
-        }
-      }
-      return new Units(units);
-    }
-
-    String of(String variable) {
-      return byVariable.getOrDefault(variable, "");
-    }
-
-    /** Those that differ from what is assumed when none are told. */
-    Map<String, String> unusual() {
-      Map<String, String> unusual = new LinkedHashMap<>(byVariable);
-      unusual
-          .entrySet()
-          .removeIf(
-              told ->
-                  TableCellParser.column(SOURCE, told.getKey(), told.getValue(), ValueKind.DECIMAL)
-                      .equals(
-                          TableCellParser.column(SOURCE, told.getKey(), "", ValueKind.DECIMAL)));
-      return unusual;
-    }
-  }
 
   /**
    * Values of one variable, read in ascending order. The index of where each begins and ends can be
@@ -104,6 +64,7 @@ final class SynopticStation {
     private int indexed;
     private int count;
     private boolean hasText;
+    private boolean hasNumber;
 
     /** Reads the array again for later windows. */
     private @Nullable JsonCursor again;
@@ -114,9 +75,14 @@ final class SynopticStation {
 
     void add(byte[] b, int from, int to) {
       hasText |= b[from] == '"' || b[from] == '{' || b[from] == '[';
+      hasNumber |= b[from] == '-' || (b[from] >= '0' && b[from] <= '9');
       if (count++ < window) {
         index(from, to);
       }
+    }
+
+    boolean hasValue() {
+      return hasText || hasNumber;
     }
 
     private void index(int from, int to) {
@@ -161,7 +127,10 @@ final class SynopticStation {
     }
   }
 
-  private record Filled(TableCellParser.Cell cell, Series values) {}
+  /**
+   * @param cell null for a variable without a unit, whose values are rejected
+   */
+  private record Filled(String name, TableCellParser.@Nullable Cell cell, Series values) {}
 
   /** What is the same for all rows. */
   private record Placed(TableCellParser.Cell cell, byte[] text) {}
@@ -170,32 +139,38 @@ final class SynopticStation {
   private final JsonCursor source;
   private final BatchFiller filler;
   private final TableCellParser cells;
-  private final LocalTimeResolver clock = new LocalTimeResolver(ZoneOffset.UTC);
+  private final SynopticTimes clock;
+  private final RowSink sink;
   private final Map<String, String> facts = new LinkedHashMap<>();
-  private final boolean hasUnits;
-  private Units units;
+  private SynopticUnits units;
   private int observations = -1;
   private int flags = -1;
   private List<Placed> place = List.of();
   private byte[] key = new byte[0];
   private int stationEnd;
+  private Consumer<String> rejectRow = reason -> {};
+  private Consumer<String> rejectCell = reason -> {};
 
-  SynopticStation(JsonCursor json, Units answerUnits, BatchFiller filler, TableCellParser cells) {
+  SynopticStation(
+      JsonCursor json,
+      SynopticUnits responseUnits,
+      SynopticTimes clock,
+      BatchFiller filler,
+      TableCellParser cells,
+      RowSink sink) {
     this.b = json.bytes;
     this.source = json;
     this.filler = filler;
     this.cells = cells;
-    this.units = answerUnits;
-    boolean told = !answerUnits.byVariable.isEmpty();
+    this.clock = clock;
+    this.sink = sink;
+    this.units = responseUnits;
     if (json.enter('{')) {
       for (String name = json.name(); name != null; name = json.name()) {
         switch (name) {
           case "OBSERVATIONS" -> observations = skipped(json);
           case "QC" -> flags = skipped(json);
-          case "UNITS" -> {
-            units = Units.of(json);
-            told |= !units.byVariable.isEmpty();
-          }
+          case "UNITS" -> units = responseUnits.plus(json);
           case "STID",
               "MNET_ID",
               "MNET_SHORTNAME",
@@ -212,18 +187,12 @@ final class SynopticStation {
         }
       }
     }
-    this.hasUnits = told;
   }
 
   private static int skipped(JsonCursor json) {
     int from = json.start();
     json.skip();
     return from;
-  }
-
-  /** Whether nothing told the units, so that the usual ones are taken. */
-  boolean assumesUnits() {
-    return !hasUnits;
   }
 
   /** Whether it is there for its rows, and not as one of a list. */
@@ -254,7 +223,12 @@ final class SynopticStation {
     int slash = id.indexOf('/');
     boolean qualified =
         slash > 0 && List.of(network(), fact("MNET_ID")).contains(id.substring(0, slash));
-    return qualified ? id.substring(slash + 1) : id;
+    if (!qualified) {
+      return id;
+    }
+    sink.warn(
+        "station ids that begin with their network and a slash are stored without that prefix");
+    return id.substring(slash + 1);
   }
 
   /** Its number; nodes of Mesohub make numbers of more digits for networks that have a name. */
@@ -279,21 +253,21 @@ final class SynopticStation {
   /** In metres; in feet unless the answer says otherwise. */
   private @Nullable Decimal elevation() {
     Decimal told = number("ELEVATION");
-    String unit =
-        TableCellParser.column(SOURCE, "elevation", units.of("elevation"), ValueKind.DECIMAL)
-            .unit();
-    if (told == null || !org.mesohub.observation.Units.convertible(unit, "m")) {
+    String unit = Objects.requireNonNull(column("elevation", 0, ValueKind.DECIMAL)).unit();
+    if (told == null || !Units.convertible(unit, "m")) {
       return null;
     }
     try {
-      return org.mesohub.observation.Units.convert(told, unit, "m");
+      return Units.convert(told, unit, "m");
     } catch (ArithmeticException e) {
       return null; // in no unit that high
     }
   }
 
-  /** Hands the rows on; told what is wrong with each that cannot be read. */
-  void read(Consumer<String> reject) {
+  /** Delivers the rows, and reports why a row or a cell cannot be read. */
+  void read(Consumer<String> badRow, Consumer<String> badCell) {
+    rejectRow = badRow;
+    rejectCell = badCell;
     String id = id();
     key = (id + network()).getBytes(StandardCharsets.UTF_8);
     stationEnd = id.getBytes(StandardCharsets.UTF_8).length;
@@ -319,14 +293,28 @@ final class SynopticStation {
         series.put(name, series(json));
       }
     }
-    latest.forEach((time, values) -> row(time, values, 0, reject));
+    latest.forEach((time, values) -> row(time, values, 0));
     Series times = series.remove(TIME);
-    if (times != null) {
+    int rows = times == null ? 0 : times.count;
+    if (rows == 0 && series.values().stream().anyMatch(Series::hasValue)) {
+      rejectRow.accept("OBSERVATIONS has values, but no date_time");
+    } else if (times != null) {
+      series.entrySet().removeIf(named -> !isAligned(named.getKey(), named.getValue(), rows));
       List<Filled> filled = filled(series);
-      for (int i = 0; i < times.count; i++) {
-        row(text(times, i), filled, i, reject);
+      for (int i = 0; i < rows; i++) {
+        row(text(times, i), filled, i);
       }
     }
+  }
+
+  /** Whether a series has values, and one for each time: otherwise their times are unknown. */
+  private boolean isAligned(String name, Series values, int times) {
+    if (values.hasValue() && values.count != times) {
+      rejectCell.accept(
+          "%s has %d values for %d times, so none of them was stored"
+              .formatted(RejectReporter.quote(name), values.count, times));
+    }
+    return values.count == times;
   }
 
   /** A variable's latest value has a time of its own. */
@@ -348,9 +336,9 @@ final class SynopticStation {
     if (value.count == 1 && !time.isEmpty()) {
       List<Filled> row = rows.computeIfAbsent(time, t -> new ArrayList<>());
       // What was measured goes over what was derived for the same column.
-      row.add(
-          name.endsWith("d") ? 0 : row.size(),
-          new Filled(cells.cell(name, column(name, value)), value));
+      row.add(name.endsWith("d") ? 0 : row.size(), filled(name, column(name, value), value));
+    } else if (value.hasValue()) {
+      rejectCell.accept(RejectReporter.quote(name) + " has a value, but no date_time");
     }
   }
 
@@ -386,15 +374,19 @@ final class SynopticStation {
           (name, values) -> {
             if (name.endsWith("d") == derived) {
               Column column = column(name, values);
-              filled.add(new Filled(cells.cell(name, column), values));
+              filled.add(filled(name, column, values));
               Series found = ofFlags.get(name);
-              if (found != null) {
-                filled.add(new Filled(cells.cell(name, VariableDictionary.flags(column)), found));
+              if (found != null && column != null) {
+                filled.add(filled(name, VariableDictionary.flags(column), found));
               }
             }
           });
     }
     return filled;
+  }
+
+  private Filled filled(String name, @Nullable Column column, Series values) {
+    return new Filled(name, column == null ? null : cells.cell(name, column), values);
   }
 
   private Map<String, Series> flags() {
@@ -411,75 +403,105 @@ final class SynopticStation {
     return all;
   }
 
-  private Column column(String name, Series values) {
+  private @Nullable Column column(String name, Series values) {
     Matcher m = SENSOR.matcher(name);
     boolean numbered = m.matches();
     String variable = numbered ? m.group(1) : name;
-
-    Column usual =
-        TableCellParser.column(
-            SOURCE,
-            variable,
-            units.of(variable),
-            values.hasText ? ValueKind.TEXT : ValueKind.DECIMAL);
-    return new Column(
-        usual.variable(),
-        usual.level(),
+    // A stray text among measurements is a bad cell; it does not turn the series into texts.
+    boolean text = values.hasText && !(values.hasNumber && units.isMeasured(variable));
+    return column(
+        variable,
         numbered ? Math.max(0, Integer.parseInt(m.group(2)) - 1) : 0,
-        usual.intervalSeconds(),
-        usual.unit(),
-        usual.kind());
+        text ? ValueKind.TEXT : ValueKind.DECIMAL);
   }
 
-  private void row(String time, List<Filled> values, int i, Consumer<String> reject) {
+  /** Null for a variable that needs a unit and has none. */
+  private @Nullable Column column(String variable, int sensor, ValueKind otherKind) {
+    Column stated = units.column(variable, otherKind);
+    if (stated == null) {
+      return null;
+    }
+    var column =
+        new Column(
+            stated.variable(),
+            stated.level(),
+            sensor,
+            stated.intervalSeconds(),
+            stated.unit(),
+            stated.kind());
+    String usual = TableCellParser.column(SOURCE, variable, "", otherKind).unit();
+    if (!usual.isEmpty() && !Units.convertible(usual, column.unit())) {
+      sink.warn(
+          "%s is not a known unit of %s: its values are stored with that unit, and are not converted or compared"
+              .formatted(RejectReporter.quote(column.unit()), variable));
+      sink.moved(TableCellParser.withUnit(column, usual), column);
+    }
+    return column;
+  }
+
+  private void row(String time, List<Filled> values, int i) {
     long micros = clock.parse(time);
     if (micros == Timestamps.INVALID) {
-      reject.accept(clock.error);
+      rejectRow.accept(clock.error());
       return;
     }
-    filler.startRow();
-    String bad = null;
-    for (Placed placed : place) {
-      bad = bad == null ? cells.put(placed.cell, placed.text, 0, placed.text.length) : bad;
-    }
-    for (Filled filled : values) {
-      if (bad == null && i < filled.values.count) {
-        bad = value(filled, i);
-      }
-    }
-    if (bad != null) {
-      reject.accept(bad + " at " + time);
+    if (!values.isEmpty() && values.stream().allMatch(filled -> filled.cell == null)) {
+      rejectRow.accept(withoutUnit(values.get(0)) + " at " + time);
       return;
     }
     int station = filler.stations.intern(key, 0, stationEnd, stationEnd, key.length);
     if (station < 0) {
-      reject.accept(filler.stations.error());
-    } else {
-      filler.endRow(station, micros);
+      rejectRow.accept(filler.stations.error());
+      return;
     }
+    filler.startRow();
+    for (Placed placed : place) {
+      report(cells.put(placed.cell, placed.text, 0, placed.text.length), time);
+    }
+    for (Filled filled : values) {
+      if (i < filled.values.count) {
+        report(value(filled, i), time);
+      }
+    }
+    // Interned again, because starting a row may begin a batch with a new station dictionary.
+    filler.endRow(filler.stations.intern(key, 0, stationEnd, stationEnd, key.length), micros);
+  }
+
+  private void report(@Nullable String badCell, String time) {
+    if (badCell != null) {
+      rejectCell.accept(badCell + " at " + time);
+    }
+  }
+
+  private static String withoutUnit(Filled filled) {
+    return "UNITS has no unit for " + filled.name + " (add it, and put the file again)";
   }
 
   private void place(String fact, String name) {
     byte[] text = facts.getOrDefault(fact, "null").getBytes(StandardCharsets.UTF_8);
     if (!isNull(text, 0, text.length) && !fact(fact).equals("NaN")) {
-      Column column = TableCellParser.column(SOURCE, name, units.of(name), ValueKind.DECIMAL);
+      Column column = Objects.requireNonNull(column(name, 0, ValueKind.DECIMAL));
       place.add(new Placed(cells.cell(name, column), text));
     }
   }
 
+  /** Puts a value into the current row; returns what is wrong with it, if anything. */
   private @Nullable String value(Filled filled, int i) {
     int from = filled.values.from(i);
     int to = filled.values.to(i);
     if (isNull(b, from, to)) {
       return null;
     }
+    TableCellParser.Cell cell = filled.cell;
+    if (cell == null) {
+      return withoutUnit(filled);
+    }
     if (b[from] == '"') {
       byte[] text = text(filled.values, i).getBytes(StandardCharsets.UTF_8);
-      return cells.put(filled.cell, text, 0, text.length);
+      return cells.put(cell, text, 0, text.length);
     }
     // Flags are lists of the numbers of checks.
-    boolean list = b[from] == '[' && to - from > 2;
-    return list ? cells.put(filled.cell, b, from + 1, to - 1) : cells.put(filled.cell, b, from, to);
+    return b[from] == '[' ? cells.put(cell, b, from + 1, to - 1) : cells.put(cell, b, from, to);
   }
 
   private static boolean isNull(byte[] b, int from, int to) {
