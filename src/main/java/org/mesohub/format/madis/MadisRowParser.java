@@ -2,10 +2,13 @@ package org.mesohub.format.madis;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.RowSink;
 import org.mesohub.format.madis.NetcdfHeader.Cells;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
@@ -23,7 +26,7 @@ import org.mesohub.observation.VariableDictionary;
  * Parses MADIS records into rows. The data provider is the network, as station ids are unique only
  * within a provider. Each variable of the dictionary has the unit that the file declares; MADIS'
  * quality control letter for a value (its data descriptor) becomes the text of the variable's
- * flags.
+ * flags. The {@link ProviderTable} chooses the columns of precipitation and radiation.
  */
 final class MadisRowParser {
   static final String TIME = "observationTime";
@@ -32,55 +35,86 @@ final class MadisRowParser {
   private static final String STATION = "stationId";
   private static final String PROVIDER = "dataProvider";
 
+  /** The variables that name a record's subprovider, in order of preference. */
+  private static final List<String> SUBPROVIDER = List.of("subProvider", "stationType");
+
   /** What ends the name of a variable's data descriptor. */
   private static final String DESCRIPTOR = "DD";
 
   /** Values of one variable in a record: more are no sensors. */
   private static final int SENSORS_MAX = 16;
 
+  private static final int UNIT_CHARS_MAX = 32;
+
   private static final double MICROS = 1_000_000;
+
+  /** A column with its positions in the filler, which are -1 until it has a cell. */
+  private static final class Target {
+    final Column column;
+    int cells = -1;
+    int flags = -1;
+
+    Target(Column column) {
+      this.column = column;
+    }
+  }
 
   /** One value of a record. */
   private static final class Field {
     final NetcdfHeader.Variable variable;
     final int at;
-    final Column column;
+    final Target plain;
     final Sentinels sentinels;
     final NetcdfHeader.@Nullable Variable descriptor;
-
-    /** Columns in the filler, made when there is a value; -1 before. */
-    int cells = -1;
-
-    int flags = -1;
+    final @Nullable ProviderCodes codes;
+    final Map<Integer, Target> byCode = new HashMap<>();
 
     Field(
         NetcdfHeader.Variable variable,
         int sensor,
         Column column,
-        NetcdfHeader.@Nullable Variable descriptor) {
+        NetcdfHeader.@Nullable Variable descriptor,
+        @Nullable ProviderCodes codes) {
       this.variable = variable;
       this.at = variable.at() + sensor * variable.type().bytes;
-      this.column = column;
+      this.plain = new Target(column);
       this.sentinels = Sentinels.ofMadis(column);
       this.descriptor = descriptor;
+      this.codes = codes;
     }
   }
 
   private final BatchFiller filler;
+  private final RowSink sink;
   private final RejectReporter rejects;
   private final List<Field> fields = new ArrayList<>();
   private final NetcdfHeader.Variable station;
   private final NetcdfHeader.Variable provider;
   private final NetcdfHeader.Variable time;
+  private final List<NetcdfHeader.Variable> subproviders;
+  private final Supplier<ProviderTable> tableSource;
+  private @Nullable ProviderTable table;
   private final BinaryDecimal decimal = new BinaryDecimal();
 
   /**
    * @param variables record variables by name
+   * @param table called once, not before the first record
    */
   MadisRowParser(
-      Map<String, NetcdfHeader.Variable> variables, BatchFiller filler, RejectReporter rejects) {
+      Map<String, NetcdfHeader.Variable> variables,
+      Supplier<ProviderTable> table,
+      BatchFiller filler,
+      RowSink sink) {
     this.filler = filler;
-    this.rejects = rejects;
+    this.sink = sink;
+    this.rejects = new RejectReporter(sink);
+    this.tableSource = table;
+    this.subproviders =
+        SUBPROVIDER.stream()
+            .filter(variables::containsKey)
+            .map(variables::get)
+            .filter(variable -> variable.type() == NetcdfHeader.Type.CHAR)
+            .toList();
     this.station = needed(variables, STATION, NetcdfHeader.Type.CHAR);
     this.provider = needed(variables, PROVIDER, NetcdfHeader.Type.CHAR);
     this.time = needed(variables, TIME, NetcdfHeader.Type.DOUBLE);
@@ -92,6 +126,7 @@ final class MadisRowParser {
     return name.equals(TIME)
         || name.equals(STATION)
         || name.equals(PROVIDER)
+        || SUBPROVIDER.contains(name)
         || name.endsWith(DESCRIPTOR)
         || VariableDictionary.named(MADIS, name).isPresent();
   }
@@ -124,21 +159,38 @@ final class MadisRowParser {
     boolean described = descriptor != null && descriptor.type() == NetcdfHeader.Type.CHAR;
     int sensors = text ? 1 : Math.min(variable.elements(), SENSORS_MAX);
     for (int sensor = 0; sensor < sensors; sensor++) {
-      Column column = column(named.column(), sensor, variable.units());
-      fields.add(new Field(variable, sensor, column, described ? descriptor : null));
+      Column column = column(name, named.column(), sensor, variable.units());
+      fields.add(
+          new Field(
+              variable, sensor, column, described ? descriptor : null, ProviderCodes.of(name)));
     }
   }
 
-  /** The dictionary's column with the unit that the file tells, where that is one of its kind. */
-  private static Column column(Column usual, int sensor, String units) {
-    String unit = Units.code(units).orElse(usual.unit());
-    return new Column(
-        usual.variable(),
-        usual.level(),
-        usual.sensor() + sensor,
-        usual.intervalSeconds(),
-        Units.convertible(usual.unit(), unit) ? unit : usual.unit(),
-        usual.kind());
+  /** The dictionary's column in the file's unit. An unknown unit is kept as it is written. */
+  private Column column(String name, Column usual, int sensor, String units) {
+    var column =
+        new Column(
+            usual.variable(),
+            usual.level(),
+            usual.sensor() + sensor,
+            usual.intervalSeconds(),
+            usual.unit(),
+            usual.kind());
+    if (units.isEmpty() || usual.unit().isEmpty()) {
+      return column; // the format defines the unit, or the values are codes
+    }
+    String unit =
+        Units.code(units)
+            .or(() -> Units.code(units.replaceFirst("s$", "")))
+            .orElse(units.substring(0, Math.min(units.length(), UNIT_CHARS_MAX)));
+    Column stated = TableCellParser.withUnit(column, unit);
+    if (!Units.convertible(usual.unit(), unit)) {
+      sink.warn(
+          "%s is not a known unit of %s: its values are stored with that unit, and are not converted or compared"
+              .formatted(RejectReporter.quote(unit), name));
+      sink.moved(column, stated);
+    }
+    return stated;
   }
 
   /** Reads a record: one row, or one reject. */
@@ -151,18 +203,17 @@ final class MadisRowParser {
     }
     filler.startRow();
     for (Field field : fields) {
-      if (field.column.kind() != ValueKind.TEXT) {
+      if (field.plain.column.kind() != ValueKind.TEXT) {
         number(field, b, off);
       } else if (!text(field, b, off)) {
-        reject(
-            b,
-            off,
+        int at = off + station.at();
+        rejects.addCell(
             number,
-            field.column.variable()
-                + " is longer than "
-                + TableCellParser.TEXT_BYTES_MAX
-                + " bytes");
-        return;
+            "record: %s is longer than %d bytes"
+                .formatted(field.plain.column.variable(), TableCellParser.TEXT_BYTES_MAX),
+            b,
+            at,
+            end(b, at, station.elements()) - at);
       }
     }
     int stationAt = off + station.at();
@@ -189,10 +240,7 @@ final class MadisRowParser {
       return false;
     }
     if (end > at) {
-      if (field.cells < 0) {
-        field.cells = filler.column(field.column);
-      }
-      filler.text(field.cells, new String(b, at, end - at, StandardCharsets.UTF_8));
+      filler.text(cells(field, field.plain), new String(b, at, end - at, StandardCharsets.UTF_8));
     }
     return true;
   }
@@ -208,9 +256,8 @@ final class MadisRowParser {
     if (fill != null && number == fill) {
       return;
     }
-    if (field.cells < 0) {
-      field.cells = filler.column(field.column);
-    }
+    Target target = field.codes == null ? field.plain : target(field, field.codes, b, off);
+    int cells = cells(field, target);
     Double missing = variable.missing();
     double value = variable.unpacked(number);
     boolean isDouble = variable.type() == NetcdfHeader.Type.DOUBLE || variable.packing() != null;
@@ -219,20 +266,76 @@ final class MadisRowParser {
             ? BinaryDecimal.NONE
             : decimal.of(value, isDouble);
     if (state == BinaryDecimal.NONE) {
-      filler.missing(field.cells);
+      filler.missing(cells);
       return;
     }
-    filler.decimal(field.cells, decimal.unscaled, state);
+    filler.decimal(cells, decimal.unscaled, state);
     NetcdfHeader.Variable descriptor = field.descriptor;
     if (descriptor != null) {
       byte letter = b[off + descriptor.at()];
       if (letter > ' ') {
-        if (field.flags < 0) {
-          field.flags = filler.column(VariableDictionary.flags(field.column));
-        }
-        filler.text(field.flags, Letters.text(letter));
+        filler.text(flags(field, target), Letters.text(letter));
       }
     }
+  }
+
+  private int cells(Field field, Target target) {
+    if (target.cells < 0) {
+      target.cells = open(field.plain.column, target.column);
+    }
+    return target.cells;
+  }
+
+  private int flags(Field field, Target target) {
+    if (target.flags < 0) {
+      target.flags =
+          open(
+              VariableDictionary.flags(field.plain.column),
+              VariableDictionary.flags(target.column));
+    }
+    return target.flags;
+  }
+
+  private int open(Column plain, Column column) {
+    if (!column.equals(plain)) {
+      sink.moved(plain, column);
+    }
+    return filler.column(column);
+  }
+
+  /** The column that the provider table gives a field of a record. */
+  private Target target(Field field, ProviderCodes codes, byte[] b, int off) {
+    ProviderTable providers = table == null ? tableSource.get() : table;
+    table = providers;
+    String name = text(provider, b, off);
+    int entry = providers.entry(name, "");
+    for (int i = 0; entry == ProviderTable.UNLISTED && i < subproviders.size(); i++) {
+      entry = providers.entry(name, text(subproviders.get(i), b, off));
+    }
+    return field.byCode.computeIfAbsent(
+        providers.code(codes, entry), code -> target(field, codes, code, providers));
+  }
+
+  private Target target(Field field, ProviderCodes codes, int code, ProviderTable providers) {
+    Column column = providers.column(codes, code, field.plain.column);
+    String plain = VariableDictionary.label(field.plain.column);
+    if (column == null) {
+      sink.warn(
+          "the meaning of %s = %d is unknown: %s of its providers is stored as %s, without a period"
+              .formatted(codes.table, code, codes.variable, plain));
+      return field.plain;
+    }
+    sink.note(
+        code == 0
+            ? "%s that the provider table does not define: %s".formatted(codes.variable, plain)
+            : "%s with %s = %d: %s"
+                .formatted(codes.variable, codes.table, code, VariableDictionary.label(column)));
+    return new Target(column);
+  }
+
+  private static String text(NetcdfHeader.Variable variable, byte[] b, int off) {
+    int at = off + variable.at();
+    return new String(b, at, end(b, at, variable.elements()) - at, StandardCharsets.UTF_8);
   }
 
   private void reject(byte[] b, int off, long number, String reason) {
@@ -241,7 +344,7 @@ final class MadisRowParser {
   }
 
   /** Texts are filled up with zeros, some with blanks. */
-  private static int end(byte[] b, int at, int length) {
+  static int end(byte[] b, int at, int length) {
     int end = at;
     while (end < at + length && b[end] != 0) {
       end++;

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,6 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.RejectReporter;
 
 /**
  * Reads netCDF-4 files of MADIS. They are HDF5 inside, which refers back and forth, so that a file
@@ -41,7 +41,6 @@ public final class Netcdf4Reader implements FormatReader {
 
   private final RowSink sink;
   private final BatchFiller filler;
-  private final RejectReporter rejects;
   private final long unpackedBytesMax;
   private final FileChannel file;
   private long length;
@@ -49,7 +48,6 @@ public final class Netcdf4Reader implements FormatReader {
   public Netcdf4Reader(ReaderOptions options, RowSink sink) {
     this.sink = sink;
     this.filler = new BatchFiller(options, sink);
-    this.rejects = new RejectReporter(sink);
     this.unpackedBytesMax = options.unpackedBytesMax();
     this.file = temporary(options.temporary());
   }
@@ -118,6 +116,7 @@ public final class Netcdf4Reader implements FormatReader {
     private final List<Netcdf4Variable> variables = new ArrayList<>();
     private final List<Integer> places = new ArrayList<>();
     private final Map<String, NetcdfHeader.Variable> described = new LinkedHashMap<>();
+    private final Map<String, FixedVariable> table = new HashMap<>();
     private final byte[] record;
     private int count;
 
@@ -137,11 +136,16 @@ public final class Netcdf4Reader implements FormatReader {
       long held = 0;
       for (Map.Entry<String, Node> child : hdf.getChildren().entrySet()) {
         String name = child.getKey();
+        boolean ofTable = ProviderTable.VARIABLES.contains(name);
         Netcdf4Variable variable =
-            MadisRowParser.reads(name) && child.getValue() instanceof Dataset dataset
+            (ofTable || MadisRowParser.reads(name)) && child.getValue() instanceof Dataset dataset
                 ? Netcdf4Variable.of(dataset)
                 : null;
         if (variable == null) {
+          continue;
+        }
+        if (ofTable) {
+          table.put(name, variable.fixed());
           continue;
         }
         described.put(name, variable.described((int) size));
@@ -179,7 +183,7 @@ public final class Netcdf4Reader implements FormatReader {
             0);
       }
       sink.reserve(held + CHUNK_COPIES * largest + INDEX_ENTRY_BYTES * chunks);
-      var rows = new MadisRowParser(described, filler, rejects);
+      var rows = new MadisRowParser(described, () -> new ProviderTable(table), filler, sink);
       for (int number = 0; number < count; number++) {
         try {
           for (int i = 0; i < variables.size(); i++) {

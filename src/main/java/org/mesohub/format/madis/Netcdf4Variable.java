@@ -13,7 +13,9 @@ import io.jhdf.object.message.FillValueMessage;
 import io.jhdf.object.message.FilterPipelineMessage;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.madis.NetcdfHeader.Cells;
 
@@ -24,6 +26,11 @@ import org.mesohub.format.madis.NetcdfHeader.Cells;
 final class Netcdf4Variable {
   /** Largest attribute that is read, bytes; its stated size is allocated unchecked. */
   private static final int ATTRIBUTE_BYTES_MAX = 1 << 16;
+
+  /** Limits of a variable of the provider table, which is read whole. */
+  private static final int TABLE_CHUNK_BYTES_MAX = 4 << 20;
+
+  private static final int TABLE_CHUNKS_MAX = 1 << 15;
 
   private final DatasetBase data;
   private final NetcdfHeader.Type type;
@@ -159,6 +166,25 @@ final class Netcdf4Variable {
         fillValue,
         attribute("missing_value") instanceof Double missing ? missing : null,
         Packing.of(data.getName(), attribute("scale_factor"), attribute("add_offset")));
+  }
+
+  /** All its data, for a variable whose first dimension counts the entries of a table. */
+  FixedVariable fixed() {
+    String name = data.getName();
+    byte[] all = FixedVariable.allocate(name, Math.multiplyExact(bytes(), records));
+    if (heldBytes() > TABLE_CHUNK_BYTES_MAX || chunks() > TABLE_CHUNKS_MAX) {
+      throw new HdfException("the chunks of " + name + " are too large or too many");
+    }
+    for (int entry = 0; entry < records && all.length > 0; entry++) {
+      copy(entry, all, entry * (int) bytes());
+    }
+    Map<String, String> texts = new HashMap<>();
+    for (String key : data.getAttributes().keySet()) {
+      if (key.startsWith("value") && attribute(key) instanceof String text) {
+        texts.put(key, text);
+      }
+    }
+    return new FixedVariable(type, records, texts, all);
   }
 
   /** A text, or the first number as a Double; null for none. */

@@ -10,16 +10,21 @@ import org.mesohub.format.FormatException;
 
 /**
  * The header of a netCDF classic file (NetCDF Classic Format Specification; versions 1, 2 and 5).
- * Only record variables are kept: the others hold no observations.
+ * Of the variables without the record dimension, only those of the {@link ProviderTable} are kept.
  *
  * @param records number of records; {@link #UNKNOWN_RECORDS} when the writer never came back to
  *     tell
  * @param recordsAt offset of the first record, bytes
  * @param recordBytes length of a record, bytes
  * @param variables record variables by name
+ * @param table the variables of the provider table by name; their data is still to be read
  */
 record NetcdfHeader(
-    long records, long recordsAt, long recordBytes, Map<String, NetcdfHeader.Variable> variables) {
+    long records,
+    long recordsAt,
+    long recordBytes,
+    Map<String, NetcdfHeader.Variable> variables,
+    Map<String, NetcdfHeader.Fixed> table) {
   static final long UNKNOWN_RECORDS = -1;
 
   /** Names, dimensions and values of attributes; more is no header. */
@@ -75,6 +80,24 @@ record NetcdfHeader(
     }
   }
 
+  /**
+   * A variable that precedes the records.
+   *
+   * @param begin offset of its data in the file, bytes
+   */
+  record Fixed(long begin, FixedVariable variable) {
+    /** Copies its part of some bytes, which are at an offset of the file. */
+    void fill(long offset, byte[] bytes, int from, int length) {
+      byte[] data = variable.data();
+      long start = Math.max(begin, offset);
+      long end = Math.min(begin + data.length, offset + length);
+      if (start < end) {
+        System.arraycopy(
+            bytes, from + (int) (start - offset), data, (int) (start - begin), (int) (end - start));
+      }
+    }
+  }
+
   /** Thrown when the bytes end within the header. */
   static final class IncompleteException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -98,12 +121,25 @@ record NetcdfHeader(
   private record Declared(
       String name,
       boolean record,
+      int entries,
       long elements,
       Type type,
       Map<String, Object> attributes,
       long begin) {
     long bytes() {
       return elements * type.bytes;
+    }
+
+    Fixed fixed() {
+      Map<String, String> texts = new LinkedHashMap<>();
+      attributes.forEach(
+          (key, value) -> {
+            if (value instanceof String text) {
+              texts.put(key, text);
+            }
+          });
+      return new Fixed(
+          begin, new FixedVariable(type, entries, texts, FixedVariable.allocate(name, bytes())));
     }
   }
 
@@ -136,16 +172,20 @@ record NetcdfHeader(
       }
       attributes();
       List<Declared> ofRecords = new ArrayList<>();
+      Map<String, Declared> table = new LinkedHashMap<>();
       for (int i = list(TAG_VARIABLE); i > 0; i--) {
         Declared variable = variable(dimensions);
         if (variable.record) {
           ofRecords.add(variable);
+        } else if (ProviderTable.VARIABLES.contains(variable.name)) {
+          table.put(variable.name, variable);
         }
       }
-      return layout(unknown ? UNKNOWN_RECORDS : records, ofRecords);
+      return layout(unknown ? UNKNOWN_RECORDS : records, ofRecords, table);
     }
 
-    private static NetcdfHeader layout(long records, List<Declared> declared) {
+    private static NetcdfHeader layout(
+        long records, List<Declared> declared, Map<String, Declared> table) {
       if (declared.isEmpty()) {
         throw new FormatException(
             "the netCDF file has no record dimension, so its observations cannot be streamed;"
@@ -175,7 +215,14 @@ record NetcdfHeader(
                 Packing.of(
                     v.name, v.attributes.get("scale_factor"), v.attributes.get("add_offset"))));
       }
-      return new NetcdfHeader(records, from, size, variables);
+      Map<String, Fixed> fixed = new LinkedHashMap<>();
+      for (Declared v : table.values()) {
+        if (v.begin > from - v.bytes()) {
+          throw bad("places " + v.name + " among the records");
+        }
+        fixed.put(v.name, v.fixed());
+      }
+      return new NetcdfHeader(records, from, size, variables, fixed);
     }
 
     private static @Nullable Double number(@Nullable Object value) {
@@ -185,6 +232,7 @@ record NetcdfHeader(
     private Declared variable(List<Long> dimensions) {
       String name = name();
       long elements = 1;
+      int entries = 1;
       boolean record = false;
       for (int i = count(), first = i; i > 0; i--) {
         long id = wide ? int64() : int32();
@@ -192,6 +240,7 @@ record NetcdfHeader(
           throw bad("names a dimension that it does not have");
         }
         long size = dimensions.get((int) id);
+        entries = i == first ? (int) size : entries;
         record |= i == first && size == 0;
         elements = Math.min(Integer.MAX_VALUE, elements * (i == first && size == 0 ? 1 : size));
       }
@@ -206,7 +255,7 @@ record NetcdfHeader(
       if (begin < 0) {
         throw bad("has a negative data offset");
       }
-      return new Declared(name, record, elements, type, attributes, begin);
+      return new Declared(name, record, entries, elements, type, attributes, begin);
     }
 
     /** Texts as String, others as the Double of their first value. */

@@ -1,17 +1,18 @@
 package org.mesohub.format.madis;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.RejectReporter;
 
 /**
  * Reads netCDF classic files of MADIS as they arrive: a header, then a record for each observation.
- * What is held is the header, and one record at a time.
+ * What is held is the header, the provider table, and one record at a time.
  */
 public final class NetcdfReader implements FormatReader {
   /** Longest header read, bytes; that of a MADIS file with 186 variables has 70 KB. */
@@ -23,7 +24,7 @@ public final class NetcdfReader implements FormatReader {
   private static final int HEADER_BYTES_FIRST = 8 << 10;
 
   private final BatchFiller filler;
-  private final RejectReporter rejects;
+  private final RowSink sink;
   private byte[] held = new byte[HEADER_BYTES_FIRST];
   private int heldLength;
   private @Nullable NetcdfHeader header;
@@ -36,7 +37,7 @@ public final class NetcdfReader implements FormatReader {
 
   public NetcdfReader(ReaderOptions options, RowSink sink) {
     this.filler = new BatchFiller(options, sink);
-    this.rejects = new RejectReporter(sink);
+    this.sink = sink;
   }
 
   @Override
@@ -93,7 +94,7 @@ public final class NetcdfReader implements FormatReader {
       return false;
     }
     header = found;
-    rows = new MadisRowParser(found.variables(), filler, rejects);
+    rows = new MadisRowParser(found.variables(), () -> table(found), filler, sink);
     byte[] first = held;
     int length = heldLength;
     held = new byte[(int) found.recordBytes()];
@@ -102,10 +103,19 @@ public final class NetcdfReader implements FormatReader {
     return true;
   }
 
+  private static ProviderTable table(NetcdfHeader header) {
+    Map<String, FixedVariable> variables = new HashMap<>();
+    header.table().forEach((name, fixed) -> variables.put(name, fixed.variable()));
+    return new ProviderTable(variables);
+  }
+
   private void data(NetcdfHeader known, byte[] buf, int off, int end) {
     int at = off;
     if (offset < known.recordsAt()) {
       long skipped = Math.min(end - at, known.recordsAt() - offset);
+      for (NetcdfHeader.Fixed fixed : known.table().values()) {
+        fixed.fill(offset, buf, at, (int) skipped);
+      }
       offset += skipped;
       at += (int) skipped;
     }
