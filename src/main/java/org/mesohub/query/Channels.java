@@ -14,6 +14,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
@@ -38,6 +39,9 @@ public final class Channels {
   private final List<Column> targets;
   private final int[][] sources;
 
+  /** By position of the target; only for those that have substitutes in the answer. */
+  private final Map<Integer, PlainChannel> plain = new HashMap<>();
+
   /**
    * @param answer columns of the answer's header
    * @param targets columns wanted, with the units wanted; decimals or texts
@@ -59,6 +63,78 @@ public final class Channels {
       }
       sources[i] = found.stream().mapToInt(Integer::intValue).toArray();
     }
+  }
+
+  /**
+   * As the constructor, but a target without an interval also takes the values of its substitutes
+   * (see {@link PlainNames}), and its flags follow those values.
+   */
+  public static Channels withPlainNames(List<Column> answer, List<Column> targets) {
+    var channels = new Channels(answer, targets);
+    if (answer.stream().anyMatch(column -> PlainNames.plain(column) != null)) {
+      channels.addSubstitutes(answer);
+    }
+    return channels;
+  }
+
+  private void addSubstitutes(List<Column> answer) {
+    var positions = new HashMap<Column, Integer>();
+    var byPlain = new HashMap<Column, List<Integer>>();
+    for (int j = 0; j < answer.size(); j++) {
+      positions.put(answer.get(j), j);
+      byPlain
+          .computeIfAbsent(quantity(plainOrSelf(answer.get(j))), key -> new ArrayList<>(1))
+          .add(j);
+    }
+    for (int i = 0; i < targets.size(); i++) {
+      Column target = targets.get(i);
+      String flagged =
+          target.kind() == ValueKind.TEXT ? PlainNames.flagged(target.variable()) : null;
+      Column values =
+          flagged == null
+              ? quantity(target)
+              : new Column(
+                  flagged,
+                  target.level(),
+                  target.sensor(),
+                  target.intervalSeconds(),
+                  "",
+                  ValueKind.DECIMAL);
+      var candidates = new ArrayList<Integer>();
+      var shown = new HashMap<Integer, Integer>();
+      for (int j : byPlain.getOrDefault(values, List.of())) {
+        Column column = answer.get(j);
+        if (flagged != null || Units.convertible(column.unit(), target.unit())) {
+          candidates.add(j);
+          if (PlainNames.plain(column) != null) {
+            int flags = positions.getOrDefault(VariableDictionary.flags(column), PlainChannel.NONE);
+            shown.put(j, flagged == null ? j : flags);
+          }
+        }
+      }
+      if (!shown.isEmpty()) {
+        plain.put(i, new PlainChannel(answer, candidates, shown));
+      }
+    }
+  }
+
+  private static Column plainOrSelf(Column column) {
+    Column plain = PlainNames.plain(column);
+    return plain == null ? column : plain;
+  }
+
+  /** Whether a target takes values of substitutes. */
+  public boolean isMixed(int target) {
+    return plain.containsKey(target);
+  }
+
+  /**
+   * The position in the answer of the column that supplies a {@link #isMixed mixed} target in a row
+   * of the answer; negative if none does, or if the target is not mixed.
+   */
+  public int source(int target, ObservationBatch rows, int row) {
+    PlainChannel channel = plain.get(target);
+    return channel == null ? PlainChannel.NONE : channel.source(rows, row);
   }
 
   /**
@@ -136,7 +212,7 @@ public final class Channels {
    */
   public static ObservationBatch asMesowest(ObservationBatch rows) {
     List<Column> own = rows.columns().stream().map(ColumnVector::column).toList();
-    return new Channels(own, VariableDictionary.mesowest()).apply(rows);
+    return withPlainNames(own, VariableDictionary.mesowest()).apply(rows);
   }
 
   /** The rows with the columns wanted, in their order. */
@@ -151,7 +227,14 @@ public final class Channels {
                 ? part
                 : Vectors.coalesce(joined, part, rows.rows());
       }
-      vectors.add(joined == null ? Vectors.absent(targets.get(i), rows.rows()) : joined);
+      Column target = targets.get(i);
+      ColumnVector own = joined == null ? Vectors.absent(target, rows.rows()) : joined;
+      PlainChannel mixed = plain.isEmpty() ? null : plain.get(i);
+      vectors.add(
+          mixed == null
+              ? own
+              : mixed.apply(
+                  own, rows, at -> converted(rows.columns().get(at), rows.rows(), target)));
     }
     return new ObservationBatch(
         rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), vectors);

@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.filter.BoundingBoxPredicate;
+import org.mesohub.query.filter.VariableResolver;
 import org.mesohub.query.result.ColumnarRows;
 import org.mesohub.segment.Tombstone;
 
@@ -62,7 +64,7 @@ public record VersionRead(List<Days> unfiltered) {
     Selection selection = query.selection();
     var variables = new LinkedHashSet<>(query.variables());
     if (!variables.isEmpty()) {
-      selection.where().forEach(condition -> variables.add(condition.variable()));
+      selection.where().forEach(condition -> variables.add(tested(condition)));
       if (selection.bbox() != null) {
         variables.addAll(List.of(BoundingBoxPredicate.LATITUDE, BoundingBoxPredicate.LONGITUDE));
       }
@@ -76,6 +78,14 @@ public record VersionRead(List<Days> unfiltered) {
         0,
         true,
         query.quality());
+  }
+
+  /** The name that selects the columns of a condition: only conditions accept an interval. */
+  private static String tested(Condition condition) {
+    String name = condition.variable();
+    return VariableDictionary.named(name).isPresent()
+        ? name
+        : VariableResolver.resolveInCondition(name).variable().id();
   }
 
   @Internal

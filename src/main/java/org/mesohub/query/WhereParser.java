@@ -45,7 +45,7 @@ public final class WhereParser {
           "condition '%s': write NAME OPERATOR VALUE with one of = != < <= > >= in, as in TMPF>80"
               .formatted(text.strip()));
     }
-    Named named = VariableResolver.resolve(parts.group(1));
+    Named named = VariableResolver.resolveInCondition(parts.group(1));
     Condition.Op op = op(parts.group(2));
     String rest = parts.group(3);
     boolean isText = named.variable().kind() == ValueKind.TEXT;

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi.ListedPlace;
 import org.mesohub.api.NodeApi.ReadableStations;
@@ -14,6 +15,7 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.ChunkSource;
@@ -158,8 +160,19 @@ public final class StationDirectory {
         list.status(),
         list.timeZone(),
         list.source(),
-        rows.variables(),
+        withPlainNames(rows.variables()),
         rows.places(),
         new ListedPlace(list.latitude(), list.longitude(), list.elevation()));
+  }
+
+  /** Adds the variables under whose plain names a query finds the others. */
+  private static List<String> withPlainNames(List<String> variables) {
+    return variables.stream().allMatch(id -> PlainNames.plainVariable(id).equals(id))
+        ? variables
+        : variables.stream()
+            .flatMap(id -> Stream.of(id, PlainNames.plainVariable(id)))
+            .distinct()
+            .sorted()
+            .toList();
   }
 }

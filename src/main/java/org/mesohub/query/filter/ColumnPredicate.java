@@ -1,5 +1,6 @@
 package org.mesohub.query.filter;
 
+import java.util.List;
 import java.util.Set;
 import java.util.function.DoublePredicate;
 import org.mesohub.observation.CellState;
@@ -105,6 +106,27 @@ sealed interface ColumnPredicate {
       return digits == Units.Conversion.NO_DIGITS
           ? test.test(conversion.apply(Decimal.toDouble(unscaled, state)))
           : comparison.test(digits, scale + conversion.extraDigits());
+    }
+  }
+
+  /**
+   * A test that {@link RowPredicate} applies only to the rows in which no preferred column supplies
+   * the value.
+   */
+  record Substitute(ColumnPredicate test, List<Column> preferred) implements ColumnPredicate {
+    @Override
+    public Column column() {
+      return test.column();
+    }
+
+    @Override
+    public boolean mayMatch(double min, double max) {
+      return test.mayMatch(min, max);
+    }
+
+    @Override
+    public void mark(ColumnVector cells, int rows, boolean[] hit) {
+      test.mark(cells, rows, hit);
     }
   }
 

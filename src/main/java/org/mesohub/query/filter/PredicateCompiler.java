@@ -2,13 +2,18 @@ package org.mesohub.query.filter;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
@@ -22,7 +27,9 @@ import org.mesohub.query.Selection;
  * of its interval if it implies one, as {@code precip_accum_one_hour} does; numbers are in the unit
  * given, else in the unit that the name implies. Decimals of that unit are compared exactly,
  * everything else as doubles after conversion; a binary32 column of that unit is compared with the
- * float nearest to the constant, so that {@code 293.15} finds what is printed as 293.15.
+ * float nearest to the constant, so that {@code 293.15} finds what is printed as 293.15. Under a
+ * plain name, a substitute counts only in the rows whose value it supplies (see {@link
+ * PlainNames}).
  */
 public final class PredicateCompiler {
   private PredicateCompiler() {}
@@ -44,7 +51,7 @@ public final class PredicateCompiler {
   }
 
   private static List<ColumnPredicate> compile(Condition condition, List<Column> columns) {
-    Named named = VariableResolver.resolve(condition.variable());
+    Named named = VariableResolver.resolveInCondition(condition.variable());
     checkCount(condition);
     var tests = new ArrayList<ColumnPredicate>();
     if (named.variable().kind() == ValueKind.TEXT) {
@@ -55,13 +62,49 @@ public final class PredicateCompiler {
       var comparison = new Comparison(condition.op(), numbers(condition));
       each(columns, named, c -> addNumber(c, unit, comparison, tests));
     }
-    return tests;
+    return named.column().intervalSeconds() == 0 ? ranked(tests, named.variable().id()) : tests;
+  }
+
+  /** Restricts the tests of substitutes. Amounts in inches match by any of their periods. */
+  private static List<ColumnPredicate> ranked(List<ColumnPredicate> tests, String variable) {
+    Map<List<Object>, List<ColumnPredicate>> bySensor = new HashMap<>();
+    var ranked = new ArrayList<ColumnPredicate>();
+    for (ColumnPredicate test : tests) {
+      Column column = test.column();
+      Column plain = Objects.requireNonNullElse(PlainNames.plain(column), column);
+      if (plain.variable().equals(variable) && plain.intervalSeconds() == 0) {
+        bySensor
+            .computeIfAbsent(List.of(column.level(), column.sensor()), key -> new ArrayList<>())
+            .add(test);
+      } else {
+        ranked.add(test);
+      }
+    }
+    for (List<ColumnPredicate> group : bySensor.values()) {
+      group.sort(Comparator.comparing(ColumnPredicate::column, PlainNames.PRECEDENCE));
+      List<Column> columns = group.stream().map(ColumnPredicate::column).toList();
+      int preferred = 0;
+      for (ColumnPredicate test : group) {
+        while (PlainNames.PRECEDENCE.compare(columns.get(preferred), test.column()) < 0) {
+          preferred++;
+        }
+        ranked.add(
+            preferred == 0 || PlainNames.isAmountInInches(test.column())
+                ? test
+                : new ColumnPredicate.Substitute(test, columns.subList(0, preferred)));
+      }
+    }
+    return ranked;
   }
 
   private static void each(List<Column> columns, Named named, Consumer<Column> action) {
     int interval = named.column().intervalSeconds();
+    String variable = named.variable().id();
     columns.stream()
-        .filter(c -> c.variable().equals(named.variable().id()))
+        .filter(
+            c ->
+                c.variable().equals(variable)
+                    || (interval == 0 && PlainNames.plainVariable(c.variable()).equals(variable)))
         .filter(c -> interval == 0 || c.intervalSeconds() == interval)
         .forEach(action);
   }

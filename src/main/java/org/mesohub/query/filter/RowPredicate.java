@@ -4,9 +4,11 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Quality;
 import org.mesohub.query.VersionRead;
@@ -114,15 +116,48 @@ public record RowPredicate(
     for (List<ColumnPredicate> tests : clauses) {
       Arrays.fill(hit, false);
       for (ColumnPredicate test : tests) {
-        ColumnVector vector = cells.column(test.column());
-        if (vector != null) {
-          test.mark(
-              flags == null ? vector : ValueChecks.removed(cells::column, vector, rows), rows, hit);
+        ColumnVector vector = checked(cells, test.column(), rows);
+        if (vector == null) {
+          continue;
+        }
+        if (test instanceof ColumnPredicate.Substitute substitute) {
+          markSubstitute(substitute, vector, cells, hit);
+        } else {
+          test.mark(vector, rows, hit);
         }
       }
       for (int row = 0; row < rows; row++) {
         keep[row] &= hit[row];
       }
     }
+  }
+
+  private void markSubstitute(
+      ColumnPredicate.Substitute test, ColumnVector vector, ColumnarRows cells, boolean[] hit) {
+    int rows = hit.length;
+    var own = new boolean[rows];
+    test.mark(vector, rows, own);
+    int[] left = IntStream.range(0, rows).filter(row -> own[row] && !hit[row]).toArray();
+    for (int i = 0; i < test.preferred().size() && left.length > 0; i++) {
+      Column column = test.preferred().get(i);
+      ColumnVector preferred = checked(cells, column, rows);
+      if (preferred != null) {
+        byte[] states = preferred.states();
+        left =
+            Arrays.stream(left)
+                .filter(row -> !PlainNames.excludesLater(column, states[row]))
+                .toArray();
+      }
+    }
+    for (int row : left) {
+      hit[row] = true;
+    }
+  }
+
+  private @Nullable ColumnVector checked(ColumnarRows cells, Column column, int rows) {
+    ColumnVector vector = cells.column(column);
+    return vector == null || flags == null
+        ? vector
+        : ValueChecks.removed(cells::column, vector, rows);
   }
 }

@@ -4,6 +4,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
@@ -17,7 +22,38 @@ public final class VariableResolver {
   /** Characters of a text that are compared, so that a long one costs nothing. */
   private static final int COMPARED_CHARS = 64;
 
+  /** A variable with its interval, as tables name it: {@code air_temperature_1h}. */
+  private static final Pattern WITH_INTERVAL = Pattern.compile("(.+)_([1-9][0-9]{0,5})(s|min|h|d)");
+
+  private static final Map<String, Long> SECONDS =
+      Map.of("s", 1L, "min", 60L, "h", 3_600L, "d", 86_400L);
+
   private VariableResolver() {}
+
+  /** As {@link #resolve}, for a condition: its name may end in an interval. */
+  public static Named resolveInCondition(String name) {
+    return VariableDictionary.named(name)
+        .or(() -> withInterval(name))
+        .orElseGet(() -> resolve(name));
+  }
+
+  private static Optional<Named> withInterval(String name) {
+    Matcher parts = WITH_INTERVAL.matcher(name);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
+    long seconds = Long.parseLong(parts.group(2)) * SECONDS.getOrDefault(parts.group(3), 1L);
+    return VariableDictionary.named(VariableDictionary.SOURCE_DICTIONARY, parts.group(1))
+        .filter(named -> seconds <= Integer.MAX_VALUE)
+        .map(
+            named -> {
+              Variable variable = named.variable();
+              return new Named(
+                  variable,
+                  new Column(variable.id(), "", 0, (int) seconds, variable.unit(), variable.kind()),
+                  named.source());
+            });
+  }
 
   /** What a name stands for. Throws {@link InvalidQueryException} with the nearest known names. */
   public static Named resolve(String name) {

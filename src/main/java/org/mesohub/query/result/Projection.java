@@ -9,7 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Named;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Quality;
@@ -60,16 +62,19 @@ public record Projection(
     var columns = new LinkedHashSet<Column>();
     for (String name : variables) {
       // What a source called it counts where the dictionary does not know it.
-      List<Column> own = stored.stream().filter(c -> c.variable().equals(name)).toList();
-      if (own.isEmpty()) {
-        VariableDictionary.named(name)
-            .ifPresent(
-                named ->
-                    stored.stream()
-                        .filter(c -> c.variable().equals(named.variable().id()))
-                        .forEach(columns::add));
+      Named named =
+          stored.stream().anyMatch(c -> c.variable().equals(name))
+              ? null
+              : VariableDictionary.named(name).orElse(null);
+      String variable = named == null ? name : named.variable().id();
+      stored.stream().filter(c -> c.variable().equals(variable)).forEach(columns::add);
+      String flagged = PlainNames.flagged(variable);
+      if ((named == null || named.column().intervalSeconds() == 0)
+          && !PlainNames.related(flagged == null ? variable : flagged).isEmpty()) {
+        stored.stream()
+            .filter(c -> PlainNames.plainVariable(c.variable()).equals(variable))
+            .forEach(columns::add);
       }
-      columns.addAll(own);
     }
     return columns;
   }

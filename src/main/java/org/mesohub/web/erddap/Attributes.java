@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.web.table.TableColumn;
@@ -166,6 +167,8 @@ final class Attributes {
       default -> {
         if (quantity.intervalSeconds() != 0) {
           interval(quantity, all);
+        } else if (column.mixed()) {
+          all.put("comment", mixed(quantity));
         }
       }
     }
@@ -183,6 +186,19 @@ final class Attributes {
         .map(variable -> variable.cfName())
         .ifPresent(
             name -> all.put("standard_name", column.name().equals("altitude") ? "altitude" : name));
+  }
+
+  private static String mixed(Column quantity) {
+    String flagged = PlainNames.flagged(quantity.variable());
+    if (flagged != null) {
+      return "The flag of the value that " + flagged + " shows.";
+    }
+    return "Mixes periods: the value without a stated period, else that of the shortest period in"
+        + " the row"
+        + PlainNames.related(quantity.variable()).stream()
+            .map(id -> ", else " + id)
+            .collect(Collectors.joining())
+        + ". Use the column of one period to compare or add values.";
   }
 
   /**

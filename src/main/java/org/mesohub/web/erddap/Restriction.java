@@ -3,8 +3,11 @@ package org.mesohub.web.erddap;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
@@ -157,8 +160,25 @@ final class Restriction {
   private void add(Column quantity, Condition.Op op, double bound) {
     String text = new java.math.BigDecimal(bound, new java.math.MathContext(15)).toPlainString();
     if (text.length() <= 40) {
-      where.add(new Condition(quantity.variable(), op, List.of(text), ""));
+      name(quantity).ifPresent(name -> where.add(new Condition(name, op, List.of(text), "")));
     }
+  }
+
+  /**
+   * A name that every cluster knows, and whose condition holds wherever that on the quantity does.
+   * The plain name would not see a daily mean beside an hourly one.
+   */
+  private static Optional<String> name(Column quantity) {
+    Column plain = PlainNames.plain(quantity);
+    if (plain == null || !plain.variable().equals(quantity.variable())) {
+      return Optional.of(quantity.variable());
+    }
+    Column wanted =
+        Column.decimal(quantity.variable(), quantity.intervalSeconds(), quantity.unit());
+    return VariableDictionary.names("synoptic").entrySet().stream()
+        .filter(named -> named.getValue().column().equals(wanted))
+        .map(Map.Entry::getKey)
+        .findFirst();
   }
 
   Selection selection() {

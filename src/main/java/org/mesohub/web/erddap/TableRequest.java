@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
@@ -190,7 +191,13 @@ public record TableRequest(
     var variables = new HashSet<String>();
     for (TableColumn column : needed()) {
       if (column.quantity() != null && !FailedChecks.is(column)) {
-        variables.add(column.quantity().variable());
+        String variable = column.quantity().variable();
+        variables.add(variable);
+        // The flags of a plain name follow its values.
+        String flagged = PlainNames.flagged(variable);
+        if (flagged != null) {
+          variables.add(flagged);
+        }
       }
     }
     return new Query(selection, asked(variables), "source", 0, false, 0).with(quality);

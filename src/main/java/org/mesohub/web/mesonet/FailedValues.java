@@ -7,7 +7,9 @@ import java.util.Map;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.Channels;
 import org.mesohub.query.Quality;
 import org.mesohub.web.mesonet.Checks.Check;
 
@@ -22,28 +24,39 @@ final class FailedValues {
   /**
    * A mark.
    *
+   * @param source position in the answer of the column that failed
    * @param checks bits of those that the value failed
    */
-  private record Mark(int sensor, int checks) {}
+  private record Mark(int sensor, int source, int checks) {}
 
   private final Checks checks;
-  private final Map<String, Integer> sensors = new HashMap<>();
+  private final Channels channels;
+
+  /** By label of a column, the sensors that it may supply; without checks. */
+  private final Map<String, List<Mark>> sensors = new HashMap<>();
+
   private final Map<String, List<Mark>> known = new HashMap<>();
   private int column = -1;
 
   /**
    * @param answer columns of its header
+   * @param channels those of the sensors
    */
-  FailedValues(List<Column> answer, List<Sensor> sensors, Checks checks) {
+  FailedValues(List<Column> answer, List<Sensor> sensors, Channels channels, Checks checks) {
+    this.channels = channels;
     this.checks = checks;
     for (int i = 0; i < answer.size(); i++) {
       Column marked = answer.get(i);
       if (marked.equals(Quality.FAILED_CHECKS)) {
         column = i;
       }
+      Column plain = PlainNames.plain(marked);
       for (int sensor = 0; sensor < sensors.size(); sensor++) {
-        if (sensors.get(sensor).isOf(marked)) {
-          this.sensors.put(VariableDictionary.label(marked), sensor);
+        if (sensors.get(sensor).isOf(marked)
+            || (plain != null && channels.isMixed(sensor) && sensors.get(sensor).isOf(plain))) {
+          this.sensors
+              .computeIfAbsent(VariableDictionary.label(marked), label -> new ArrayList<>(1))
+              .add(new Mark(sensor, i, 0));
         }
       }
     }
@@ -60,7 +73,10 @@ final class FailedValues {
       known.clear();
     }
     for (Mark mark : known.computeIfAbsent(marks.dictionary()[marks.codes()[row]], this::parse)) {
-      series.fail(mark.sensor, mark.checks, checks.failed() == Checks.Failed.MISSING);
+      if (!channels.isMixed(mark.sensor)
+          || channels.source(mark.sensor, batch, row) == mark.source) {
+        series.fail(mark.sensor, mark.checks, checks.failed() == Checks.Failed.MISSING);
+      }
     }
   }
 
@@ -68,15 +84,17 @@ final class FailedValues {
     var marks = new ArrayList<Mark>();
     for (String mark : text.split(" ", -1)) {
       int colon = mark.lastIndexOf(':');
-      Integer sensor = colon < 0 ? null : sensors.get(mark.substring(0, colon));
+      String label = mark.substring(0, Math.max(0, colon));
       int failed = 0;
       for (Check check : checks.applied()) {
         if (mark.indexOf(check == Check.RANGE ? "range" : "source", colon + 1) > 0) {
           failed |= check.bit;
         }
       }
-      if (sensor != null && failed != 0) {
-        marks.add(new Mark(sensor, failed));
+      if (failed != 0) {
+        for (Mark supplied : sensors.getOrDefault(label, List.of())) {
+          marks.add(new Mark(supplied.sensor, supplied.source, failed));
+        }
       }
     }
     return marks;

@@ -92,8 +92,8 @@ public final class MesonetAnswer {
   public void begin(List<Column> columns, boolean together) {
     sensors = Sensor.of(columns, request.units(), request.wanted(), named);
     sensors.forEach(sensor -> units.put(sensor.name(), sensor.unitLabel()));
-    channels = new Channels(columns, sensors.stream().map(Sensor::column).toList());
-    failed = new FailedValues(columns, sensors, request.checks());
+    channels = Channels.withPlainNames(columns, sensors.stream().map(Sensor::column).toList());
+    failed = new FailedValues(columns, sensors, channels, request.checks());
     positions = new Channels(columns, ObservedSites.POSITION);
     byStation = together;
   }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Provenance;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
@@ -99,7 +100,15 @@ record Sensor(String name, int number, boolean derived, Column column) {
   static List<Sensor> of(
       List<Column> answer, MesonetUnits units, Wanted wanted, Map<String, Column> told) {
     Map<String, List<Column>> byName = new LinkedHashMap<>();
-    for (Map.Entry<Column, List<Column>> stored : Channels.byQuantity(answer).entrySet()) {
+    var all = new ArrayList<>(answer);
+    for (Column plain : PlainNames.offered(answer)) {
+      // The API has names for the periods of precipitation, so their mix is shown only on request.
+      if (!plain.variable().equals(PlainNames.PRECIPITATION)
+          || wanted.variables().contains(PlainNames.PRECIPITATION)) {
+        all.add(plain);
+      }
+    }
+    for (Map.Entry<Column, List<Column>> stored : Channels.byQuantity(all).entrySet()) {
       Column quantity = stored.getKey();
       String name = name(quantity);
       if (!POSITION.contains(quantity.variable())

@@ -14,27 +14,35 @@ import org.mesohub.format.JsonText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.query.Channels;
 import org.mesohub.web.Site;
+import org.mesohub.web.table.TableColumns;
 
 /**
  * The latest value of a variable at each station, out of the rows of an answer. Amounts over
- * different intervals are different things: that which most stations report is shown. Used by one
- * thread at a time.
+ * different intervals are different things: that which most stations report is shown, and the plain
+ * name (see {@link PlainNames}) counts as one of them. Used by one thread at a time.
  */
 public final class Field {
   private static final long MINUTE = 60_000_000L;
 
   private final FieldRequest request;
   private final Map<Integer, Map<StationKey, Value>> byInterval = new TreeMap<>();
+  private List<Column> answer = List.of();
   private List<Column> targets = List.of();
   private @Nullable Channels channels;
 
   /** What a station said last. */
   private record Value(
-      long timeMicros, double number, double direction, double latitude, double longitude) {}
+      long timeMicros,
+      Column source,
+      double number,
+      double direction,
+      double latitude,
+      double longitude) {}
 
   /** A dot of the map. */
   private record Dot(
@@ -46,13 +54,16 @@ public final class Field {
 
   /** An answer begins. */
   public void begin(List<Column> columns) {
-    targets = new ArrayList<>(Quantities.of(columns, request.units()));
+    answer = columns;
+    var offered = new ArrayList<>(columns);
+    offered.addAll(PlainNames.offered(columns));
+    targets = new ArrayList<>(Quantities.of(offered, request.units()));
     targets.removeIf(target -> !target.variable().equals(request.variable()));
     var all = new ArrayList<>(targets);
     all.add(Quantities.LATITUDE);
     all.add(Quantities.LONGITUDE);
     all.add(Column.decimal("wind_from_direction", 0, "deg"));
-    channels = new Channels(columns, all);
+    channels = Channels.withPlainNames(columns, all);
   }
 
   /** Takes rows of the answer. */
@@ -67,11 +78,13 @@ public final class Field {
       for (int i = 0; i < others; i++) {
         double number = Compact.value(cells.get(i), row);
         if (!Double.isNaN(number)) {
+          int source = wanted.source(i, batch, row);
           add(
               targets.get(i).intervalSeconds(),
               batch.stationAt(row),
               new Value(
                   batch.timeMicros()[row],
+                  source < 0 ? targets.get(i) : answer.get(source),
                   number,
                   Compact.value(cells.get(others + 2), row),
                   Compact.value(cells.get(others), row),
@@ -119,6 +132,15 @@ public final class Field {
         values = entry.getValue();
       }
     }
+    List<Column> shown =
+        values.values().stream()
+            .map(Value::source)
+            .map(source -> Column.decimal(source.variable(), source.intervalSeconds(), ""))
+            .distinct()
+            .sorted(PlainNames.PRECEDENCE)
+            .toList();
+    boolean alike = shown.size() == 1 && shown.get(0).variable().equals(request.variable());
+    interval = alike ? shown.get(0).intervalSeconds() : interval;
     List<Dot> dots = dots(sites, values);
     var out = new ByteBuilder(64 * (dots.size() + 16));
     out.append(
@@ -129,6 +151,9 @@ public final class Field {
                 interval,
                 Timestamps.format(request.timeMicros()),
                 request.withinMinutes()));
+    if (!alike && !shown.isEmpty()) {
+      texts(out, "mixed", shown.stream().map(TableColumns::name).toList());
+    }
     notes.forEach((name, json) -> out.append(",\"" + name + "\":" + json));
     networks(sites, dots, out);
     texts(out, "station", dots.stream().map(dot -> dot.key().station()).toList());

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Timestamps;
 
 /**
@@ -129,18 +130,24 @@ public final class Meteogram {
       best(curve.variable())
           .ifPresent(column -> drawn.add(new Drawn(curve, column, table.numbers(column))));
     }
-    boolean one = panel.style() == Panel.Style.ONE_OF && drawn.size() > 1;
+    boolean one =
+        (panel.style() == Panel.Style.ONE_OF || panel.style() == Panel.Style.BARS)
+            && drawn.size() > 1;
     return new Plot(panel, one ? List.of(drawn.get(0)) : drawn);
   }
 
-  /** The column of a variable that has the most values. */
+  /** The column of a variable that has the most values; a daily mean only if there is no other. */
   private Optional<Column> best(String variable) {
+    boolean amount = variable.equals(PlainNames.PRECIPITATION);
     return table.columns().stream()
         .filter(column -> column.variable().equals(variable))
         .max(
-            Comparator.comparingLong(
-                column ->
-                    Arrays.stream(table.numbers(column)).filter(v -> !Double.isNaN(v)).count()));
+            Comparator.comparing(
+                    (Column column) -> amount || column.intervalSeconds() < DAY_SECONDS)
+                .thenComparingLong(
+                    column ->
+                        Arrays.stream(table.numbers(column)).filter(v -> !Double.isNaN(v)).count())
+                .thenComparingInt(column -> -column.intervalSeconds()));
   }
 
   private void head(Graphics2D to, String name) {
@@ -212,8 +219,7 @@ public final class Meteogram {
     to.setColor(INK);
     double end = Lettering.write(to, plot.panel().title(), 18, top - 9, 12.5, true, 0);
     Column first = plot.drawn().get(0).column();
-    String interval =
-        first.intervalSeconds() > 0 ? " in " + first.intervalSeconds() / 3600 + " h" : "";
+    String interval = first.intervalSeconds() > 0 ? " in " + period(first.intervalSeconds()) : "";
     to.setColor(MUTED);
     Lettering.write(to, label(first.unit()) + interval, end + 6, top - 9, 11, false, 0);
     double at = RIGHT;
@@ -226,6 +232,12 @@ public final class Meteogram {
       to.fill(new Ellipse2D.Double(at - width - 12, top - 16, 7, 7));
       at -= width + 26;
     }
+  }
+
+  private static String period(int seconds) {
+    return seconds % 3_600 == 0
+        ? seconds / 3_600 + " h"
+        : seconds % 60 == 0 ? seconds / 60 + " min" : seconds + " s";
   }
 
   /** Unit as people write it. */

@@ -2,6 +2,7 @@ package org.mesohub.web.pages;
 
 import java.awt.Color;
 import java.util.List;
+import org.mesohub.observation.PlainNames;
 
 /** A plot of a meteogram: what it shows, and how. */
 record Panel(String title, Style style, List<Curve> curves) {
@@ -11,6 +12,7 @@ record Panel(String title, Style style, List<Curve> curves) {
     WIND,
     /** The first curve that there is. */
     ONE_OF,
+    /** The same as bars. */
     BARS
   }
 
@@ -48,7 +50,10 @@ record Panel(String title, Style style, List<Curve> curves) {
           new Panel(
               "Precipitation",
               Style.BARS,
-              List.of(new Curve("lwe_thickness_of_precipitation_amount", "Amount", COOL))));
+              List.of(
+                  new Curve(PlainNames.PRECIPITATION, "Amount", COOL),
+                  new Curve(PlainNames.SINCE_LOCAL_MIDNIGHT, "Since local midnight", COOL),
+                  new Curve(PlainNames.SINCE_0000_UTC, "Since 00 UTC", COOL))));
 
   boolean isFromZero() {
     return style == Style.WIND || style == Style.BARS;

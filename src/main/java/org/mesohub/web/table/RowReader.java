@@ -20,7 +20,7 @@ public final class RowReader {
   public RowReader(List<TableColumn> columns, List<Column> answer) {
     this.columns = List.copyOf(columns);
     this.values =
-        new Channels(
+        Channels.withPlainNames(
             answer,
             columns.stream()
                 .filter(column -> column.source() == TableColumn.Source.VALUE)

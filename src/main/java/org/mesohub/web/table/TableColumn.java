@@ -11,8 +11,15 @@ import org.mesohub.observation.ValueKind;
  * @param source what its cells are taken from
  * @param quantity what a {@link Source#VALUE} is, in the unit shown; null for others
  * @param units in the style of UDUNITS, {@code degree_C}; empty for texts and codes
+ * @param mixed whether the dataset fills it from columns of several periods or kinds
  */
-public record TableColumn(String name, Source source, @Nullable Column quantity, String units) {
+public record TableColumn(
+    String name, Source source, @Nullable Column quantity, String units, boolean mixed) {
+  /** A column that is not mixed. */
+  public TableColumn(String name, Source source, @Nullable Column quantity, String units) {
+    this(name, source, quantity, units, false);
+  }
+
   /** Parts of a row. */
   public enum Source {
     TIME,
@@ -38,11 +45,11 @@ public record TableColumn(String name, Source source, @Nullable Column quantity,
 
   /** The same with other units written beside it. */
   public TableColumn withUnits(String others) {
-    return new TableColumn(name, source, quantity, others);
+    return new TableColumn(name, source, quantity, others, mixed);
   }
 
   /** The same under another name. */
   public TableColumn withName(String other) {
-    return new TableColumn(other, source, quantity, units);
+    return new TableColumn(other, source, quantity, units, mixed);
   }
 }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Provenance;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
@@ -66,12 +67,15 @@ public final class TableColumns {
     columns.add(value("longitude"));
     columns.add(value(ALTITUDE));
     var all = new ArrayList<>(VariableDictionary.mesowest());
-    all.addAll(answer);
+    Set<Column> plain = PlainNames.offered(answer);
+    Set<Column> mixed = Channels.byQuantity(List.copyOf(plain)).keySet();
+    all.addAll(plain.isEmpty() ? answer : union(answer, List.copyOf(plain)));
     for (Map.Entry<Column, List<Column>> stored : Channels.byQuantity(all).entrySet()) {
       Column quantity = stored.getKey();
       if (!POSITION.contains(quantity.variable())
           && Provenance.COLUMNS.stream().noneMatch(c -> c.variable().equals(quantity.variable()))) {
-        columns.add(of(Channels.inUnit(quantity, stored.getValue(), Variable::unit)));
+        Column shown = Channels.inUnit(quantity, stored.getValue(), Variable::unit);
+        columns.add(of(shown, mixed.contains(quantity)));
       }
     }
     columns.addAll(aliases(columns));
@@ -113,14 +117,14 @@ public final class TableColumns {
 
   private static TableColumn value(String variable) {
     String unit = VariableDictionary.variable(variable).map(Variable::unit).orElse("");
-    return of(new Column(variable, "", 0, 0, unit, ValueKind.DECIMAL));
+    return of(new Column(variable, "", 0, 0, unit, ValueKind.DECIMAL), false);
   }
 
-  private static TableColumn of(Column quantity) {
+  private static TableColumn of(Column quantity, boolean mixed) {
     String units =
         POSITION_UNITS.getOrDefault(
             quantity.variable(), UNITS.getOrDefault(quantity.unit(), quantity.unit()));
-    return new TableColumn(name(quantity), Source.VALUE, quantity, units);
+    return new TableColumn(name(quantity), Source.VALUE, quantity, units, mixed);
   }
 
   /** {@code lwe_thickness_of_precipitation_amount_1d}, {@code soil_temperature_m0p05m_2}. */

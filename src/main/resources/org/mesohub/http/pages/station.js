@@ -14,9 +14,9 @@ const PANELS = [
   { title: "Temperature", lines: [["air_temperature", "--warm"], ["dew_point_temperature", "--cool"]] },
   { title: "Wind", zero: true, arrows: true, lines: [["wind_speed", "--wind"], ["wind_speed_of_gust", "--gust"]] },
   { title: "Pressure", first: true, lines: [["air_pressure_at_mean_sea_level", "--ink"], ["altimeter_setting", "--ink"], ["surface_air_pressure", "--ink"]] },
-  { title: "Precipitation", zero: true, bars: true, lines: [["lwe_thickness_of_precipitation_amount", "--cool"]] },
+  { title: "Precipitation", zero: true, bars: true, first: true, lines: [["lwe_thickness_of_precipitation_amount", "--cool"], ["precipitation_since_local_midnight", "--cool"], ["precipitation_since_0000_utc", "--cool"]] },
   { title: "Relative humidity", lines: [["relative_humidity", "--cool"]] },
-  { title: "Solar radiation", zero: true, lines: [["surface_downwelling_shortwave_flux_in_air", "--sun"]] },
+  { title: "Solar radiation", zero: true, first: true, lines: [["surface_downwelling_shortwave_flux_in_air", "--sun"], ["surface_direct_downwelling_shortwave_flux_in_air", "--sun"], ["surface_diffuse_downwelling_shortwave_flux_in_air", "--sun"]] },
 ];
 
 const sync = uPlot.sync("station");
@@ -72,10 +72,11 @@ function draw(body, series, state) {
   }
 }
 
-/** The column of a variable with the most values. */
+/** The column of a variable with the most values; a daily mean only if there is no other. */
 function best(columns, id) {
   const many = (column) => column.values.reduce((sum, value) => sum + (value !== null), 0);
-  return columns.filter((column) => column.variable === id).sort((a, b) => many(b) - many(a))[0];
+  const daily = (column) => Number(column.interval >= 86400 && id !== "lwe_thickness_of_precipitation_amount");
+  return columns.filter((column) => column.variable === id).sort((a, b) => daily(a) - daily(b) || many(b) - many(a) || a.interval - b.interval)[0];
 }
 
 function plot(body, panel, lines, series, range) {

@@ -106,7 +106,7 @@ function draw() {
 
 function legend(colours, values) {
   const reporting = values.filter((value) => value !== null).length;
-  const title = [variable(field.variable), interval(field.interval)].filter(Boolean).join(", ");
+  const title = [variable(field.variable), field.mixed ? "mixed periods or kinds" : interval(field.interval)].filter(Boolean).join(", ");
   if (!values.length) {
     $("legend").replaceChildren(h("strong", {}, "No stations yet"), h("p", {}, "Store observations with ", h("code", {}, "mesohub put FILE"), "; they appear here within a minute."));
     return;

@@ -15,13 +15,20 @@ export const VARIABLES = {
   soil_temperature: "Soil temperature",
 };
 
+/** Variables that the map shows only under a plain name. */
+const RELATED = {
+  precipitation_since_0000_utc: "Precipitation since 00 UTC",
+  surface_direct_downwelling_shortwave_flux_in_air: "Direct solar radiation",
+  surface_diffuse_downwelling_shortwave_flux_in_air: "Diffuse solar radiation",
+};
+
 const UNITS = {
   Cel: "°C", "[degF]": "°F", K: "K", "m/s": "m/s", "[kn_i]": "kt", hPa: "hPa", "[in_i'Hg]": "inHg", mm: "mm", "[in_i]": "in",
   "W/m2": "W/m²", "[mi_i]": "mi", "[ft_i]": "ft", deg: "°", km: "km", m: "m", "%": "%",
 };
 
 export const unit = (code) => UNITS[code] ?? code;
-export const variable = (id) => VARIABLES[id] ?? id.replaceAll("_", " ").replace(/^./, (c) => c.toUpperCase());
+export const variable = (id) => VARIABLES[id] ?? RELATED[id] ?? id.replaceAll("_", " ").replace(/^./, (c) => c.toUpperCase());
 
 /** "24 h" for 86400; empty for an instant. */
 export const interval = (seconds) => (!seconds ? "" : seconds % 3600 ? `${seconds / 60} min` : `${seconds / 3600} h`);

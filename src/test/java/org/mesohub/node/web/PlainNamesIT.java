@@ -1,0 +1,188 @@
+package org.mesohub.node.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.observation.PlainNames.DIRECT_RADIATION;
+import static org.mesohub.observation.PlainNames.PRECIPITATION;
+import static org.mesohub.observation.PlainNames.RADIATION;
+import static org.mesohub.observation.PlainNames.SINCE_LOCAL_MIDNIGHT;
+
+import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.NodeFixture;
+
+/** Values with an interval or of a related variable are found under the plain name. */
+class PlainNamesIT {
+  /** Hourly and daily tables, which meet at midnight; the last hourly mean is impossible. */
+  private static final String LOGGER =
+      """
+      network,station,time,SLAT,SLON,air_temperature[Cel]/3600s,air_temperature[Cel]/86400s,RAIN[mm]/3600s,RAIN[mm]/86400s,AirTC_Max[Cel]/3600s,wind_speed[m/s]/3600s,wind_from_direction[deg]/3600s
+      log,L1,2024-05-01T23:00:00Z,40,-111,8.4,,0.2,,9.0,3,250
+      log,L1,2024-05-02T00:00:00Z,40,-111,7.9,15.3,0.4,21.6,8.5,4,260
+      log,L1,2024-05-03T00:00:00Z,40,-111,99,16.0,,,,,
+      """;
+
+  private static final String MADIS =
+      """
+      network,station,time,SLAT,SLON,RAIN[mm],RAIN[mm]/86400s,MIDNIGHT[mm],MIDNIGHT_qc[]!text,DIRECT[W/m2]/300s
+      mad,M1,2024-06-01T12:00:00Z,41,-111,1.5,,,,
+      mad,M2,2024-06-01T12:00:00Z,42,-111,,2.5,,,
+      mad,M3,2024-06-01T12:00:00Z,43,-111,,,3.5,V,700
+      """;
+
+  private static final String AIRPORT =
+      """
+      network,station,time,P24I,RAIN[[in_i]]/3600s
+      air,A1,2024-07-01T12:00:00Z,1.00,0.01
+      """;
+
+  private static final String QC =
+      """
+      network,station,time,air_temperature[Cel],relative_humidity[%]
+      qc,Q1,2024-08-02T12:00:00Z,35,40
+      qc,Q1,2024-08-02T13:00:00Z,99,41
+      qc,Q1,2024-08-02T14:00:00Z,10,42
+      """;
+
+  @TempDir static Path folder;
+  private static NodeFixture node;
+  private static NodeClient client;
+
+  @BeforeAll
+  static void fill() {
+    node = new NodeFixture(folder);
+    client = new NodeClient(node.port());
+    for (String rows : List.of(LOGGER, MADIS, AIRPORT, QC)) {
+      String file =
+          rows.replace("RAIN", PRECIPITATION)
+              .replace("MIDNIGHT", SINCE_LOCAL_MIDNIGHT)
+              .replace("DIRECT", DIRECT_RADIATION);
+      assertThat(node.put(file.getBytes(StandardCharsets.UTF_8)).getRejected()).isZero();
+    }
+  }
+
+  @AfterAll
+  static void close() {
+    node.close();
+  }
+
+  private static String count(String network, String condition) {
+    return client.mesohub("get", "-n", network, "-w", condition, "--count").strip();
+  }
+
+  private static JsonObject observations(String query) {
+    return new JsonObject(client.get("/v2/stations/" + query))
+        .getJsonArray("STATION")
+        .getJsonObject(0)
+        .getJsonObject("OBSERVATIONS");
+  }
+
+  @Test
+  void get_returns_each_period_and_kind_as_its_own_column() {
+    assertThat(client.mesohub("get", "-n", "mad", "--var", PRECIPITATION))
+        .contains(SINCE_LOCAL_MIDNIGHT + "[mm]", ",1.5", ",2.5", ",3.5");
+    assertThat(client.mesohub("get", "-n", "mad", "--var", "solar_radiation")).contains(",700");
+    assertThat(client.mesohub("get", "-n", "log", "--var", "AirTC_Max")).contains(",8.5");
+  }
+
+  @Test
+  void conditions_test_the_value_of_the_shortest_interval() {
+    assertThat(count("log", "air_temperature<8")).isEqualTo("1");
+    assertThat(count("log", "air_temperature=15.3")).isEqualTo("0");
+    assertThat(count("log", "air_temperature_1d=15.3")).isEqualTo("1");
+    assertThat(count("log", PRECIPITATION + ">10")).isEqualTo("0");
+    assertThat(count("log", "precip_accum_24_hour>10")).isEqualTo("1");
+    assertThat(count("mad", PRECIPITATION + ">1")).isEqualTo("3");
+    assertThat(count("mad", "P24I>0")).isEqualTo("1");
+    assertThat(count("mad", "solar_radiation>600")).isEqualTo("1");
+  }
+
+  @Test
+  void tables_have_plain_and_specific_columns() {
+    assertThat(client.table("log", "air_temperature,air_temperature_1d,AirTC_Max," + PRECIPITATION))
+        .containsExactly("8.4,NaN,9.0,0.2", "7.9,15.3,8.5,0.4", "99.0,16.0,NaN,NaN");
+    assertThat(client.table("log", "air_temperature&air_temperature>8&air_temperature<20"))
+        .containsExactly("8.4");
+    assertThat(client.table("log", "air_temperature&air_temperature_1d=15.3"))
+        .containsExactly("7.9");
+    assertThat(client.table("log", "air_temperature&" + PRECIPITATION + "_1d>10"))
+        .containsExactly("7.9");
+    assertThat(
+            client.table("log", "station,air_temperature&orderByMin(\"station,air_temperature\")"))
+        .containsExactly("L1,7.9");
+    assertThat(
+            client.table("mad", "%s,%s_qc,%s".formatted(PRECIPITATION, PRECIPITATION, RADIATION)))
+        .containsExactly("1.5,,NaN", "2.5,,NaN", "3.5,V,700.0");
+    assertThat(client.table("mad", PRECIPITATION + "_qc&" + RADIATION + ">0")).containsExactly("V");
+    assertThat(client.get("/erddap/info/network_log/index.csv"))
+        .contains("air_temperature,comment,String,\"Mixes periods");
+  }
+
+  @Test
+  void a_daily_mean_does_not_replace_an_hourly_one_that_failed_a_check() {
+    assertThat(client.table("log", "air_temperature&.qc=remove"))
+        .containsExactly("8.4", "7.9", "NaN");
+    assertThat(
+            client.mesohub(
+                "get", "-n", "log", "--qc", "remove", "-w", "air_temperature>9", "--count"))
+        .isEqualTo("0\n");
+    JsonObject series = observations("timeseries?stid=L1&start=202405010000&end=202405040000");
+    assertThat(series.getJsonArray("air_temp_set_1").encode()).isEqualTo("[8.4,7.9,null]");
+    assertThat(series.getJsonArray("air_temperature_86400s_set_1").encode())
+        .isEqualTo("[null,15.3,16.0]");
+  }
+
+  @Test
+  void the_mesonet_api_finds_them() {
+    assertThat(observations("latest?stid=L1&vars=air_temp").encode())
+        .isEqualTo("{\"air_temp_value_1\":{\"value\":7.9,\"date_time\":\"2024-05-02T00:00:00Z\"}}");
+    assertThat(observations("latest?stid=M3&vars=solar_radiation," + PRECIPITATION).encode())
+        .contains("solar_radiation_value_1\":{\"value\":700", "amount_value_1\":{\"value\":3.5");
+    assertThat(observations("latest?stid=M2&vars=precip_accum_24_hour").encode()).contains("2.5");
+  }
+
+  @Test
+  void the_map_shows_them_and_says_what_it_mixes() {
+    var wind =
+        new JsonObject(client.get("/pages/field?variable=wind_speed&time=2024-05-02T00:00Z"));
+    assertThat(wind.getJsonArray("value").encode()).isEqualTo("[4,null,null,null]");
+    assertThat(wind.getJsonArray("from").getInteger(0)).isEqualTo(260);
+    assertThat(wind.getInteger("interval")).isEqualTo(3_600);
+    assertThat(wind.containsKey("mixed")).isFalse();
+
+    var rain =
+        new JsonObject(
+            client.get("/pages/field?variable=" + PRECIPITATION + "&time=2024-06-01T12:00Z"));
+    assertThat(rain.getJsonArray("value").encode()).isEqualTo("[null,1.5,2.5,3.5]");
+    assertThat(rain.getJsonArray("mixed"))
+        .containsExactly(PRECIPITATION, PRECIPITATION + "_1d", SINCE_LOCAL_MIDNIGHT);
+  }
+
+  @Test
+  void amounts_in_inches_alone_get_no_plain_column_and_match_by_any_period() {
+    assertThat(client.get("/erddap/tabledap/network_air.csv").lines().findFirst().orElseThrow())
+        .contains(PRECIPITATION + "_1h")
+        .doesNotContain(PRECIPITATION + ",")
+        .doesNotEndWith(PRECIPITATION);
+    assertThat(count("air", PRECIPITATION + ">20")).isEqualTo("1");
+  }
+
+  @Test
+  void a_removed_value_satisfies_no_condition_by_command_line_or_http() {
+    assertThat(
+            client
+                .mesohub("get", "-n", "qc", "--qc", "remove", "-w", "air_temperature>30 Cel")
+                .lines()
+                .skip(1))
+        .singleElement()
+        .asString()
+        .contains("T12:00:00Z", ",35");
+    assertThat(client.table("qc", "time,air_temperature&air_temperature>30&.qc=remove"))
+        .containsExactly("2024-08-02T12:00:00Z,35.0");
+  }
+}
