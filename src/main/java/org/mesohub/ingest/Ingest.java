@@ -85,6 +85,7 @@ public final class Ingest implements AutoCloseable {
   private final StationPut stationPut;
   private final Committer committer;
   private final PutQueue puts;
+  private final SpellingCheck spellings;
   private final FollowerCacheWarmer understudy;
   private final CacheWarmerSchedule standby;
   private final Pins pins;
@@ -140,6 +141,7 @@ public final class Ingest implements AutoCloseable {
     this.passing =
         vertx.createSharedWorkerExecutor(
             "mesohub-overflow", PASSING_MAX, PASSING_WARN_MINUTES, TimeUnit.MINUTES);
+    this.spellings = new SpellingCheck(catalogue::state);
     this.stationPut = new StationPut(catalogue, store, rejects, leases, pins);
     this.committer =
         new Committer(
@@ -233,7 +235,9 @@ public final class Ingest implements AutoCloseable {
     return committer.exclusively(
         () -> {
           needRoom();
-          return stationPut.commit(info, list);
+          return stationPut.commit(
+              spellings.noteList(info, list.stream().map(one -> one.key().network()).toList()),
+              list);
         });
   }
 
@@ -257,10 +261,17 @@ public final class Ingest implements AutoCloseable {
     standby.start(follows);
   }
 
+  /** Commits the rows of finished puts, and closes them. */
+  @Internal
+  public interface RowPuts {
+    CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows);
+  }
+
   /** Where finished puts go. */
   @Internal
-  public PutQueue puts() {
-    return puts;
+  public RowPuts puts() {
+    return (info, rows) ->
+        spellings.commitRows(info, rows.networks(), checked -> puts.put(checked, rows));
   }
 
   public Committer committer() {

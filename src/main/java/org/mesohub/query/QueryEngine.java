@@ -371,7 +371,10 @@ public final class QueryEngine {
   }
 
   private RowPredicate predicate(CatalogueState at, Selection selection, QueryPlan plan) {
-    return PredicateCompiler.compile(selection, plan.columns(), box -> listed.inside(at, box));
+    return PredicateCompiler.compile(
+        selection,
+        plan.columns(),
+        box -> listed.inside(at, box, selection.range().intersect(TimeRange.ALL)));
   }
 
   private ScanContext scan(

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi.ListedPlace;
@@ -17,6 +19,7 @@ import org.mesohub.catalog.StationDescription;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.ChunkStations;
@@ -98,13 +101,15 @@ public final class StationDirectory {
         read(
             state,
             selection,
-            stored.of(
-                state,
-                selection,
-                (failure, days) -> {
-                  rethrowUnlessDamage(failure);
-                  days.forEach(day -> gaps.putIfAbsent(day, String.valueOf(failure.getMessage())));
-                }));
+            wanted ->
+                stored.of(
+                    state,
+                    wanted,
+                    (failure, days) -> {
+                      rethrowUnlessDamage(failure);
+                      days.forEach(
+                          day -> gaps.putIfAbsent(day, String.valueOf(failure.getMessage())));
+                    }));
     return new ReadableStations(stations, gaps);
   }
 
@@ -115,21 +120,59 @@ public final class StationDirectory {
   }
 
   private List<StationInfo> read(CatalogueState state, Selection selection) {
-    return read(state, selection, stored.of(state, selection));
+    return read(state, selection, wanted -> stored.of(state, wanted));
   }
 
   private List<StationInfo> read(
-      CatalogueState state, Selection selection, Map<StationKey, StationSummary> seen) {
+      CatalogueState state,
+      Selection selection,
+      Function<Selection, Map<StationKey, StationSummary>> withRows) {
+    DescribedStations described = register.described(state);
+    NetworkSpellings rows = NetworkSpellings.ofRows(state);
+    // Rows in any spelling decide whether a described station has rows.
+    Map<StationKey, StationSummary> seen =
+        withRows.apply(
+            respelled(selection, name -> Stream.concat(Stream.of(name), rows.of(name).stream())));
+    // A name without rows of its own stands for its other spellings.
+    Selection meant =
+        respelled(
+            selection,
+            name ->
+                rows.contains(name)
+                    ? Stream.of(name)
+                    : Stream.of(List.of(name), rows.of(name), described.networks().of(name))
+                        .flatMap(List::stream));
     Map<StationKey, StationInfo> infos = new TreeMap<>();
-    Map<StationKey, StationDescription> described = register.of(state);
-    seen.forEach((key, rows) -> infos.put(key, info(rows, described.get(key))));
-    described.forEach(
-        (key, station) -> {
-          if (selection.covers(key)) {
-            infos.computeIfAbsent(key, absent -> info(NOT_SEEN, station));
+    seen.forEach(
+        (key, summary) -> {
+          if (meant.covers(key)) {
+            infos.put(key, info(key, summary, described.describe(key)));
           }
         });
+    for (StationKey listed : described.byKey().keySet()) {
+      StationKey key = described.listedAs(listed, rows);
+      if (meant.covers(key)
+          && described.matches(listed.network(), rows).stream()
+              .noneMatch(network -> seen.containsKey(new StationKey(network, key.station())))) {
+        infos.computeIfAbsent(key, absent -> info(key, NOT_SEEN, described.describe(key)));
+      }
+    }
     return infos.values().stream().filter(info -> inside(selection.bbox(), info)).toList();
+  }
+
+  private static Selection respelled(
+      Selection selection, Function<String, Stream<String>> spellings) {
+    return new Selection(
+        selection.range(),
+        selection.stations().stream()
+            .flatMap(
+                one ->
+                    spellings.apply(one.network()).map(n -> new StationSelector(n, one.station())))
+            .distinct()
+            .toList(),
+        selection.networks().stream().flatMap(spellings).collect(Collectors.toSet()),
+        selection.bbox(),
+        selection.where());
   }
 
   private static boolean inside(@Nullable BoundingBox bbox, StationInfo info) {
@@ -142,11 +185,12 @@ public final class StationDirectory {
   }
 
   /** Rows tell where their station is; a description only where they do not. */
-  private static StationInfo info(StationSummary rows, @Nullable StationDescription described) {
+  private static StationInfo info(
+      StationKey key, StationSummary rows, @Nullable StationDescription described) {
     StationDescription list = described == null ? NOT_DESCRIBED : described;
     boolean placed = !rows.latitude().isEmpty() && !rows.longitude().isEmpty();
     return new StationInfo(
-        described == null ? rows.key() : described.key(),
+        key,
         placed ? rows.latitude() : list.latitude(),
         placed ? rows.longitude() : list.longitude(),
         rows.elevation().isEmpty() ? list.elevation() : rows.elevation(),

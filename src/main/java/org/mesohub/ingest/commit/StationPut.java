@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOptions;
@@ -26,6 +28,7 @@ import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.StationsDelta;
 import org.mesohub.retrieval.Blocking;
+import org.mesohub.retrieval.NetworkSpellings;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.ChunkId;
@@ -139,12 +142,18 @@ public final class StationPut {
     long stored = 0;
     long unchanged = 0;
     long corrected = 0;
+    var spellings =
+        new NetworkSpellings(
+            Stream.concat(all.keySet().stream(), list.stream().map(StationDescription::key))
+                .map(StationKey::network)
+                .toList());
     for (StationDescription station : list) {
       StationDescription old = all.get(station.key());
       StationDescription merged = old == null ? station : old.with(station);
+      boolean superseded = supersedeOtherSpellings(all, station, spellings);
       if (old == null) {
         stored++;
-      } else if (merged.equals(old)) {
+      } else if (merged.equals(old) && !superseded) {
         unchanged++;
       } else {
         corrected++;
@@ -161,6 +170,50 @@ public final class StationPut {
               + "; nothing was stored: put a list of fewer stations");
     }
     return new PutTally(stored, unchanged, corrected, 0);
+  }
+
+  /**
+   * Removes what a line contradicts from the descriptions of its station under other spellings of
+   * the network, so that readers, which combine them, see the latest. Nothing is copied between
+   * them: they may have different sharing policies.
+   *
+   * @return whether any changed
+   */
+  private static boolean supersedeOtherSpellings(
+      SortedMap<StationKey, StationDescription> all,
+      StationDescription line,
+      NetworkSpellings spellings) {
+    boolean changed = false;
+    for (String network : spellings.of(line.key().network())) {
+      StationDescription other =
+          network.equals(line.key().network())
+              ? null
+              : all.get(new StationKey(network, line.key().station()));
+      if (other != null) {
+        StationDescription rest = without(other, other.with(line));
+        changed |= !rest.equals(other);
+        all.put(rest.key(), rest);
+      }
+    }
+    return changed;
+  }
+
+  /** A description without the fields that an update of it changes. */
+  private static StationDescription without(StationDescription old, StationDescription updated) {
+    Function<Function<StationDescription, String>, String> kept =
+        field -> field.apply(old).equals(field.apply(updated)) ? field.apply(old) : "";
+    return new StationDescription(
+        old.key(),
+        kept.apply(StationDescription::name),
+        kept.apply(StationDescription::state),
+        kept.apply(StationDescription::country),
+        kept.apply(StationDescription::latitude),
+        kept.apply(StationDescription::longitude),
+        kept.apply(StationDescription::elevation),
+        kept.apply(StationDescription::networkName),
+        kept.apply(StationDescription::status),
+        kept.apply(StationDescription::timeZone),
+        old.source());
   }
 
   private static List<ChunkId> pages(

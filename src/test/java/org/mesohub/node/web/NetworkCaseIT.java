@@ -1,0 +1,123 @@
+package org.mesohub.node.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.PutResponse;
+
+/** Station lists describe the rows of networks that differ from theirs only by case. */
+class NetworkCaseIT {
+  @TempDir static Path folder;
+  private static NodeFixture node;
+  private static NodeClient client;
+
+  @BeforeAll
+  static void start() {
+    node = new NodeFixture(folder);
+    client = new NodeClient(node.port());
+  }
+
+  @AfterAll
+  static void close() {
+    node.close();
+  }
+
+  private static byte[] rows(String network) {
+    return "network,station,time,air_temperature[Cel]\n%s,AB1,2024-06-01T12:00:00Z,18.5\n"
+        .formatted(network)
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static byte[] list(String network, String station, String name, double latitude) {
+    return ("# id,name,mesonet,lat,lon,elevation,agl,cit,state,country,active\n"
+            + "%s,%s,%s,%s,-111.5,1500,2,Town,UT,US,true\n"
+                .formatted(station, name, network, latitude))
+        .getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static List<String> stations(String network) {
+    return client.mesohub("stations", "-n", network, "-f", "csv").lines().skip(1).toList();
+  }
+
+  private static String inBox(String network, String box) {
+    return client.mesohub("get", "-n", network, "--bbox=" + box, "--count").strip();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ROWSFIRST", "LISTFIRST", "TOGETHER"})
+  void a_list_places_the_rows_in_any_order(String network) {
+    String lower = network.toLowerCase(Locale.ROOT);
+    byte[] list = list(lower, "AB1", "Test", 40.5);
+    switch (network) {
+      case "ROWSFIRST" -> {
+        node.put(rows(network));
+        assertThat(node.put(list).getNotesList().toString()).contains("rows of 'ROWSFIRST'");
+      }
+      case "LISTFIRST" -> {
+        node.put(list);
+        node.put(rows(network));
+      }
+      default ->
+          List.of(node.putting(rows(network), 0, false), node.putting(list, 0, false))
+              .forEach(NodeFixture::await);
+    }
+
+    assertThat(inBox(network, "-112,40,-111,41")).isEqualTo("1");
+    assertThat(stations(network)).singleElement().asString().contains(network, "Test", "40.5");
+    assertThat(stations(lower)).isEqualTo(stations(network));
+    assertThat(client.table(network, "station,latitude")).containsExactly("AB1,40.5");
+    assertThat(client.get("/erddap/info/index.csv")).doesNotContain("network_" + lower);
+  }
+
+  @Test
+  void the_latest_list_wins_in_any_spelling() {
+    node.put(rows("MOVED"));
+    node.put(list("MOVED", "AB1", "Old", 40.5));
+    node.put(list("moved", "AB1", "New", 45.5));
+    node.put(list("moved", "ZZ9", "Planned", 45.5));
+
+    assertThat(stations("MOVED"))
+        .satisfiesExactly(
+            station -> assertThat(station).contains("AB1", "New", "45.5"),
+            station -> assertThat(station).contains("MOVED", "ZZ9"));
+    assertThat(inBox("MOVED", "-112,40,-111,41")).isEqualTo("0");
+    assertThat(inBox("MOVED", "-112,45,-111,46")).isEqualTo("1");
+
+    node.put(list("MOVED", "AB1", "Old", 40.5));
+    assertThat(inBox("MOVED", "-112,40,-111,41")).isEqualTo("1");
+  }
+
+  @Test
+  void rows_in_a_new_spelling_stay_apart_with_a_warning() {
+    assertThat(node.put(rows("BOTH")).getWarningsList()).isEmpty();
+    PutResponse other = node.put(rows("Both"));
+    node.put(list("both", "AB1", "Test", 40.5));
+
+    assertThat(other.getWarningsList())
+        .singleElement()
+        .asString()
+        .contains("'Both' differs from 'BOTH' only by case");
+    for (String network : List.of("BOTH", "Both")) {
+      assertThat(inBox(network, "-112,40,-111,41")).isEqualTo("1");
+      assertThat(stations(network)).singleElement().asString().contains(network, "Test");
+    }
+  }
+
+  @Test
+  void concurrent_puts_in_two_spellings_warn() {
+    var puts = List.of(node.putting(rows("RACE"), 0, false), node.putting(rows("race"), 0, false));
+
+    assertThat(puts.stream().map(NodeFixture::await).flatMap(p -> p.getWarningsList().stream()))
+        .anyMatch(warning -> warning.contains("only by case"));
+  }
+}

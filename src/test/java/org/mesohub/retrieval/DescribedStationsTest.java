@@ -1,0 +1,42 @@
+package org.mesohub.retrieval;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.mesohub.catalog.StationDescription;
+import org.mesohub.observation.StationKey;
+
+class DescribedStationsTest {
+  private static final StationKey LOWER = new StationKey("raws", "AB1");
+  private static final StationKey UPPER = new StationKey("RAWS", "AB1");
+  private static final NetworkSpellings ROWS = new NetworkSpellings(List.of("RAWS"));
+
+  private static StationDescription description(StationKey key, String name, String state) {
+    return new StationDescription(key, name, state, "", "", "", "", "", "", "", "list");
+  }
+
+  @Test
+  void of_two_stored_spellings_the_own_one_wins_and_the_other_fills_gaps() {
+    var both =
+        Map.of(LOWER, description(LOWER, "Lower", "UT"), UPPER, description(UPPER, "Upper", ""));
+
+    assertThat(DescribedStations.of(new TreeMap<>(both), Set.of()).describe(UPPER))
+        .extracting(StationDescription::name, StationDescription::state)
+        .containsExactly("Upper", "UT");
+  }
+
+  @Test
+  void a_description_under_a_sharing_policy_appears_under_no_other_spelling() {
+    var listed = new TreeMap<>(Map.of(LOWER, description(LOWER, "Private", "UT")));
+    DescribedStations described = DescribedStations.of(listed, Set.of("raws"));
+
+    assertThat(described.describe(UPPER)).isNull();
+    assertThat(described.matches("raws", ROWS)).isEmpty();
+    assertThat(described.listedAs(LOWER, ROWS)).isEqualTo(LOWER);
+    assertThat(DescribedStations.of(listed, Set.of("RAWS")).describe(UPPER)).isNotNull();
+  }
+}
