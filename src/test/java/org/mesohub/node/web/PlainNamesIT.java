@@ -14,6 +14,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 
 /** Values with an interval or of a related variable are found under the plain name. */
@@ -161,6 +162,32 @@ class PlainNamesIT {
     assertThat(rain.getJsonArray("value").encode()).isEqualTo("[null,1.5,2.5,3.5]");
     assertThat(rain.getJsonArray("mixed"))
         .containsExactly(PRECIPITATION, PRECIPITATION + "_1d", SINCE_LOCAL_MIDNIGHT);
+  }
+
+  @Test
+  void periods_of_one_row_from_two_clusters_are_ranked_together(@TempDir Path data)
+      throws Exception {
+    String heading = "network,station,time,air_temperature[Cel]/%ds,%s[mm]\n";
+    String row = "log,L1,2024-05-02T00:00:00Z,";
+    var clusters = new Federation(data, List.of("a", "b"));
+    try {
+      clusters.start("b", "", clusters.peer("a"));
+      String hourly = heading.formatted(3_600, SINCE_LOCAL_MIDNIGHT) + row + "7.9,3.5\n";
+      clusters.at("b").put(hourly.getBytes(StandardCharsets.UTF_8));
+      clusters.start("a", "", clusters.peer("b"));
+      String daily = heading.formatted(86_400, SINCE_LOCAL_MIDNIGHT) + row + "15.3,\n";
+      clusters.at("a").put(daily.getBytes(StandardCharsets.UTF_8));
+      clusters.settle();
+      var asker = new NodeClient(clusters.at("a").port());
+
+      assertThat(asker.table("log", "air_temperature,air_temperature_1d," + PRECIPITATION))
+          .containsExactly("7.9,15.3,3.5");
+      assertThat(asker.mesohub("get", "-w", "air_temperature>10", "--count")).isEqualTo("0\n");
+      assertThat(asker.mesohub("get", "-w", "air_temperature_1d>10", "--var", PRECIPITATION))
+          .contains(",3.5");
+    } finally {
+      clusters.close();
+    }
   }
 
   @Test
