@@ -204,6 +204,11 @@ final class FederationModule {
         chosen.lastDay());
   }
 
+  /** The networks that a sharing policy restricts. */
+  static Set<String> closedNetworks(NodeConfig config) {
+    return closed(config.federation().closed(), config.networks().aliases()).keySet();
+  }
+
   /**
    * Under the names that are stored: a network that is closed by another name is closed as well.
    */

@@ -310,7 +310,7 @@ public final class Node {
     RejectStore rejects = started(store).mongo().rejects();
     var chunks = new CachedChunks(stored, ComponentSettings.cacheBytes(config.limits()));
     var rank = new VersionRank(config.owned(), identity.clusterId());
-    var listed = new StationRegister(stored);
+    var listed = new StationRegister(stored, FederationModule.closedNetworks(config));
     var queries = new QueryEngine(chunks, rank, listed, lookAhead, LOOK_AHEAD);
     WorkerExecutor workers = vertx.createSharedWorkerExecutor("mesohub-work", 2 * Ports.cores());
     return new Engine(

@@ -24,6 +24,10 @@ final class MissingCodes {
     words = codes.stream().map(code -> code.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
   }
 
+  boolean isEmpty() {
+    return words.isEmpty();
+  }
+
   boolean hasNumber(double value) {
     for (double number : numbers) {
       if (number == value) {

@@ -169,6 +169,10 @@ public final class NumberField implements Field {
 
   /** Writes a number, unless it is a code for a missing value. */
   public void store(long unscaled, int state, CellWriter out) {
+    if (verbatim && unscaled >= 0 && tableCodes.isEmpty()) {
+      put(unscaled, state, out);
+      return;
+    }
     double value = Decimal.toDouble(unscaled, state);
     if (ownCodes.hasNumber(value)) {
       out.missing(slot);

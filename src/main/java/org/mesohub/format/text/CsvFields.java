@@ -50,12 +50,11 @@ public final class CsvFields {
 
   /** Splits a record; returns the number of fields, {@link #OPEN_QUOTE} or {@link #MALFORMED}. */
   public int split(byte[] b, int off, int end) {
-    for (int i = off; i < end; i++) {
-      if (b[i] == '"') {
-        return splitQuoted(b, off, end);
-      }
-    }
-    return splitPlain(b, off, end);
+    return hasQuote(b, off, end) ? splitQuoted(b, off, end) : splitPlain(b, off, end);
+  }
+
+  private static boolean hasQuote(byte[] b, int off, int end) {
+    return LineSplitter.indexOf(b, off, end, (byte) '"') >= 0;
   }
 
   /** Splits at every separator, quotes or not. */
@@ -66,11 +65,8 @@ public final class CsvFields {
       return splitAtBlanks(b, off, end);
     }
     int from = off;
-    for (int i = off; i < end; i++) {
-      if (b[i] == separator) {
-        add(from, i);
-        from = i + 1;
-      }
+    for (int at; (at = LineSplitter.indexOf(b, from, end, separator)) >= 0; from = at + 1) {
+      add(from, at);
     }
     add(from, end);
     return count;

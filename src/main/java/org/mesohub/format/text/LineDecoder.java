@@ -27,11 +27,7 @@ public final class LineDecoder {
 
   /** The line in UTF-8; null if it needs no change. */
   public byte @Nullable [] decode(byte[] b, int off, int len) {
-    int all = 0;
-    for (int i = off; i < off + len; i++) {
-      all |= b[i];
-    }
-    if (all >= 0) {
+    if (LineSplitter.isAscii(b, off, off + len)) {
       return null;
     }
     if (encoding != null) {

@@ -15,7 +15,7 @@ public final class LineSplitter {
 
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final long LFS = 0x0A0A0A0A0A0A0A0AL;
+  private static final long ONES = 0x0101010101010101L;
 
   /** Takes lines; the bytes are valid during the call only. */
   public interface Lines {
@@ -40,7 +40,7 @@ public final class LineSplitter {
     int end = off + len;
     int from = off;
     while (from < end) {
-      int lf = indexOfLf(b, from, end);
+      int lf = indexOf(b, from, end, (byte) '\n');
       if (lf < 0) {
         hold(b, from, end);
         return;
@@ -98,21 +98,37 @@ public final class LineSplitter {
     }
   }
 
-  /** Eight bytes at a time: a zero byte in {@code word ^ LFS} borrows into its top bit. */
-  private static int indexOfLf(byte[] b, int from, int end) {
+  /**
+   * Position of an ASCII byte, or -1. Eight bytes at a time: a zero byte in {@code word ^ pattern}
+   * borrows into its top bit.
+   */
+  static int indexOf(byte[] b, int from, int end, byte wanted) {
+    long pattern = ONES * wanted;
     int i = from;
     for (; i + 8 <= end; i += 8) {
-      long word = (long) LONG.get(b, i) ^ LFS;
-      long hit = (word - 0x0101010101010101L) & ~word & 0x8080808080808080L;
+      long word = (long) LONG.get(b, i) ^ pattern;
+      long hit = (word - ONES) & ~word & (ONES << 7);
       if (hit != 0) {
         return i + (Long.numberOfTrailingZeros(hit) >>> 3);
       }
     }
     for (; i < end; i++) {
-      if (b[i] == '\n') {
+      if (b[i] == wanted) {
         return i;
       }
     }
     return -1;
+  }
+
+  static boolean isAscii(byte[] b, int from, int end) {
+    long all = 0;
+    int i = from;
+    for (; i + 8 <= end; i += 8) {
+      all |= (long) LONG.get(b, i);
+    }
+    for (; i < end; i++) {
+      all |= b[i];
+    }
+    return (all & (ONES << 7)) == 0;
   }
 }

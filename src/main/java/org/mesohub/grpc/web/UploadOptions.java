@@ -46,18 +46,25 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
           "mapping",
           "time-format",
           "decimal",
-          "interval",
+          "table-interval",
           "dry-run",
           "strict",
           "replace");
 
   private static final Map<String, String> ALIASES =
-      Map.of("timeFormat", "time-format", "dryRun", "dry-run");
+      Map.of("timeFormat", "time-format", "tableInterval", "table-interval", "dryRun", "dry-run");
 
   /** The parameters that decide which rows a body yields. */
   private static final List<String> KEY_SCOPE =
       List.of(
-          "network", "station", "zone", "date", "mapping", "time-format", "decimal", "interval");
+          "network",
+          "station",
+          "zone",
+          "date",
+          "mapping",
+          "time-format",
+          "decimal",
+          "table-interval");
 
   /** A blank that was the plus sign of an offset or of {@code now+1h}. */
   private static final Pattern LOST_PLUS = Pattern.compile("(?<=:[0-9.]{2,12}|^now) (?=[0-9])");
@@ -91,7 +98,7 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
             .setMapping(text(given, "mapping"))
             .setTimeFormat(text(given, "time-format"))
             .setDecimal(text(given, "decimal"))
-            .setIntervalS(interval(text(given, "interval")))
+            .setIntervalS(interval(text(given, "table-interval")))
             .setDryRun(flag(given, "dry-run"))
             .setReplace(flag(given, "replace"));
     if (!keys.isEmpty()) {
@@ -193,7 +200,8 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
     }
     long seconds = TimeExpression.seconds(text).orElse(0);
     if (seconds <= 0 || seconds > Integer.MAX_VALUE) {
-      throw invalid("interval '" + text + "': expected a duration such as 30s, 10m, 1h or 1d");
+      throw invalid(
+          "table-interval '" + text + "': expected a duration such as 30s, 10m, 1h or 1d");
     }
     return (int) seconds;
   }

@@ -42,7 +42,7 @@ class UploadOptionsTest {
             header(
                 "source=s&licence=CC0-1.0&network=n&station=A+B&zone=America/Denver&date=now"
                     + "&format=csv&mapping=a%3Db;c=%C2%B0%0A&time-format=M/d/yyyy+H:mm&decimal=,"
-                    + "&interval=10m&dry-run&replace=TRUE&"))
+                    + "&table-interval=10m&dry-run&replace=TRUE&"))
         .isEqualTo(
             PutHeader.newBuilder()
                 .setSource("s")
@@ -102,8 +102,8 @@ class UploadOptionsTest {
     "decimal=x,decimal:",
     "date=now-999999999w,date 'now-999999999w'",
     "date=now-1y,date 'now-1y'",
-    "interval=0s,interval '0s'",
-    "interval=10,interval '10'",
+    "table-interval=0s,table-interval '0s'",
+    "table-interval=10,table-interval '10'",
     "station=%FC,station: expected percent-encoded UTF-8",
     "mapping=5%,mapping: expected percent-encoded UTF-8",
     "replace,replace: name the source"
