@@ -1,5 +1,6 @@
 package org.mesohub.format;
 
+import org.mesohub.format.detect.ContextSkipper;
 import org.mesohub.format.detect.DetectingReader;
 import org.mesohub.format.detect.OptionCheck;
 
@@ -19,6 +20,12 @@ public final class FormatReaders {
    * were handed over (a file truncated in the middle): the sink's owner must then drop them.
    */
   public static FormatReader detect(ReaderOptions options, RowSink sink) {
+    return options.hints().settings().contextBytes() > 0
+        ? new ContextSkipper(options, sink, FormatReaders::open)
+        : open(options, sink);
+  }
+
+  private static FormatReader open(ReaderOptions options, RowSink sink) {
     return new OptionCheck(options, sink, checked -> new DetectingReader(options, checked, false));
   }
 }
