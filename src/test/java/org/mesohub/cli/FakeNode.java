@@ -55,7 +55,7 @@ public final class FakeNode implements AutoCloseable {
   public final Queue<GrpcStatus> deleteFailures = new ConcurrentLinkedQueue<>();
 
   public volatile RejectsResponse rejects = RejectsResponse.getDefaultInstance();
-  volatile PutResponse putAnswer = PutResponse.newBuilder().setStored(3).build();
+  public volatile PutResponse putAnswer = PutResponse.newBuilder().setStored(3).build();
   public volatile List<QueryResponse> answer = List.of();
 
   /** What the node waits for between the rows and the end of an answer. */

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Expands file arguments, including glob patterns that the shell left unexpanded. */
@@ -43,7 +44,36 @@ public final class Globs {
     return files;
   }
 
-  private static boolean isPattern(String text) {
+  /**
+   * The files below a folder in the order of their paths, without hidden and temporary ones.
+   *
+   * @throws CliException when there are none, or some cannot be listed
+   */
+  public static List<String> below(Path folder) {
+    Set<Path> found;
+    try {
+      found =
+          FolderListing.of(
+                  folder,
+                  Set.of(),
+                  true,
+                  path -> {
+                    throw CliException.usage(path + " cannot be read; check its permissions");
+                  })
+              .keySet();
+    } catch (IOException e) {
+      throw CliException.usage("cannot list " + folder + ": " + e);
+    }
+    List<String> files =
+        found.stream().filter(file -> !FolderListing.isLeftover(file)).map(Path::toString).toList();
+    if (files.isEmpty()) {
+      throw CliException.usage(
+          folder + " has no files to put; hidden and temporary files are skipped");
+    }
+    return files;
+  }
+
+  public static boolean isPattern(String text) {
     return text.chars().anyMatch(c -> "*?[{".indexOf(c) >= 0);
   }
 

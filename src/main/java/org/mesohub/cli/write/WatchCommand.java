@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -34,23 +35,52 @@ import org.mesohub.proto.v1.PutObjectResponse;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.PutToken;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Puts every file that appears in a folder. */
+/** Puts every file that appears in a folder, or every line that is appended to a file. */
 @Command(
     name = "watch",
     description = {
       "Put every file that appears in a folder or its subfolders, once it has stopped growing.",
       "Stored files move to DIR/done, rejected files to DIR/failed with the reason beside them."
-          + " Safe to stop at any time: no file is stored twice."
-    })
+          + " Safe to stop at any time: no file is stored twice.",
+      "With --follow, files stay where they are, and lines are stored as they are appended."
+    },
+    modelTransformer = WatchCommand.IntervalNames.class)
 public final class WatchCommand implements Callable<Integer> {
   /** Tokens expire after a day; then this says that the file was stored before. */
   private static final String EXPIRED = "FAILED_PRECONDITION";
 
   private static final String LOCK = ".mesohub-watch";
+
+  private static final String POLL = "--poll";
+
+  /**
+   * Keeps {@code --interval} as the polling interval. The option of that name in {@code put}, a
+   * logger table's interval, is {@code --table-interval} here.
+   */
+  static final class IntervalNames implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec command) {
+      if (command.findOption(POLL) != null) {
+        rename(command, "--interval", "--table-interval");
+        rename(command, POLL, "--interval");
+      }
+      return command;
+    }
+
+    private static void rename(CommandSpec command, String from, String to) {
+      OptionSpec option = command.findOption(from);
+      if (option != null) {
+        command.remove(option).addOption(option.toBuilder().names(to).build());
+      }
+    }
+  }
 
   /** What files hold. */
   enum As {
@@ -73,8 +103,26 @@ public final class WatchCommand implements Callable<Integer> {
   @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin PutOptionsGroup options = new PutOptionsGroup();
 
-  @Parameters(paramLabel = "DIR", description = "Folder to watch.")
-  Path folder = Path.of("");
+  @Parameters(
+      arity = "1..*",
+      paramLabel = "DIR",
+      description = "Folder to watch; with --follow, any number of folders and files.")
+  List<String> paths = List.of();
+
+  @Option(
+      names = "--follow",
+      description =
+          "Tail files that grow, through restarts, rotation and truncation, without moving them."
+              + " Compressed and binary files are put whole.")
+  boolean follow;
+
+  @Option(
+      names = "--state",
+      paramLabel = "DIR",
+      description =
+          "With --follow: folder for the offsets (default: below XDG_STATE_HOME or"
+              + " ~/.local/state, in mesohub/follow).")
+  @Nullable Path state;
 
   @Option(
       names = "--as",
@@ -85,10 +133,12 @@ public final class WatchCommand implements Callable<Integer> {
   As as = As.rows;
 
   @Option(
-      names = "--interval",
+      names = POLL,
       paramLabel = "DURATION",
-      description = "Polling interval; a file must stay unchanged for one interval (default: 2s).")
-  String interval = "2s";
+      description =
+          "Polling interval; a file must stay unchanged for one interval (default: 2s; with"
+              + " --follow 500ms).")
+  @Nullable String interval;
 
   @Option(
       names = "--once",
@@ -101,18 +151,22 @@ public final class WatchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    String every = interval != null ? interval : follow ? "500ms" : "2s";
     Duration pause =
-        Units.duration(interval)
+        Units.duration(every)
             .filter(d -> !d.isZero())
             .orElseThrow(
                 () ->
-                    CliException.usage(
-                        "--interval " + interval + ": expected a duration such as 2s"));
-    if (!Files.isDirectory(folder)) {
-      throw CliException.usage(folder + " is not a folder");
-    }
+                    CliException.usage("--interval " + every + ": expected a duration such as 2s"));
+    checkMode();
     options.tellDoubts(console);
     options.header(""); // what is wrong with it is no file's fault
+    if (follow) {
+      try (NodeClient client = connection.connect(console)) {
+        return new FollowRun(console, options, pause, state, once).run(client, paths);
+      }
+    }
+    Path folder = Path.of(paths.get(0));
     try (FileChannel channel =
             FileChannel.open(
                 folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -123,6 +177,25 @@ public final class WatchCommand implements Callable<Integer> {
             ExitCode.REFUSED, "another mesohub watch is already watching " + folder);
       }
       return watch(client, new WatchedFolder(folder, console::message), pause);
+    }
+  }
+
+  private void checkMode() {
+    if (follow) {
+      if (as != As.rows) {
+        throw CliException.usage("--follow stores rows; it cannot be combined with --as " + as);
+      }
+      if (options.header("").getReplace()) {
+        throw CliException.usage(
+            "--replace with --follow would delete a file's earlier lines with each new one; use"
+                + " mesohub put --replace once instead");
+      }
+    } else if (state != null) {
+      throw CliException.usage("--state requires --follow");
+    } else if (paths.size() > 1) {
+      throw CliException.usage("watch takes one folder; several folders or files require --follow");
+    } else if (!Files.isDirectory(Path.of(paths.get(0)))) {
+      throw CliException.usage(paths.get(0) + " is not a folder; to tail a file, add --follow");
     }
   }
 
@@ -243,16 +316,18 @@ public final class WatchCommand implements Callable<Integer> {
         done.getFirstRejectsList().stream()
             .map(reject -> PutReport.rejectLine(file.path().toString(), reject))
             .collect(Collectors.joining("\n"));
-    if (done.getRejected() > 0
-        && done.getStored() + done.getUnchanged() + done.getCorrected() == 0) {
+    if (PutReport.isUnreadable(done)) {
       throw new CliException(ExitCode.REFUSED, "no row could be read\n" + rejects);
     }
     withoutPosition += done.getWithoutPosition();
-    console.report(PutReport.line(file.path().toString(), done));
-    return done.getRejected() == 0
-        ? ""
-        : "%d rows could not be read: mesohub get --rejects --put %s%n%s"
-            .formatted(done.getRejected(), done.getPutId(), rejects);
+    PutReport.print(
+        console, file.path().toString(), done.toBuilder().clearNotes().build(), false, false);
+    if (done.getRejected() + done.getRejectedCells() == 0) {
+      return "";
+    }
+    String cells = done.getRejectedCells() == 0 ? "" : " and " + done.getRejectedCells() + " cells";
+    return "%d rows%s could not be read: mesohub get --rejects --put %s%n%s"
+        .formatted(done.getRejected(), cells, done.getPutId(), rejects);
   }
 
   /** Whether the file is of a known format, and --zone is all that its observations lack. */

@@ -2,12 +2,8 @@ package org.mesohub.cli.write;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.mesohub.cli.terminal.FolderListing;
 import org.mesohub.segment.ChunkId;
 
 /**
@@ -34,11 +31,6 @@ final class WatchedFolder {
    * Has the paths that were taken early, with a zero byte between two; there is none without them.
    */
   private static final String EARLY = ".mesohub-watch-early";
-
-  /** How programs name files that they are still writing. */
-  private static final Set<String> UNFINISHED = Set.of("part", "partial", "tmp", "filepart");
-
-  private static final int SUBFOLDERS_MAX = 32;
 
   /**
    * A file as it was at a look.
@@ -99,45 +91,13 @@ final class WatchedFolder {
   /** The files that have not changed since the last look, oldest first. */
   List<Found> look() throws IOException {
     Map<Path, Found> now = new HashMap<>();
-    Files.walkFileTree(
-        folder,
-        Set.of(),
-        SUBFOLDERS_MAX,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path at, BasicFileAttributes attributes) {
-            boolean ours =
-                folder.equals(at.getParent())
-                    && Set.of(DONE, FAILED).contains(at.getFileName().toString());
-            return ours || (!at.equals(folder) && isHidden(at))
-                ? FileVisitResult.SKIP_SUBTREE
-                : FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path at, BasicFileAttributes attributes) {
-            if (attributes.isRegularFile() && !isHidden(at) && !isUnfinished(at)) {
+    FolderListing.of(folder, Set.of(DONE, FAILED), false, this::reportUnreadable)
+        .forEach(
+            (at, attributes) -> {
               Path path = folder.relativize(at);
               long changed = attributes.lastModifiedTime().to(TimeUnit.MICROSECONDS);
               now.put(path, new Found(path, attributes.size(), changed));
-            }
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path at, IOException why) throws IOException {
-            if (why instanceof NoSuchFileException && !at.equals(folder)) {
-              return FileVisitResult.CONTINUE; // moved away between two steps
-            }
-            if (why instanceof AccessDeniedException && !at.equals(folder)) {
-              if (unreadable.add(at)) {
-                tell.accept(folder.relativize(at) + ": skipped because it cannot be read");
-              }
-              return FileVisitResult.CONTINUE;
-            }
-            throw why;
-          }
-        });
+            });
     List<Found> ready = new ArrayList<>();
     for (Found file : now.values()) {
       if (file.equals(seen.get(file.path))) {
@@ -154,13 +114,10 @@ final class WatchedFolder {
     return ready;
   }
 
-  private static boolean isHidden(Path file) {
-    return file.getFileName().toString().startsWith(".");
-  }
-
-  private static boolean isUnfinished(Path file) {
-    String name = file.getFileName().toString();
-    return UNFINISHED.contains(name.substring(name.lastIndexOf('.') + 1));
+  private void reportUnreadable(Path at) {
+    if (unreadable.add(at)) {
+      tell.accept(folder.relativize(at) + ": skipped because it cannot be read");
+    }
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,24 @@ class GlobsTest {
         .hasMessageContaining("*.gz");
     assertThatThrownBy(() -> expand("z")).hasMessageContaining("no such file");
     assertThatThrownBy(() -> expand("*.zip")).hasMessageContaining("matches no file");
+  }
+
+  @Test
+  void a_folder_gives_its_files_recursively_in_order_without_hidden_and_temporary_ones()
+      throws Exception {
+    for (String name : List.of("f.part", "c.csv~", "~$book.xlsx", ".git/x", "d1/done/z.tmp")) {
+      Files.createDirectories(folder.resolve(name).getParent());
+      Files.writeString(folder.resolve(name), "");
+    }
+    Files.createSymbolicLink(folder.resolve("d2/link.gz"), folder.resolve("a.gz"));
+    Files.createSymbolicLink(folder.resolve("d2/loop"), folder);
+    assertThat(Globs.below(folder))
+        .isEqualTo(
+            Stream.of("a.gz", "b.gz", "c.csv", "d1/x.gz", "d2/link.gz", "d2/y.gz", "e[1].csv")
+                .map(this::at)
+                .toList());
+    assertThatThrownBy(() -> Globs.below(folder.resolve("d1/done")))
+        .hasMessageContaining("has no files to put");
   }
 
   private List<String> expand(String name) {

@@ -25,11 +25,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.FakeNode;
+import org.mesohub.format.Collected;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.FormatReaders;
-import org.mesohub.format.Reject;
-import org.mesohub.format.RowSink;
-import org.mesohub.observation.ObservationBatch;
+import org.mesohub.proto.v1.PutHeader;
+import org.mesohub.proto.v1.PutResponse;
 
 /** A watched folder, and a node that answers what the test wants. */
 class WatchIT {
@@ -84,16 +83,15 @@ class WatchIT {
   /** Folders of stations have pictures and tables of loggers in them. */
   @Test
   void aTableThatLacksItsZoneOnlyIsNotTakenForAnyBytes() {
-    byte[] table = "\"TOA5\",\"ROOF\",\"CR1000\"\n\"TIMESTAMP\",\"AirTC\"\n".getBytes();
-    var ignoring =
-        new RowSink() {
-          @Override
-          public void batch(ObservationBatch batch) {}
-
-          @Override
-          public void reject(Reject reject) {}
-        };
-    assertThatThrownBy(() -> FormatReaders.detect(ignoring).feed(table, 0, table.length))
+    String table =
+        """
+        "TOA5","ROOF","CR1000"
+        "TIMESTAMP","AirTC"
+        "TS","Deg C"
+        "","Smp"
+        "2024-05-01 12:00:00",7.5
+        """;
+    assertThatThrownBy(() -> Collected.of(table))
         .isInstanceOf(FormatException.class)
         .satisfies(refusal -> node.said = refusal.getMessage());
     node.putFailures.add(Optional.of(GrpcStatus.INVALID_ARGUMENT));
@@ -125,6 +123,32 @@ class WatchIT {
     node.putFailures.add(Optional.of(GrpcStatus.INVALID_ARGUMENT));
     assertThat(watch("rows")).isEqualTo(ExitCode.PARTIAL);
     assertThat(folder.resolve("failed/a.csv")).exists();
+  }
+
+  @Test
+  void aFileWithoutAReadableRowFails() {
+    node.putAnswer = PutResponse.newBuilder().setRejected(2).build();
+    assertThat(watch("rows")).isEqualTo(ExitCode.PARTIAL);
+    assertThat(folder.resolve("failed/a.csv.reason.txt")).content().contains("no row could be");
+  }
+
+  @Test
+  void warningsAndRejectedCellsAreReported() {
+    PutResponse.Builder answer =
+        PutResponse.newBuilder().setStored(2).setRejectedCells(3).addWarnings("assumed so");
+    answer.addFirstRejectsBuilder().setLine(4).setReason("'x' is not a number");
+    node.putAnswer = answer.build();
+    assertThat(watch("rows")).isZero();
+    assertThat(err.toString()).contains("a.csv: warning: assumed so", "line 4: 'x' is not");
+    assertThat(folder.resolve("done/a.csv.reason.txt")).content().contains("3 cells");
+  }
+
+  @Test
+  void thePollingIntervalIsNotTheTables() {
+    assertThat(watch("rows")).isZero();
+    write("b.csv");
+    assertThat(watch("rows", "--table-interval", "10m")).isZero();
+    assertThat(node.headers).extracting(PutHeader::getIntervalS).containsExactly(0, 600);
   }
 
   @Test
