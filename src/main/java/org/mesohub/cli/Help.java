@@ -10,7 +10,7 @@ final class Help {
     "    0  success",
     "    1  partial: rows rejected (--strict), some files failed or were not written",
     "    2  usage or configuration error; nothing was attempted",
-    "    3  the node is unreachable or unavailable; nothing was changed",
+    "    3  the node or URL is unreachable or unavailable; nothing was changed",
     "    4  request failed or rejected (invalid, permission denied, token conflict)",
     "    5  outcome unknown: repeat with the same --client and --sequence",
     "  130  interrupted",

@@ -135,6 +135,7 @@ class CliIT {
   void rejected_rows_fail_a_put_only_when_strict() {
     node.putAnswer =
         PutResponse.newBuilder()
+            .setStored(1)
             .setRejected(9)
             .setPutId("p7")
             .addFirstRejects(Reject.newBuilder().setLine(4).setReason("no time").setText("x y"))
@@ -142,6 +143,9 @@ class CliIT {
     assertThat(run("put", file("a"))).isZero();
     assertThat(text(err)).contains("a: line 4: no time: x y").contains("get --rejects --put p7");
     assertThat(run("put", file("a"), "--strict")).isEqualTo(1);
+
+    node.putAnswer = node.putAnswer.toBuilder().setStored(0).build();
+    assertThat(run("put", file("a"))).as("no row could be read").isEqualTo(1);
   }
 
   @Test

@@ -43,7 +43,7 @@ public final class ConnectionOptions {
       paramLabel = "DURATION",
       defaultValue = "60s",
       description =
-          "Maximum time to wait for data from the node, such as 500ms or 2m (default: 60s).")
+          "Maximum time to wait for data from the node or a URL, such as 500ms or 2m (default: 60s).")
   public String timeout = "60s";
 
   /** Connects lazily: nothing is sent before the first call. */
@@ -100,7 +100,8 @@ public final class ConnectionOptions {
     return value == null || value.isBlank() ? null : value.strip();
   }
 
-  private Duration silence() {
+  /** The value of {@code --timeout}. */
+  public Duration silence() {
     return Units.duration(timeout)
         .filter(d -> !d.isZero())
         .orElseThrow(

@@ -39,6 +39,10 @@ public final class IdempotencyOptions {
         : "";
   }
 
+  public boolean isGiven() {
+    return client != null || sequence != null;
+  }
+
   /** The next token. */
   public synchronized PutToken token() {
     if (resolved == null) {

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -13,10 +15,15 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.Retries;
+import org.mesohub.cli.fetch.FetchException;
+import org.mesohub.cli.fetch.Fetcher;
+import org.mesohub.cli.fetch.Validators;
+import org.mesohub.cli.fetch.WebAddress;
 import org.mesohub.cli.object.ObjectOptions;
 import org.mesohub.cli.object.ObjectPuts;
 import org.mesohub.cli.option.ConnectionOptions;
@@ -26,6 +33,7 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Globs;
 import org.mesohub.cli.terminal.Progress;
 import org.mesohub.cli.terminal.ProgressMeter;
+import org.mesohub.config.Units;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.PutToken;
@@ -38,8 +46,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "put",
     description =
-        "Store files, each as one put. An interrupted put is retried with the same idempotency"
-            + " token, so nothing is stored twice.")
+        "Store files, folders or URLs, each file as one put. An interrupted put is retried, and"
+            + " nothing is stored twice.")
 public final class PutCommand implements Callable<Integer> {
   /** More only makes the node wait for its disk. */
   private static final int PARALLEL_MAX = 64;
@@ -59,19 +67,35 @@ public final class PutCommand implements Callable<Integer> {
       arity = "1..*",
       paramLabel = "FILE",
       description =
-          "Files or patterns; plain or gzip, detected from the content. - is standard input.")
+          "A file, pattern, archive, folder (its files, recursively) or http[s] URL. Format and"
+              + " compression are detected from the content. - is standard input.")
   List<String> files = List.of();
 
   @Option(
       names = "--parallel",
       paramLabel = "N",
-      description = "Number of concurrent puts (default: 2).")
-  int parallel = 2;
+      description =
+          "Number of concurrent puts (default: 2; 1 with a folder, so that later files correct"
+              + " earlier ones).")
+  @Nullable Integer parallel;
+
+  @Option(
+      names = "--every",
+      paramLabel = "DURATION",
+      description = "Poll the URLs at this interval, such as 5m, and put them when they change.")
+  @Nullable String every;
+
+  @Option(
+      names = "--url-ca",
+      paramLabel = "FILE",
+      description = "Trust this CA (PEM file) for https URLs (default: the system trust store).")
+  @Nullable Path urlAuthority;
 
   @Option(
       names = "--retries",
       paramLabel = "N",
-      description = "Number of retries when the node is unreachable or overloaded (default: 6).")
+      description =
+          "Number of retries when the node or a URL is unreachable or overloaded (default: 6).")
   int retries = 6;
 
   @Option(names = "--dry-run", description = "Parse, validate and count rows without storing them.")
@@ -96,17 +120,27 @@ public final class PutCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (parallel < 1 || parallel > PARALLEL_MAX) {
+    if (parallel != null && (parallel < 1 || parallel > PARALLEL_MAX)) {
       throw CliException.usage("--parallel " + parallel + ": expected 1 to " + PARALLEL_MAX);
     }
-    List<String> expanded = Globs.expand(files);
+    List<WebAddress> urls =
+        files.stream().filter(WebAddress::isUrl).map(WebAddress::parse).toList();
+    checkUrlOptions(urls);
+    List<String> expanded = files.stream().flatMap(file -> expand(file).stream()).toList();
     objects.check(expanded.size());
-    long total = expanded.stream().mapToLong(PutCommand::size).sum();
+    long total = urls.isEmpty() ? expanded.stream().mapToLong(PutCommand::size).sum() : 0;
     if (objects.wanted) {
       return putObjects(expanded, total);
     }
+    checkReplacedSources(expanded);
     options.tellDoubts(console);
-    ExecutorService pool = Executors.newFixedThreadPool(Math.min(parallel, expanded.size()));
+    int threads =
+        parallel != null ? parallel : files.stream().anyMatch(PutCommand::isFolder) ? 1 : 2;
+    var fetcher = new Fetcher(connection.silence(), console.environment(), urlAuthority);
+    if (every != null) {
+      return poll(every, urls, fetcher, threads);
+    }
+    ExecutorService pool = Executors.newFixedThreadPool(Math.min(threads, expanded.size()));
     try (NodeClient client = connection.connect(console);
         ProgressMeter meter =
             new ProgressMeter(
@@ -123,7 +157,7 @@ public final class PutCommand implements Callable<Integer> {
       var results = new ArrayList<Future<Integer>>();
       for (String file : expanded) {
         PutToken token = tokens.token();
-        results.add(pool.submit(() -> put(client, meter, file, token)));
+        results.add(pool.submit(() -> put(client, fetcher, meter, file, token)));
       }
       int code = exitCode(results.stream().map(PutCommand::code).toList());
       if (withoutPosition.get() > 0 && !dryRun && !json) {
@@ -132,6 +166,79 @@ public final class PutCommand implements Callable<Integer> {
       return code;
     } finally {
       pool.shutdownNow();
+    }
+  }
+
+  private void checkUrlOptions(List<WebAddress> urls) {
+    if (every != null && urls.size() < files.size()) {
+      throw CliException.usage(
+          "--every polls URLs only; for files that grow, use mesohub watch --follow");
+    }
+    if (every != null && tokens.isGiven()) {
+      throw CliException.usage("--every makes its own tokens; omit --client and --sequence");
+    }
+    if (urlAuthority != null && urls.isEmpty()) {
+      throw CliException.usage("--url-ca applies to URLs only; the node's CA is --ca");
+    }
+    if (objects.wanted && !urls.isEmpty()) {
+      throw CliException.usage("--object takes files, not URLs; download the file first");
+    }
+  }
+
+  /** Files of one source would replace each other, such as equal names in two subfolders. */
+  private void checkReplacedSources(List<String> expanded) {
+    if (!options.header("").getReplace()) {
+      return;
+    }
+    var sources = new HashSet<String>();
+    for (String file : expanded) {
+      String name =
+          WebAddress.isUrl(file)
+              ? WebAddress.parse(file).name()
+              : String.valueOf(Path.of(file).getFileName());
+      String source = options.header(name).getSource();
+      if (!sources.add(source)) {
+        throw CliException.usage(
+            "--replace: several inputs have the source name %s and would replace each other; put the first with --replace and the others without"
+                .formatted(source));
+      }
+    }
+  }
+
+  private List<String> expand(String argument) {
+    if (WebAddress.isUrl(argument)) {
+      return List.of(argument);
+    }
+    // Objects are named after their files, which would collide between subfolders.
+    return isFolder(argument) && !objects.wanted
+        ? Globs.below(Path.of(argument))
+        : Globs.expand(List.of(argument));
+  }
+
+  private static boolean isFolder(String argument) {
+    return !WebAddress.isUrl(argument)
+        && !argument.isEmpty()
+        && !argument.equals(Globs.STDIN)
+        && Files.isDirectory(Path.of(argument));
+  }
+
+  private int poll(String interval, List<WebAddress> urls, Fetcher fetcher, int threads) {
+    Duration pause =
+        Units.duration(interval)
+            .filter(d -> !d.isZero())
+            .orElseThrow(
+                () ->
+                    CliException.usage("--every " + interval + ": expected a duration such as 5m"));
+    try (NodeClient client = connection.connect(console)) {
+      return new UrlPoller(
+              console,
+              client,
+              fetcher,
+              new FeedReport(console, client, json, dryRun),
+              name -> options.header(name).setDryRun(dryRun).build(),
+              pause,
+              retries)
+          .run(urls, threads);
     }
   }
 
@@ -154,22 +261,51 @@ public final class PutCommand implements Callable<Integer> {
   }
 
   /** Exit code of one file, after its result was printed. */
-  private int put(NodeClient client, ProgressMeter meter, String file, PutToken token) {
+  private int put(
+      NodeClient client, Fetcher fetcher, ProgressMeter meter, String argument, PutToken token) {
+    WebAddress url = WebAddress.isUrl(argument) ? WebAddress.parse(argument) : null;
+    String file = url == null ? argument : url.toString();
     try {
-      PutResponse done = upload(client, meter, file, token);
+      PutResponse done =
+          url == null
+              ? upload(client, meter, file, token)
+              : download(client, fetcher, meter, url, token);
       filesDone.incrementAndGet();
       withoutPosition.addAndGet(done.getWithoutPosition());
       meter.aside(() -> PutReport.print(console, file, done, json, dryRun));
       boolean lostAny = done.getRejected() + done.getRejectedCells() > 0;
       return (strict && lostAny) || PutReport.isUnreadable(done) ? ExitCode.PARTIAL : ExitCode.OK;
     } catch (CallException e) {
-      meter.aside(
-          () -> console.message(file + ": " + e.getMessage() + IdempotencyOptions.hint(e, token)));
+      String text =
+          url == null
+              ? e.getMessage() + IdempotencyOptions.hint(e, token)
+              : e.ofChange().getMessage();
+      meter.aside(() -> console.message(file + ": " + text));
       return e.kind().exitCode();
+    } catch (FetchException e) {
+      long seconds = e.retryAfter().toSeconds();
+      String later = seconds > 0 ? "; try again in " + seconds + " s" : "";
+      meter.aside(() -> console.message(file + ": " + e.getMessage() + later));
+      return e.exitCode();
     } catch (CliException e) {
       meter.aside(() -> console.message(file + ": " + e.getMessage()));
       return e.exitCode();
     }
+  }
+
+  private PutResponse download(
+      NodeClient client, Fetcher fetcher, ProgressMeter meter, WebAddress url, PutToken token) {
+    PutHeader header = options.header(url.name()).setDryRun(dryRun).setToken(token).build();
+    return new UrlPut(
+            client,
+            fetcher,
+            retries,
+            text -> meter.aside(() -> console.message(url + ": " + text)),
+            time -> Retries.sleep(time.toMillis()),
+            bytesSent::addAndGet)
+        .put(url, header, Validators.NONE)
+        .orElseThrow()
+        .response();
   }
 
   private PutResponse upload(NodeClient client, ProgressMeter meter, String file, PutToken token) {

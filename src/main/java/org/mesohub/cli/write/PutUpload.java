@@ -4,7 +4,9 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.grpc.client.GrpcClientRequest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.RequestStream;
@@ -19,6 +21,8 @@ import org.mesohub.proto.v1.PutResponse;
 public final class PutUpload {
   /** Big enough to make per-message costs vanish, small enough to share the connection fairly. */
   private static final int PIECE_BYTES = 256 << 10;
+
+  private static final long FILL_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
   /**
    * Pieces handed to the connection but not yet on the wire: 4 MiB, the size of the stream's
@@ -65,11 +69,26 @@ public final class PutUpload {
     }
   }
 
+  /** A full piece, or less from a slow stream so that the node does not find the put idle. */
+  private static byte[] nextPiece(InputStream in) throws IOException {
+    byte[] piece = new byte[PIECE_BYTES];
+    int length = 0;
+    long start = System.nanoTime();
+    do {
+      int n = in.read(piece, length, PIECE_BYTES - length);
+      if (n < 0) {
+        break;
+      }
+      length += n;
+    } while (length < PIECE_BYTES && System.nanoTime() - start < FILL_NANOS_MAX);
+    return length == PIECE_BYTES ? piece : Arrays.copyOf(piece, length);
+  }
+
   /** Sends all pieces, or those before the answer came. */
   private void pump(InputStream in, RequestStream<PutRequest, PutResponse> pieces)
       throws IOException {
     while (true) {
-      byte[] piece = in.readNBytes(PIECE_BYTES);
+      byte[] piece = nextPiece(in);
       if (piece.length == 0) {
         pieces.end();
         return;

@@ -1,0 +1,5 @@
+/** Downloads the input of {@code put URL} over HTTP and HTTPS. */
+@NullMarked
+package org.mesohub.cli.fetch;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,87 @@
+package org.mesohub.cli.write;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.Retries;
+import org.mesohub.cli.fetch.Download;
+import org.mesohub.cli.fetch.FetchException;
+import org.mesohub.cli.fetch.Fetcher;
+import org.mesohub.cli.fetch.Validators;
+import org.mesohub.cli.fetch.WebAddress;
+import org.mesohub.proto.v1.PutHeader;
+import org.mesohub.proto.v1.PutResponse;
+import org.mesohub.proto.v1.PutToken;
+
+/**
+ * Streams a URL into one put. Every attempt downloads again, and has its own idempotency token
+ * because the content may have changed.
+ *
+ * @param retries after a failure of the server, and likewise of the node
+ * @param messages told of each retry
+ * @param sleep waits before a retry
+ * @param sent told the size of each piece that reaches the node
+ */
+record UrlPut(
+    NodeClient client,
+    Fetcher fetcher,
+    int retries,
+    Consumer<String> messages,
+    Consumer<Duration> sleep,
+    LongConsumer sent) {
+
+  private static final long FIRST_WAIT_MILLIS = 250;
+  private static final long WAIT_MILLIS_MAX = 8_000;
+
+  /** A longer Retry-After ends the attempts. */
+  private static final Duration RETRY_AFTER_MAX = Duration.ofMinutes(1);
+
+  /** A put, with what identifies the version that it had. */
+  record Result(PutResponse response, Validators validators) {}
+
+  /**
+   * @param header with the first attempt's token, if the user may have chosen it
+   * @return empty when the resource still matches the validators
+   */
+  Optional<Result> put(WebAddress address, PutHeader header, Validators known) {
+    PutHeader.Builder next = header.toBuilder();
+    var attempts =
+        new Retries(
+            retries, client::moveOn, messages, millis -> sleep.accept(Duration.ofMillis(millis)));
+    long waitMillis = FIRST_WAIT_MILLIS;
+    for (int failures = 0; ; failures++) {
+      try {
+        return attempts.run(() -> attempt(address, next, known));
+      } catch (FetchException e) {
+        if (!e.isTemporary()
+            || failures >= retries
+            || e.retryAfter().compareTo(RETRY_AFTER_MAX) > 0) {
+          throw e;
+        }
+        long wait = Math.max(waitMillis, e.retryAfter().toMillis());
+        messages.accept(e.getMessage() + "; trying again in " + wait + " ms");
+        sleep.accept(Duration.ofMillis(wait));
+        waitMillis = Math.min(WAIT_MILLIS_MAX, 2 * waitMillis);
+      }
+    }
+  }
+
+  private Optional<Result> attempt(WebAddress address, PutHeader.Builder next, Validators known) {
+    Optional<Download> download = fetcher.get(address, known);
+    if (download.isEmpty()) {
+      return Optional.empty();
+    }
+    if (!next.hasToken()) {
+      next.setToken(PutToken.newBuilder().setClient("url-" + UUID.randomUUID()).setSequence(1));
+    }
+    PutHeader header = next.build();
+    next.clearToken();
+    try (Download body = download.get()) {
+      return Optional.of(
+          new Result(new PutUpload(client, sent).send(header, body), body.validators()));
+    }
+  }
+}
