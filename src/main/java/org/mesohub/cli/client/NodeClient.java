@@ -52,6 +52,10 @@ public final class NodeClient implements AutoCloseable {
   private static final int STREAM_WINDOW_BYTES = 4 << 20;
 
   private static final int CONNECTION_WINDOW_BYTES = 8 << 20;
+
+  /** The node cuts an error to this; that of a put may contain a column mapping. */
+  private static final int HEADER_BYTES_MAX = 32 << 10;
+
   private static final int CONNECT_MILLIS_MAX = 5_000;
 
   private final List<HostPort> nodes;
@@ -107,7 +111,10 @@ public final class NodeClient implements AutoCloseable {
             .setProtocolVersion(HttpVersion.HTTP_2)
             .setHttp2ClearTextUpgrade(false)
             .setConnectTimeout(CONNECT_MILLIS_MAX)
-            .setInitialSettings(new Http2Settings().setInitialWindowSize(STREAM_WINDOW_BYTES))
+            .setInitialSettings(
+                new Http2Settings()
+                    .setInitialWindowSize(STREAM_WINDOW_BYTES)
+                    .setMaxHeaderListSize(HEADER_BYTES_MAX))
             .setHttp2ConnectionWindowSize(CONNECTION_WINDOW_BYTES);
     if (trust != null) {
       trust.secure(http, null, true);

@@ -35,10 +35,7 @@ import org.mesohub.proto.v1.PutObjectResponse;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.PutToken;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -50,37 +47,12 @@ import picocli.CommandLine.Parameters;
       "Stored files move to DIR/done, rejected files to DIR/failed with the reason beside them."
           + " Safe to stop at any time: no file is stored twice.",
       "With --follow, files stay where they are, and lines are stored as they are appended."
-    },
-    modelTransformer = WatchCommand.IntervalNames.class)
+    })
 public final class WatchCommand implements Callable<Integer> {
   /** Tokens expire after a day; then this says that the file was stored before. */
   private static final String EXPIRED = "FAILED_PRECONDITION";
 
   private static final String LOCK = ".mesohub-watch";
-
-  private static final String POLL = "--poll";
-
-  /**
-   * Keeps {@code --interval} as the polling interval. The option of that name in {@code put}, a
-   * logger table's interval, is {@code --table-interval} here.
-   */
-  static final class IntervalNames implements IModelTransformer {
-    @Override
-    public CommandSpec transform(CommandSpec command) {
-      if (command.findOption(POLL) != null) {
-        rename(command, "--interval", "--table-interval");
-        rename(command, POLL, "--interval");
-      }
-      return command;
-    }
-
-    private static void rename(CommandSpec command, String from, String to) {
-      OptionSpec option = command.findOption(from);
-      if (option != null) {
-        command.remove(option).addOption(option.toBuilder().names(to).build());
-      }
-    }
-  }
 
   /** What files hold. */
   enum As {
@@ -133,7 +105,7 @@ public final class WatchCommand implements Callable<Integer> {
   As as = As.rows;
 
   @Option(
-      names = POLL,
+      names = "--interval",
       paramLabel = "DURATION",
       description =
           "Polling interval; a file must stay unchanged for one interval (default: 2s; with"

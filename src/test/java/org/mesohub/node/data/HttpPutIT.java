@@ -157,6 +157,8 @@ class HttpPutIT {
     String lines = "column 'Temp (°F)' = air_temperature, +02:00, 5 %\n".repeat(120);
     assertThat(mesohubPut(rows("long", 1), "--format", lines)).contains(lines);
     assertThat(mesohubPut(rows("long", 1), "--format", lines.repeat(20))).contains(lines, "…");
+    String cyrillic = "Температура = ?\n".repeat(230);
+    assertThat(mesohubPut(rows("long", 1), "--format", cyrillic)).contains(cyrillic);
   }
 
   @Test
