@@ -60,6 +60,9 @@
     <!-- The version that generated the classes of arrow-format. -->
     <flatbuffers.version>25.2.10</flatbuffers.version>
     <jhdf.version>0.13.0</jhdf.version>
+    <commons-compress.version>1.28.0</commons-compress.version>
+    <commons-lang.version>3.20.0</commons-lang.version>
+    <xz.version>1.12</xz.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.17.0</micrometer.version>
     <logback.version>1.6.0</logback.version>
@@ -206,6 +209,11 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -408,6 +416,16 @@
           <artifactId>compress-lzf</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <version>${commons-compress.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
+      <version>${xz.version}</version>
     </dependency>
     <dependency>
       <groupId>org.pcollections</groupId>

@@ -26,4 +26,11 @@ public interface FormatReader {
    * empty before it is known.
    */
   String format();
+
+  /**
+   * Releases the temporary files and native memory of an input that is abandoned; without this call
+   * the garbage collector does. Not needed after {@link #finish} or an exception. May be repeated,
+   * but not while another method runs.
+   */
+  default void close() {}
 }

@@ -26,6 +26,6 @@ public final class FormatReaders {
   }
 
   private static FormatReader open(ReaderOptions options, RowSink sink) {
-    return new OptionCheck(options, sink, checked -> new DetectingReader(options, checked, false));
+    return new OptionCheck(options, sink, checked -> new DetectingReader(options, checked));
   }
 }

@@ -49,8 +49,6 @@ public class BadInputTest {
 
   @Test
   void other_formats_are_named() {
-    refused("PAR1........", "Parquet", "supported formats are");
-    refused(gzip(gzip(FILE)), "gzip inside gzip");
     refused("\u0000\u0001\u0002 binary", "binary data", "zero byte");
     refused("<html><body>404</body></html>\n", "HTML");
     refused("[{\"a\":1}]", "JSON");

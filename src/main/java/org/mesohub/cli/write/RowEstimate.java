@@ -12,9 +12,12 @@ final class RowEstimate {
   /** Bytes of a file that are looked at. */
   private static final int SAMPLE_BYTES = 64 << 10;
 
+  /** Bytes at the beginning that decide whether a file is text. */
+  private static final int HEAD_BYTES = 512;
+
   private RowEstimate() {}
 
-  /** Lines per byte as the file is stored, plain or gzip; 0 when that cannot be told. */
+  /** Lines per byte as the file is stored, plain or gzip; 0 for archives and other binary files. */
   static double rowsPerByte(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
       byte[] sample = in.readNBytes(SAMPLE_BYTES);
@@ -31,15 +34,37 @@ final class RowEstimate {
         gzip
             ? new GZIPInputStream(new ByteArrayInputStream(sample))
             : new ByteArrayInputStream(sample)) {
+      byte[] head = in.readNBytes(HEAD_BYTES);
+      if (isBinary(head)) {
+        return 0;
+      }
+      lines = lineEnds(head, head.length);
       byte[] some = new byte[8_192];
       for (int n = in.read(some); n >= 0; n = in.read(some)) {
-        for (int i = 0; i < n; i++) {
-          lines += some[i] == '\n' ? 1 : 0;
-        }
+        lines += lineEnds(some, n);
       }
     } catch (IOException e) {
       return lines; // the sample ends within the compressed stream
     }
     return lines;
+  }
+
+  /** Whether there are control characters other than white space and the frames of bulletins. */
+  private static boolean isBinary(byte[] head) {
+    boolean utf16 = head.length > 1 && (head[0] & 0xFE) == 0xFE && (head[1] & 0xFE) == 0xFE;
+    for (int i = 0; !utf16 && i < head.length; i++) {
+      if (head[i] == 0 || (head[i] > 3 && head[i] < '\t')) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static int lineEnds(byte[] bytes, int length) {
+    int count = 0;
+    for (int i = 0; i < length; i++) {
+      count += bytes[i] == '\n' ? 1 : 0;
+    }
+    return count;
   }
 }

@@ -1,72 +1,87 @@
 package org.mesohub.format.detect;
 
-import java.util.List;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
-import org.mesohub.format.ReaderOptions;
-import org.mesohub.format.RowSink;
+import org.mesohub.format.container.CompressedReader;
+import org.mesohub.format.container.Compression;
+import org.mesohub.format.container.Layer;
+import org.mesohub.format.container.TarReader;
+import org.mesohub.format.container.ZipReader;
 import org.mesohub.format.madis.Netcdf4Reader;
 import org.mesohub.format.madis.NetcdfReader;
 
-/** Recognizes binary formats by their first bytes. */
+/**
+ * Recognizes containers and binary formats by their first bytes. A signature of letters alone does
+ * not count, because a table may begin with a station of that name.
+ */
 final class BinaryFormats {
-  private static final String NETCDF = "CDF";
+  /** Bytes that decide. */
+  static final int HEAD_BYTES = TarReader.BLOCK_BYTES;
+
+  private static final Pattern ZIP =
+      Pattern.compile("PK(\\x03\\x04|\\x05\\x06|\\x07\\x08|00PK\\x03)");
+  private static final Pattern BZIP2 = Pattern.compile("BZh[1-9](1AY&SY|\\x17rE8P\\x90)");
+
+  /** A frame, or a skippable frame as pzstd writes first. */
+  private static final Pattern ZSTD = Pattern.compile("\\(\\xb5/\\xfd|[P-_]\\*M\\x18");
+
+  /** Classic, with 64-bit offsets, and with 64-bit data. */
+  private static final Pattern NETCDF = Pattern.compile("CDF[\\x01\\x02\\x05]");
+
+  /** The signature and the first field of a Thrift structure. */
+  private static final Pattern PARQUET = Pattern.compile("PAR1[\\x00-\\x08\\x15-\\x1c]");
 
   /** NetCDF-4 is HDF5 inside. */
   private static final String HDF5 = "\u0089HDF\r\n\u001a\n";
 
-  /** Classic, with 64-bit offsets, and with 64-bit data. */
-  private static final String NETCDF_VERSIONS = "\u0001\u0002\u0005";
-
-  /** Beginnings of formats that are not read, and their names. */
-  private static final List<Magic> MAGICS =
-      List.of(
-          new Magic("\u001f\u008b", "gzip inside gzip; unpack it once"),
-          new Magic("PK\u0003\u0004", "a zip archive; unpack it"),
-          new Magic("BZh", "bzip2; unpack it"),
-          new Magic("\u00fd7zXZ", "xz; unpack it"),
-          new Magic("(\u00b5/\u00fd", "zstd; unpack it"),
-          new Magic("PAR1", "Parquet"),
-          new Magic("GRIB", "GRIB"),
-          new Magic("BUFR", "BUFR"),
-          new Magic("%PDF", "PDF"));
-
   private BinaryFormats() {}
 
-  /** A beginning of a file, one char per byte, and what it means. */
-  private record Magic(String bytes, String name) {}
-
   /**
-   * The name of a format that is not read; null when the bytes are none of those known, or too few
-   * to tell.
+   * The reader for an input that is not text; null if it may be text.
+   *
+   * @param len {@link #HEAD_BYTES}, unless the input is shorter
+   * @throws FormatException for a known format that is not supported
    */
-  static @Nullable String foreign(byte[] b, int off, int len) {
-    for (Magic magic : MAGICS) {
-      if (len >= magic.bytes.length() && startsWith(b, off, magic.bytes)) {
-        return magic.name;
-      }
+  static @Nullable FormatReader reader(byte[] b, int len, Layer layer) {
+    if (len == HEAD_BYTES && TarReader.isHeader(b)) {
+      return new TarReader(layer);
+    }
+    String head = new String(b, 0, len, StandardCharsets.ISO_8859_1);
+    if (head.startsWith("\u001f\u008b")) {
+      return new GzipReader(layer);
+    }
+    if (begins(head, ZIP)) {
+      return new ZipReader(
+          layer,
+          archive -> {
+            throw new FormatException("input is a workbook; save it as CSV", 0);
+          });
+    }
+    if (begins(head, BZIP2)) {
+      return new CompressedReader(layer, Compression.BZIP2);
+    }
+    if (head.startsWith("\u00fd7zXZ")) {
+      return new CompressedReader(layer, Compression.XZ);
+    }
+    if (begins(head, ZSTD)) {
+      return new CompressedReader(layer, Compression.ZSTD);
+    }
+    if (begins(head, PARQUET)) {
+      throw new FormatException("input is Parquet; save it as CSV", 0);
+    }
+    if (head.startsWith(HDF5)) {
+      return new Netcdf4Reader(layer.options(), layer.sink());
+    }
+    if (begins(head, NETCDF)) {
+      return new NetcdfReader(layer.options(), layer.sink());
     }
     return null;
   }
 
-  /** The reader for bytes that are no text; null when they may be text, or too few to tell. */
-  static @Nullable FormatReader binary(byte[] b, int len, ReaderOptions options, RowSink sink) {
-    if (len >= HDF5.length() && startsWith(b, 0, HDF5)) {
-      return new Netcdf4Reader(options, sink);
-    }
-    boolean netcdf =
-        len > NETCDF.length()
-            && startsWith(b, 0, NETCDF)
-            && NETCDF_VERSIONS.indexOf(b[NETCDF.length()]) >= 0;
-    return netcdf ? new NetcdfReader(options, sink) : null;
-  }
-
-  private static boolean startsWith(byte[] b, int off, String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if ((b[off + i] & 0xFF) != text.charAt(i)) {
-        return false;
-      }
-    }
-    return true;
+  private static boolean begins(String head, Pattern signature) {
+    return signature.matcher(head).lookingAt();
   }
 }

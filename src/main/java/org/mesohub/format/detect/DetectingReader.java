@@ -1,29 +1,28 @@
 package org.mesohub.format.detect;
 
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.container.Layer;
 
 /**
- * A reader that detects the format: buffers the first bytes until they identify a binary format or
- * gzip, and passes anything else to {@link TextDetector}.
+ * A reader that detects the format: buffers the first bytes until they identify a container or a
+ * binary format, and passes anything else to {@link TextDetector}. The content of a container goes
+ * to another instance. After a failure it has released its resources.
  */
 public final class DetectingReader implements FormatReader {
-  private static final int MAGIC_BYTES = 8;
-
-  private final ReaderOptions options;
-  private final RowSink sink;
-  private final boolean insideGzip;
-  private final byte[] held = new byte[MAGIC_BYTES];
+  private final Layer layer;
+  private final byte[] held = new byte[BinaryFormats.HEAD_BYTES];
   private int heldLen;
   private @Nullable FormatReader reader;
 
-  public DetectingReader(ReaderOptions options, RowSink sink, boolean insideGzip) {
-    this.options = options;
-    this.sink = sink;
-    this.insideGzip = insideGzip;
+  public DetectingReader(ReaderOptions options, RowSink sink) {
+    this(Layer.outermost(options, sink, DetectingReader::new));
+  }
+
+  private DetectingReader(Layer layer) {
+    this.layer = layer;
   }
 
   @Override
@@ -33,38 +32,44 @@ public final class DetectingReader implements FormatReader {
 
   @Override
   public void feed(byte[] buf, int off, int len) {
-    int step = reader == null ? Math.min(len, MAGIC_BYTES - heldLen) : 0;
+    int step = reader == null ? Math.min(len, held.length - heldLen) : 0;
     System.arraycopy(buf, off, held, heldLen, step);
     heldLen += step;
-    if (heldLen == MAGIC_BYTES) {
+    if (heldLen < held.length) {
+      return;
+    }
+    try {
       reader().feed(buf, off + step, len - step);
+    } catch (RuntimeException e) {
+      close();
+      throw e;
     }
   }
 
   @Override
   public void finish() {
-    reader().finish();
+    try {
+      reader().finish();
+    } finally {
+      close();
+    }
+  }
+
+  @Override
+  public void close() {
+    if (reader != null) {
+      reader.close();
+    }
   }
 
   private FormatReader reader() {
     FormatReader known = reader;
     if (known == null) {
-      known = detect();
+      FormatReader binary = BinaryFormats.reader(held, heldLen, layer);
+      known = binary == null ? new TextDetector(layer.options(), layer.sink()) : binary;
       reader = known;
       known.feed(held, 0, heldLen);
     }
     return known;
-  }
-
-  private FormatReader detect() {
-    if (!insideGzip && heldLen >= 2 && held[0] == 0x1F && held[1] == (byte) 0x8B) {
-      return new GzipReader(new DetectingReader(options, sink, true), options.unpackedBytesMax());
-    }
-    String foreign = BinaryFormats.foreign(held, 0, heldLen);
-    if (foreign != null) {
-      throw new FormatException("input is " + foreign + "; " + FormatDetector.ACCEPTED, 0);
-    }
-    FormatReader binary = BinaryFormats.binary(held, heldLen, options, sink);
-    return binary == null ? new TextDetector(options, sink) : binary;
   }
 }

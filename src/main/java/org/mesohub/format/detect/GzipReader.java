@@ -5,6 +5,7 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
+import org.mesohub.format.container.Layer;
 
 /**
  * A streaming gzip (RFC 1952) decompressor that feeds another reader, member after member. Checks
@@ -33,6 +34,7 @@ final class GzipReader implements FormatReader {
     BETWEEN
   }
 
+  private final Layer layer;
   private final FormatReader inner;
   private final Inflater inflater = new Inflater(true);
   private final CRC32 crc = new CRC32();
@@ -43,15 +45,10 @@ final class GzipReader implements FormatReader {
   private int extra;
   private long trailer;
   private long offset;
-  private final long unpackedBytesMax;
-  private long unpacked;
 
-  /**
-   * @param unpackedBytesMax most bytes of all members together
-   */
-  GzipReader(FormatReader inner, long unpackedBytesMax) {
-    this.inner = inner;
-    this.unpackedBytesMax = unpackedBytesMax;
+  GzipReader(Layer layer) {
+    this.layer = layer;
+    this.inner = layer.openContent();
   }
 
   @Override
@@ -61,29 +58,29 @@ final class GzipReader implements FormatReader {
 
   @Override
   public void feed(byte[] buf, int off, int len) {
-    try {
-      int at = off;
-      int end = off + len;
-      while (at < end) {
-        if (state == State.BODY) {
-          int used = inflate(buf, at, end - at);
-          at += used;
-          offset += used;
-        } else {
-          step(buf[at] & 0xFF);
-          at++;
-          offset++;
-        }
+    int at = off;
+    int end = off + len;
+    while (at < end) {
+      if (state == State.BODY) {
+        int used = inflate(buf, at, end - at);
+        at += used;
+        offset += used;
+      } else {
+        step(buf[at] & 0xFF);
+        at++;
+        offset++;
       }
-    } catch (RuntimeException e) {
-      inflater.end();
-      throw e;
     }
   }
 
   @Override
-  public void finish() {
+  public void close() {
     inflater.end();
+    inner.close();
+  }
+
+  @Override
+  public void finish() {
     if (state != State.BETWEEN) {
       throw new FormatException(
           "gzip data ends unexpectedly at byte %d (in its %s): the file is truncated, send the complete file"
@@ -101,13 +98,7 @@ final class GzipReader implements FormatReader {
       while (true) {
         int n = inflater.inflate(output);
         if (n > 0) {
-          unpacked += n;
-          if (unpacked > unpackedBytesMax) {
-            throw new FormatException(
-                "gzip data decompresses to more than %d bytes (limits.putBytesMax); nothing was stored, put it in parts"
-                    .formatted(unpackedBytesMax),
-                offset);
-          }
+          layer.countUnpacked("gzip", n);
           crc.update(output, 0, n);
           inner.feed(output, 0, n);
         } else if (inflater.finished()) {

@@ -11,6 +11,8 @@ import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.format.BadInputTest;
+import org.mesohub.format.container.Archives;
 
 class RowEstimateTest {
   private static final int ROWS = 20_000;
@@ -39,5 +41,15 @@ class RowEstimateTest {
   void nothing_is_told_of_what_cannot_be_read() throws Exception {
     assertThat(RowEstimate.rowsPerByte(folder.resolve("none"))).isZero();
     assertThat(RowEstimate.rowsPerByte(Files.write(folder.resolve("empty"), new byte[0]))).isZero();
+  }
+
+  @Test
+  void archives_have_no_estimate() throws Exception {
+    var files = Archives.files("a.csv", "1,2\n".repeat(1_000));
+    byte[] tar = Archives.tar(files);
+    for (byte[] bytes :
+        new byte[][] {Archives.zip(files), tar, BadInputTest.gzip(tar), Archives.xz(tar)}) {
+      assertThat(RowEstimate.rowsPerByte(Files.write(folder.resolve("archive"), bytes))).isZero();
+    }
   }
 }
