@@ -63,6 +63,7 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-lang.version>3.20.0</commons-lang.version>
     <xz.version>1.12</xz.version>
+    <fastexcel.version>0.20.2</fastexcel.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.17.0</micrometer.version>
     <logback.version>1.6.0</logback.version>
@@ -428,6 +429,11 @@
       <version>${xz.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.dhatim</groupId>
+      <artifactId>fastexcel-reader</artifactId>
+      <version>${fastexcel.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
       <version>${pcollections.version}</version>
@@ -672,6 +678,13 @@
                   <artifact>org.apache.ratis:ratis-thirdparty-misc</artifact>
                   <excludes>
                     <exclude>META-INF/native/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- Workbooks name their XML parser; everything else keeps that of the JDK. -->
+                <filter>
+                  <artifact>com.fasterxml:aalto-xml</artifact>
+                  <excludes>
+                    <exclude>META-INF/services/**</exclude>
                   </excludes>
                 </filter>
                 <filter>

@@ -12,6 +12,7 @@ import org.mesohub.format.container.TarReader;
 import org.mesohub.format.container.ZipReader;
 import org.mesohub.format.madis.Netcdf4Reader;
 import org.mesohub.format.madis.NetcdfReader;
+import org.mesohub.format.workbook.Workbook;
 
 /**
  * Recognizes containers and binary formats by their first bytes. A signature of letters alone does
@@ -54,11 +55,7 @@ final class BinaryFormats {
       return new GzipReader(layer);
     }
     if (begins(head, ZIP)) {
-      return new ZipReader(
-          layer,
-          archive -> {
-            throw new FormatException("input is a workbook; save it as CSV", 0);
-          });
+      return new ZipReader(layer, archive -> Workbook.read(archive, layer, TextDetector::new));
     }
     if (begins(head, BZIP2)) {
       return new CompressedReader(layer, Compression.BZIP2);
