@@ -75,6 +75,10 @@ final class BinaryFormats {
     if (begins(head, NETCDF)) {
       return new NetcdfReader(layer.options(), layer.sink());
     }
+    String unsupported = UnsupportedFormats.describe(head);
+    if (unsupported != null) {
+      throw new FormatException("input is " + unsupported, 0);
+    }
     return null;
   }
 
