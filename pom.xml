@@ -64,6 +64,7 @@
     <commons-lang.version>3.20.0</commons-lang.version>
     <xz.version>1.12</xz.version>
     <fastexcel.version>0.20.2</fastexcel.version>
+    <parquet.version>1.18.2</parquet.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <micrometer.version>1.17.0</micrometer.version>
     <logback.version>1.6.0</logback.version>
@@ -434,6 +435,22 @@
       <version>${fastexcel.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.apache.parquet</groupId>
+      <artifactId>parquet-column</artifactId>
+      <version>${parquet.version}</version>
+      <exclusions>
+        <!-- Geometry columns are not read. -->
+        <exclusion>
+          <groupId>org.locationtech.jts</groupId>
+          <artifactId>jts-core</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>javax.annotation</groupId>
+          <artifactId>javax.annotation-api</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>org.pcollections</groupId>
       <artifactId>pcollections</artifactId>
       <version>${pcollections.version}</version>
@@ -685,6 +702,13 @@
                   <artifact>com.fasterxml:aalto-xml</artifact>
                   <excludes>
                     <exclude>META-INF/services/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- Collections that only Parquet's writers and indexes use. -->
+                <filter>
+                  <artifact>org.apache.parquet:parquet-column</artifact>
+                  <excludes>
+                    <exclude>shaded/parquet/it/unimi/**</exclude>
                   </excludes>
                 </filter>
                 <filter>

@@ -12,6 +12,8 @@ import org.mesohub.format.container.TarReader;
 import org.mesohub.format.container.ZipReader;
 import org.mesohub.format.madis.Netcdf4Reader;
 import org.mesohub.format.madis.NetcdfReader;
+import org.mesohub.format.netcdf.NetcdfDetector;
+import org.mesohub.format.parquet.ParquetReader;
 import org.mesohub.format.workbook.Workbook;
 
 /**
@@ -67,13 +69,13 @@ final class BinaryFormats {
       return new CompressedReader(layer, Compression.ZSTD);
     }
     if (begins(head, PARQUET)) {
-      throw new FormatException("input is Parquet; save it as CSV", 0);
+      return new ParquetReader(layer, TextDetector::new);
     }
     if (head.startsWith(HDF5)) {
       return new Netcdf4Reader(layer.options(), layer.sink());
     }
     if (begins(head, NETCDF)) {
-      return new NetcdfReader(layer.options(), layer.sink());
+      return new NetcdfDetector(layer, TextDetector::new, NetcdfReader::new);
     }
     String unsupported = UnsupportedFormats.describe(head);
     if (unsupported != null) {

@@ -1,0 +1,22 @@
+package org.mesohub.format.netcdf;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.mesohub.format.ReaderChecks;
+import org.mesohub.format.SourceHints;
+import org.mesohub.format.container.Exports;
+import org.mesohub.web.erddap.FileType;
+
+/** Flat and ragged netCDF tables. */
+class NetcdfTableFuzz {
+  static Stream<byte[]> seeds() {
+    return Stream.of(Exports.of(FileType.nc), Exports.of(FileType.ncCF));
+  }
+
+  @MethodSource("seeds")
+  @FuzzTest
+  void any_bytes_are_rows_rejects_or_a_format_exception(byte[] input) {
+    ReaderChecks.readsAlikeInPieces(input, SourceHints.NONE);
+  }
+}

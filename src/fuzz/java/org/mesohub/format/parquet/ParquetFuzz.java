@@ -1,0 +1,22 @@
+package org.mesohub.format.parquet;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.mesohub.format.ReaderChecks;
+import org.mesohub.format.SourceHints;
+import org.mesohub.format.container.Exports;
+import org.mesohub.web.erddap.FileType;
+
+/** Parquet: a footer that counts and locates everything, and pages. */
+class ParquetFuzz {
+  static Stream<byte[]> seeds() {
+    return Stream.of(Exports.of(FileType.parquet));
+  }
+
+  @MethodSource("seeds")
+  @FuzzTest
+  void any_bytes_are_rows_rejects_or_a_format_exception(byte[] input) {
+    ReaderChecks.readsAlikeInPieces(input, SourceHints.NONE);
+  }
+}
