@@ -32,6 +32,7 @@ public final class Members {
   private static final int STATION_BYTES = 400;
 
   private final Layer layer;
+  private final BatchJoiner batches;
   private final Set<String> rowFormats = new TreeSet<>();
   private final Set<String> otherFormats = new TreeSet<>();
   private final Map<String, Names> warnings = new LinkedHashMap<>();
@@ -41,6 +42,7 @@ public final class Members {
 
   public Members(Layer layer) {
     this.layer = layer;
+    this.batches = new BatchJoiner(layer.sink(), layer.options().batchRowsMax());
   }
 
   /** The format of the members with observations; several are joined by {@code +}. */
@@ -83,6 +85,7 @@ public final class Members {
 
   /** Delivers what was held back. */
   public void finish() {
+    batches.flush();
     RowSink sink = layer.sink();
     if (!stations.isEmpty() && rowFormats.isEmpty()) {
       sink.stations(stations);
@@ -206,7 +209,7 @@ public final class Members {
       @Override
       public void batch(ObservationBatch batch) {
         hasRows = true;
-        super.batch(batch);
+        batches.add(batch);
       }
 
       @Override

@@ -44,6 +44,7 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.FormatReaders;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.Reject;
+import org.mesohub.format.SourceHints;
 import org.mesohub.format.detect.DetectingReader;
 import org.mesohub.format.read.ForwardingSink;
 import org.mesohub.observation.ObservationBatch;
@@ -233,6 +234,35 @@ class ContainersTest {
           .contains("list.csv: the station list was not stored");
       assertThat(format(both)).isEqualTo(format(table("A")));
     }
+  }
+
+  @Test
+  void many_short_files_give_few_batches_with_the_same_cells() {
+    var files = new LinkedHashMap<String, byte[]>();
+    var expected = new ArrayList<String>();
+    for (int i = 0; i < 1_500; i++) {
+      String row = "farm,S" + i % 7 + ",2024-05-01T12:00:00Z,";
+      String text =
+          switch (i % 3) {
+            case 0 -> METAR;
+            case 1 -> HEADING + (row + i + ".50\n").repeat(i == 700 ? 2_000 : 1);
+            default -> "network,station,time,RELH,TMPF\n" + row + "-9999.0,\n";
+          };
+      String name = i + "/metar_20240315_1200.txt";
+      byte[] bytes = text.getBytes(UTF_8);
+      files.put(name, bytes);
+      ReaderOptions options = ReaderOptions.DEFAULTS.withHints(SourceHints.NONE.withName(name));
+      expected.addAll(Collected.of(options, r -> r.feed(bytes, 0, bytes.length)).rows());
+    }
+    Collected all = Collected.of(tar(files));
+    assertThat(all.rows())
+        .map(ContainersTest::cells)
+        .isEqualTo(expected.stream().map(ContainersTest::cells).toList());
+    assertThat(all.batches).hasSize(3);
+  }
+
+  private static List<String> cells(String row) {
+    return Stream.of(row.split(" ")).sorted().toList();
   }
 
   @Test
