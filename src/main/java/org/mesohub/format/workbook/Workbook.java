@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
@@ -23,8 +24,8 @@ import org.mesohub.format.container.TextReaders;
 import org.mesohub.format.container.ZipArchive;
 
 /**
- * Reads each sheet of an Excel workbook (.xlsx) as a CSV file. A sheet that is refused before it
- * delivered a row is skipped with a warning, provided that another sheet is read.
+ * Reads each sheet of an Excel workbook (.xlsx) as a CSV file. A sheet that is refused and does not
+ * look like observations is skipped with a warning, provided that another sheet is read.
  */
 public final class Workbook {
   static final String FORMAT = "xlsx";
@@ -32,7 +33,12 @@ public final class Workbook {
 
   private static final int SHEETS_MAX = 4_096;
   private static final int REFUSALS_SHOWN_MAX = 3;
-  private static final int REASON_CHARS_MAX = 300;
+
+  /** Rows with a date and a number from which a sheet is taken to hold observations. */
+  private static final int DATED_ROWS_MIN = 2;
+
+  private static final Pattern DATE = Pattern.compile("\\d{1,4}([-./])\\d\\d?\\1\\d{1,4}");
+  private static final Pattern NUMBER = Pattern.compile("-?\\d+([.,]\\d+)?");
 
   private final Layer layer;
   private final TextReaders readers;
@@ -40,6 +46,9 @@ public final class Workbook {
   private final CheckedParts parts;
   private final List<String> refusals = new ArrayList<>();
   private boolean delivered;
+
+  /** Of the current sheet, up to {@link #DATED_ROWS_MIN}. */
+  private int datedRows;
 
   private Workbook(Layer layer, TextReaders readers, CheckedParts parts) {
     this.layer = layer;
@@ -87,14 +96,7 @@ public final class Workbook {
       throw new FormatException("the workbook has no cells with values; check the file", 0);
     }
     for (String refusal : refusals) {
-      String reason = refusal.lines().findFirst().orElse("");
-      layer
-          .sink()
-          .warn(
-              "skipped "
-                  + (reason.length() > REASON_CHARS_MAX
-                      ? reason.substring(0, REASON_CHARS_MAX) + "..."
-                      : reason));
+      layer.sink().warn("skipped " + refusal.split("[;\n]", 2)[0]);
     }
     if (parts.uncalculated() || parts.lacksResults()) {
       layer
@@ -108,13 +110,14 @@ public final class Workbook {
   private void read(Sheet sheet, CellTexts cells) {
     String label = "sheet '" + Members.label(String.valueOf(sheet.getName())) + "'";
     Members.Member member = sheets.open(label, sink -> readers.open(layer.options(), sink));
+    datedRows = 0;
     try (Stream<Row> stream = DECODING.call(sheet::openStream)) {
       var csv = new CsvFeed(layer, FORMAT, member);
       if (convert(stream.iterator(), cells, csv)) {
         csv.finish();
       }
     } catch (FormatException e) {
-      if (!member.wasRefused() || member.hasDelivered()) {
+      if (!member.wasRefused() || member.hasDelivered() || datedRows == DATED_ROWS_MIN) {
         throw e;
       }
       refusals.add(String.valueOf(e.getMessage()));
@@ -126,7 +129,7 @@ public final class Workbook {
   }
 
   /** Writes each row on the line of its number; returns whether any has a value. */
-  private static boolean convert(Iterator<Row> rows, CellTexts cells, CsvFeed csv) {
+  private boolean convert(Iterator<Row> rows, CellTexts cells, CsvFeed csv) {
     int lines = 0;
     int width = 0;
     for (int position = 0; DECODING.call(rows::hasNext); ) {
@@ -135,6 +138,11 @@ public final class Workbook {
       List<String> texts = cells.of(row);
       if (texts.isEmpty()) {
         continue;
+      }
+      if (datedRows < DATED_ROWS_MIN
+          && texts.stream().anyMatch(text -> DATE.matcher(text).lookingAt())
+          && texts.stream().anyMatch(text -> NUMBER.matcher(text).matches())) {
+        datedRows++;
       }
       for (; lines < position - 1; lines++) {
         csv.endRow();

@@ -206,6 +206,13 @@ public class WorkbookTest {
   }
 
   @Test
+  void a_sheet_of_observations_that_cannot_be_read_fails_the_workbook() {
+    String local = row("farm", "B", number(DATE_TIME, "45413.5"), number(0, "1"));
+    String unclear = row("network", "station", "time", "temp") + local + local;
+    refused(zip(parts("", sheet("A"), unclear)), "sheet 'S1': ");
+  }
+
+  @Test
   void a_damaged_sheet_fails_the_whole_workbook() {
     for (String damaged :
         List.of(
