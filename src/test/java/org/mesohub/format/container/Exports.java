@@ -42,7 +42,9 @@ public final class Exports {
     ObservationBatch batch = Collected.of(SOURCE).batches.get(0);
     List<Column> stored = batch.columns().stream().map(ColumnVector::column).toList();
     List<TableColumn> columns =
-        TableColumns.of(stored).stream().filter(column -> column.name().matches(NAMES)).toList();
+        TableColumns.of(stored).stream()
+            .filter(column -> !column.mixed() && column.name().matches(NAMES))
+            .toList();
     TableWriter writer = type.writer(Dataset.ANY, columns);
     var out = new ByteBuilder(1_024);
     writer.head(out);
