@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
@@ -27,6 +28,7 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.write.WatchedFolder.Found;
 import org.mesohub.config.Units;
+import org.mesohub.format.ReadOption;
 import org.mesohub.proto.v1.DeleteObjectRequest;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
 import org.mesohub.proto.v1.PutHeader;
@@ -279,7 +281,7 @@ public final class WatchCommand implements Callable<Integer> {
         console.report("stored before  " + file.path());
         return "";
       }
-      if (as == As.any && e.status().equals("INVALID_ARGUMENT") && !wantsZone(e)) {
+      if (as == As.any && e.status().equals("INVALID_ARGUMENT") && !isAboutOption(e)) {
         return putObject(client, watched, file);
       }
       throw e;
@@ -303,8 +305,10 @@ public final class WatchCommand implements Callable<Integer> {
   }
 
   /** Whether the file is of a known format, and --zone is all that its observations lack. */
-  private static boolean wantsZone(CallException refusal) {
-    return String.valueOf(refusal.getMessage()).contains("--zone");
+  private static boolean isAboutOption(CallException refusal) {
+    String message = String.valueOf(refusal.getMessage());
+    return Stream.of(ReadOption.values())
+        .anyMatch(option -> option != ReadOption.MAPPING && message.contains(option.flag()));
   }
 
   /** Makes room for the whole of a file that was taken before it was finished. */

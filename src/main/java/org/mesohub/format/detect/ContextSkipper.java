@@ -75,6 +75,11 @@ public final class ContextSkipper implements FormatReader {
   }
 
   @Override
+  public void close() {
+    reader.close();
+  }
+
+  @Override
   public String format() {
     return reader.format();
   }

@@ -85,6 +85,11 @@ public final class OptionCheck implements FormatReader {
   }
 
   @Override
+  public void close() {
+    reader.close();
+  }
+
+  @Override
   public String format() {
     return reader.format();
   }

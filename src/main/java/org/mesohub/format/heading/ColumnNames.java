@@ -20,6 +20,9 @@ public final class ColumnNames {
       Pattern.compile(
           "([a-z0-9_]+?)(?:_([0-9]{1,5})(d|h|min|s))?(?:_(m?[0-9]{1,4}(?:p[0-9]{1,6})?)m)?(?:_([1-9][0-9]{0,2}))?");
 
+  private static final Pattern CUSTOM_TABLE_NAME =
+      Pattern.compile("(.+)_([1-9][0-9]{0,3})(d|h|min|s)");
+
   private static final Map<String, Integer> SECONDS =
       Map.of("d", 86_400, "h", 3_600, "min", 60, "s", 1);
 
@@ -144,6 +147,23 @@ public final class ColumnNames {
         0,
         kind == ValueKind.TEXT ? "" : code.substring(0, Math.min(code.length(), UNIT_CHARS_MAX)),
         kind);
+  }
+
+  /** A custom column of an HTTP table, whose name may end in its interval: {@code BattV_Min_1h}. */
+  public static Column withIntervalOfName(Column custom) {
+    Matcher name = CUSTOM_TABLE_NAME.matcher(custom.variable());
+    if (!name.matches()) {
+      return custom;
+    }
+    int seconds = Integer.parseInt(name.group(2)) * SECONDS.getOrDefault(name.group(3), 1);
+    // Tables use the largest unit that fits, so Rain_24h is a name of its own.
+    boolean isCanonical =
+        SECONDS.values().stream()
+            .noneMatch(
+                unit -> unit > SECONDS.getOrDefault(name.group(3), 1) && seconds % unit == 0);
+    return isCanonical
+        ? new Column(name.group(1), "", 0, seconds, custom.unit(), custom.kind())
+        : custom;
   }
 
   public static Column withInterval(Column column, int seconds) {

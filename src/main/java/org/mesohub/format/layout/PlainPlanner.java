@@ -312,6 +312,9 @@ final class PlainPlanner {
 
   private ColumnGuess guess(int index, Heading heading) {
     ColumnGuess guess = ColumnGuess.of(heading, isOwn, hasCodes);
+    if (guess.basis() == Basis.NONE && hasOwnKeys && !isOwn) {
+      return guess.with(ColumnNames.withIntervalOfName(guess.column()));
+    }
     if (guess.basis() != Basis.NAME) {
       return guess;
     }
@@ -373,7 +376,10 @@ final class PlainPlanner {
 
   private List<Field> fields(Map<Integer, ColumnGuess> guesses) {
     List<Field> fields = new ArrayList<>();
-    guesses.forEach((index, guess) -> fields.add(field(index, guess)));
+    var derived = new DerivedColumns(hasOwnKeys && !isOwn ? guesses : Map.of());
+    guesses.forEach(
+        (index, guess) ->
+            fields.add(derived.withoutCopies(index, guess.column(), field(index, guess))));
     return fields;
   }
 

@@ -28,10 +28,10 @@ public final class Exports {
   /** What a reader converts them to. */
   public static final String CSV =
       """
-      network,station,time (UTC),latitude (degrees_north),longitude (degrees_east),air_temperature (degree_C),air_temperature_1h_9m (degree_C)
-      farm,0012,2024-05-01T12:00:00Z,40.5,-111.5,18.5,17.25
-      farm,0012,2024-05-01T12:00:00.250000Z,40.6,-111.5,-0.1,
-      town,0012,2024-05-02T00:00:00Z,41,-112,,3
+      network,station,time (UTC),latitude (degrees_north),longitude (degrees_east),air_temperature (degree_C),air_temperature_9m (degree_C),air_temperature_1h_9m (degree_C)
+      farm,0012,2024-05-01T12:00:00Z,40.5,-111.5,18.5,17.25,17.25
+      farm,0012,2024-05-01T12:00:00.250000Z,40.6,-111.5,-0.1,,
+      town,0012,2024-05-02T00:00:00Z,41,-112,,3,3
       """;
 
   private static final String NAMES = "network|station|time|l.*itude|air_temperature.*";
@@ -42,9 +42,7 @@ public final class Exports {
     ObservationBatch batch = Collected.of(SOURCE).batches.get(0);
     List<Column> stored = batch.columns().stream().map(ColumnVector::column).toList();
     List<TableColumn> columns =
-        TableColumns.of(stored).stream()
-            .filter(column -> !column.mixed() && column.name().matches(NAMES))
-            .toList();
+        TableColumns.of(stored).stream().filter(column -> column.name().matches(NAMES)).toList();
     TableWriter writer = type.writer(Dataset.ANY, columns);
     var out = new ByteBuilder(1_024);
     writer.head(out);
