@@ -84,7 +84,7 @@ final class PutOptionsGroup {
   @Option(
       names = "--mapping",
       paramLabel = "FILE",
-      description = "Column mapping for an arbitrary table; see docs/FORMATS.md.")
+      description = "Column mapping for an arbitrary table; see docs/MAPPINGS.md.")
   @Nullable Path mapping;
 
   /**
