@@ -3,6 +3,7 @@ package org.mesohub.format;
 import java.util.List;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.WholeReports;
 
 /** Takes what a {@link FormatReader} reads, in input order. Called on the thread that feeds. */
 public interface RowSink {
@@ -29,6 +30,9 @@ public interface RowSink {
    * column, so that putting the file again can withdraw them there.
    */
   default void moved(Column former, Column current) {}
+
+  /** Reports, before the rows, that they replace stored reports wholly, and by which rules. */
+  default void wholeReports(WholeReports rules) {}
 
   /**
    * Announces that the reader is about to hold large buffers, of this many bytes in all, until its

@@ -1,78 +1,81 @@
 package org.mesohub.format.metar;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
-import org.mesohub.format.read.TableReader;
+import org.mesohub.format.read.TableCellParser;
+import org.mesohub.format.text.LineSplitter;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Timestamps;
 
 /**
  * Reads METAR and SPECI reports from bulletins of the WMO's Global Telecommunication System (framed
- * or not), hourly NWS files, or files with one report per line. A report ends at its equals sign,
- * or where the next one begins.
+ * or not), NOAA cycle files, Ogimet downloads, or files with one report per line. Reports are held
+ * in blocks, to be dated together and to keep one of each station and time.
  */
-public final class MetarReader extends TableReader {
-  /** Of a bulletin; some leave the number out. */
-  private static final Pattern HEADING =
-      Pattern.compile("[A-Z]{4}(?:[0-9]{2})? [A-Z]{4} [0-9]{6}(?: ([A-Z]{3}))?");
+public final class MetarReader implements FormatReader, LineSplitter.Lines {
+  /** Heap of a block; about 60,000 reports. */
+  private static final int BLOCK_BYTES_MAX = 24 << 20;
 
-  private static final Pattern BEGINNING =
-      Pattern.compile(
-          "(?:(?:METAR|SPECI) +)?(?:COR +)?([A-Z][A-Z0-9]{3}) +(?:COR"
-              + " +)?([0-3][0-9])([0-2][0-9])([0-5][0-9])Z(?: .*)?");
+  private static final int RESERVE_STEP_BYTES = 4 << 20;
 
-  /** As hourly files of the NWS have it above each report. */
-  private static final Pattern DATE =
-      Pattern.compile("([0-9]{4})/([0-9]{2})/([0-9]{2}) ([0-9]{2}:[0-9]{2})");
+  /** Heap of a report besides its text, including the maps that date it. */
+  private static final int REPORT_BYTES = 320;
 
-  /** Labels between reports, such as the time of all that follow. */
-  private static final Pattern ASIDE =
-      Pattern.compile("[0-9]{3,5}|[A-Z0-9]{3,6}|[A-Z]{3,4} NIL|(?:METAR|SPECI) [0-9]{4,6}Z?");
+  private record Key(String station, long time) {}
 
-  private static final Pattern CONTROLS = Pattern.compile("\\p{Cntrl}");
-  private static final Pattern BLANKS = Pattern.compile(" {2,}");
-  private static final int REPORT_CHARS_MAX = 2_000;
-
-  /** Corrected reports remembered, so that the ones they correct do not come back. */
-  private static final int CORRECTED_MAX = 1 << 16;
-
-  private static final char SOH = 1;
-  private static final char ETX = 3;
-
-  private final ReportDate date;
-  private final MetarReport report;
-  private final StringBuilder text = new StringBuilder();
-  private final Map<String, Boolean> corrected =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Boolean> eldest) {
-          return size() > CORRECTED_MAX;
-        }
-      };
-  private boolean correctedBulletin;
+  private final RowSink sink;
+  private final boolean replaces;
+  private final int blockBytesMax;
+  private final LineSplitter splitter = new LineSplitter(this);
+  private final BatchFiller filler;
+  private final TableCellParser cells;
+  private final RejectReporter rejects;
+  private final BulletinParser parser;
+  private final ReportDates dates;
+  private final List<Report> block = new ArrayList<>();
+  private long blockBytes;
+  private long reservedBytes;
+  private long reports;
+  private long repeated;
 
   public MetarReader(ReaderOptions options, RowSink sink) {
-    super(options, sink);
-    this.date = new ReportDate(options.hints());
-    this.report = new MetarReport(cells);
+    this(options, sink, BLOCK_BYTES_MAX);
   }
 
+  MetarReader(ReaderOptions options, RowSink sink, int blockBytesMax) {
+    this.sink = sink;
+    this.replaces = options.hints().settings().replace();
+    this.blockBytesMax = blockBytesMax;
+    this.filler = new BatchFiller(options, sink);
+    this.cells = new TableCellParser(filler);
+    this.rejects = new RejectReporter(sink);
+    this.parser = new BulletinParser(this::hold, rejects);
+    this.dates = new ReportDates(options.hints(), sink);
+    sink.wholeReports(ReportPrecedence.INSTANCE);
+  }
+
+  /** Whether the first line alone shows that an input is for this reader. */
   public static boolean begins(String line) {
-    return (!line.isEmpty() && line.charAt(0) == SOH)
-        || line.equals("METAR")
-        || line.equals("SPECI")
-        || HEADING.matcher(line).matches()
-        || BEGINNING.matcher(line).matches()
-        || DATE.matcher(line).matches();
+    return BulletinLines.begins(line);
+  }
+
+  /**
+   * Whether an input is for this reader, which refuses TAF and SYNOP by name. Tables with a column
+   * of reports are not.
+   *
+   * @param firstLines up to 100 lines that are not blank
+   */
+  public static boolean recognizes(List<String> firstLines) {
+    return BulletinLines.recognizes(firstLines);
   }
 
   @Override
@@ -81,105 +84,132 @@ public final class MetarReader extends TableReader {
   }
 
   @Override
-  public @Nullable String line(byte[] b, int from, int to) {
-    String line = new String(b, from, to - from, StandardCharsets.ISO_8859_1);
-    boolean frame = line.indexOf(SOH) >= 0 || line.indexOf(ETX) >= 0;
-    String bad = frame ? report() : null;
-    line = CONTROLS.matcher(line).replaceAll(" ").strip();
-    if (line.isEmpty()) {
-      return bad;
-    }
-    Matcher heading = HEADING.matcher(line);
-    if (heading.matches()) {
-      bad = first(bad, report());
-      String kind = heading.group(1);
-      correctedBulletin = kind != null && (kind.startsWith("CC") || kind.equals("COR"));
-      return bad;
-    }
-    Matcher told = DATE.matcher(line);
-    if (told.matches()) {
-      bad = first(bad, report());
-      long time =
-          Timestamps.parse(
-              told.group(1) + "-" + told.group(2) + "-" + told.group(3) + " " + told.group(4));
-      if (TimeRange.ALL.contains(time)) {
-        date.about(time);
-      }
-      return bad;
-    }
-    if (BEGINNING.matcher(line).matches()) {
-      bad = first(bad, report());
-    }
-    int at = 0;
-    for (int end = line.indexOf('='); end >= 0; end = line.indexOf('=', at)) {
-      append(line.substring(at, end));
-      bad = first(bad, report());
-      at = end + 1;
-    }
-    append(line.substring(at));
-    return bad;
-  }
-
-  private static @Nullable String first(@Nullable String a, @Nullable String b) {
-    return a == null ? b : a;
-  }
-
-  private void append(String part) {
-    if (!part.isBlank() && text.length() < REPORT_CHARS_MAX) {
-      String more = part.strip();
-      text.append(text.isEmpty() ? "" : " ")
-          .append(more, 0, Math.min(more.length(), REPORT_CHARS_MAX));
-    }
+  public void feed(byte[] buf, int off, int len) {
+    splitter.feed(buf, off, len);
   }
 
   @Override
-  public void ended() {
-    String last = text.toString();
-    String bad = report();
-    if (bad != null) {
-      byte[] bytes = last.getBytes(StandardCharsets.UTF_8);
-      rejects.add(0, bad, bytes, 0, bytes.length);
+  public void line(byte[] b, int off, int len, long line) {
+    parser.line(new String(b, off, len, StandardCharsets.ISO_8859_1), line);
+  }
+
+  @Override
+  public void tooLong(byte[] b, int off, int len, long line) {
+    parser.endReport();
+    rejects.tooLong(line, b, off, len);
+  }
+
+  @Override
+  public void finish() {
+    splitter.finish();
+    parser.endReport();
+    writeBlock();
+    filler.flush();
+    // A replacement stores nothing, but removes what release 0.1.0 stored of a TAF.
+    if (reports == 0 && parser.forecasts() > 0 && !replaces) {
+      throw new FormatException(
+          "this is a TAF, a forecast, not an observation; nothing was stored: put the airport's"
+              + " METAR reports instead",
+          0);
+    }
+    if (reports == 0 && parser.synops() > 0) {
+      throw new FormatException(
+          "this is a SYNOP (FM 12) bulletin, which Mesohub does not read; nothing was stored:"
+              + " decode it to CSV first",
+          0);
+    }
+    warnSkipped(parser.forecasts(), "TAF", "forecasts are not observations");
+    warnSkipped(parser.synops(), "SYNOP", "Mesohub does not read SYNOP");
+    dates.finish();
+    if (repeated > 0) {
+      sink.note(
+          "%d %s the station and time of another; the correction or the fuller copy is kept"
+              .formatted(repeated, repeated == 1 ? "report repeats" : "reports repeat"));
     }
   }
 
-  /** Reads what was gathered; gives what is wrong with it, if it is no report and no label. */
-  private @Nullable String report() {
-    String whole = BLANKS.matcher(text).replaceAll(" ");
-    text.setLength(0);
-    String read = whole;
-    Matcher begins = BEGINNING.matcher(read);
-    while (!begins.matches()) {
-      // Labels stand before the first report of a bulletin.
-      int blank = read.indexOf(' ');
-      if (blank < 0 || !ASIDE.matcher(read.substring(0, blank)).matches()) {
-        return whole.isEmpty() || whole.endsWith("NIL") || ASIDE.matcher(whole).matches()
-            ? null
-            : "no report begins so: " + RejectReporter.quote(whole);
+  private void warnSkipped(long count, String kind, String reason) {
+    if (count > 0) {
+      sink.warn(
+          "skipped %d %s message%s: %s".formatted(count, kind, count == 1 ? "" : "s", reason));
+    }
+  }
+
+  private void hold(Report report) {
+    reports++;
+    block.add(report);
+    blockBytes += REPORT_BYTES + report.text().length();
+    if (blockBytes >= reservedBytes + RESERVE_STEP_BYTES) {
+      reservedBytes += RESERVE_STEP_BYTES;
+      sink.reserve(reservedBytes);
+    }
+    if (blockBytes >= blockBytesMax) {
+      writeBlock();
+    }
+  }
+
+  private void writeBlock() {
+    long[] times = dates.times(block);
+    Map<Key, Report> kept = new LinkedHashMap<>();
+    for (int i = 0; i < times.length; i++) {
+      Report report = block.get(i);
+      if (!TimeRange.ALL.contains(times[i])) {
+        byte[] text = bytes(report.text());
+        rejects.add(
+            report.line(),
+            "the month of the other reports has no day " + report.day() + "; check --date",
+            text,
+            0,
+            text.length);
+        continue;
       }
-      read = read.substring(blank + 1);
-      begins = BEGINNING.matcher(read);
+      var key = new Key(report.station(), times[i]);
+      Report earlier = kept.get(key);
+      repeated += earlier == null ? 0 : 1;
+      if (earlier == null || ReportPrecedence.replacesInInput(report, earlier)) {
+        kept.put(key, report);
+      }
     }
-    if (read.endsWith(" NIL")) {
-      return null;
-    }
-    long time =
-        date.of(
-            Integer.parseInt(begins.group(2)),
-            Integer.parseInt(begins.group(3)),
-            Integer.parseInt(begins.group(4)));
-    if (time == Timestamps.INVALID) {
-      return "the report of " + begins.group(1) + " has a day or hour that there is not";
-    }
-    String station = begins.group(1);
-    boolean correction = correctedBulletin || MetarReport.isCorrection(read);
-    if (correction) {
-      corrected.put(station + time, true);
-    } else if (corrected.containsKey(station + time)) {
-      return null;
-    }
+    block.clear();
+    blockBytes = 0;
+    kept.forEach((key, report) -> write(report, key.time()));
+  }
+
+  private void write(Report report, long time) {
+    var decoded = new MetarReport(report);
     filler.startRow();
-    report.read(read, time);
-    byte[] id = station.getBytes(StandardCharsets.US_ASCII);
-    return end(id, 0, id.length, 0, 0, time);
+    for (Map.Entry<Column, String> value : decoded.cells().entrySet()) {
+      TableCellParser.Cell cell = cells.cell(value.getKey().variable(), value.getKey());
+      if (value.getValue().equals(MetarReport.MISSING)) {
+        cells.missing(cell);
+      } else {
+        byte[] text = bytes(value.getValue());
+        cells.put(cell, text, 0, textEnd(text));
+      }
+    }
+    byte[] id = bytes(report.station());
+    int station = filler.stations.intern(id, 0, id.length, 0, 0);
+    byte[] text = bytes(report.text());
+    if (station < 0) {
+      rejects.add(report.line(), filler.stations.error(), text, 0, text.length);
+      return;
+    }
+    filler.endRow(station, time);
+    for (String problem : decoded.problems()) {
+      rejects.addCell(report.line(), problem, text, 0, text.length);
+    }
+  }
+
+  /** Where a text is cut to fit a cell: between characters. */
+  private static int textEnd(byte[] text) {
+    int end = Math.min(text.length, TableCellParser.TEXT_BYTES_MAX);
+    while (end < text.length && (text[end] & 0xC0) == 0x80) {
+      end--;
+    }
+    return end;
+  }
+
+  private static byte[] bytes(String text) {
+    return text.getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -7,6 +7,7 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.WholeReports;
 
 /** The base of sink decorators: forwards every call. */
 public abstract class ForwardingSink implements RowSink {
@@ -49,6 +50,11 @@ public abstract class ForwardingSink implements RowSink {
   @Override
   public void moved(Column former, Column current) {
     sink.moved(former, current);
+  }
+
+  @Override
+  public void wholeReports(WholeReports rules) {
+    sink.wholeReports(rules);
   }
 
   @Override
