@@ -35,11 +35,13 @@ import org.mesohub.ingest.commit.FollowerCacheWarmer;
 import org.mesohub.ingest.commit.PreparedCommit;
 import org.mesohub.ingest.commit.PutGroupCommit;
 import org.mesohub.ingest.commit.PutInfo;
+import org.mesohub.ingest.commit.SourceCleanup;
 import org.mesohub.ingest.commit.StationPut;
 import org.mesohub.ingest.session.LargePutLimiter;
 import org.mesohub.ingest.session.OverflowPut;
 import org.mesohub.ingest.session.PutIds;
 import org.mesohub.ingest.session.PutQueue;
+import org.mesohub.ingest.session.ReplacingPut;
 import org.mesohub.ingest.session.StationDictionaryPool;
 import org.mesohub.ingest.session.StreamingPutSession;
 import org.mesohub.observation.ObservationBatch;
@@ -86,6 +88,7 @@ public final class Ingest implements AutoCloseable {
   private final Committer committer;
   private final PutQueue puts;
   private final SpellingCheck spellings;
+  private final ReplacingPut replacing;
   private final FollowerCacheWarmer understudy;
   private final CacheWarmerSchedule standby;
   private final Pins pins;
@@ -153,6 +156,13 @@ public final class Ingest implements AutoCloseable {
             understudy::keepUp, () -> catalogue.state().commit(), System::nanoTime);
     this.puts =
         new PutQueue(committer, this::draftEarly, longDrafts, settings.limits.waitingPutsMax());
+    var cleanup =
+        new SourceCleanup(
+            catalogue,
+            engine,
+            pins,
+            () -> new RunUpload(store, leases, catalogue::state, encoders));
+    this.replacing = new ReplacingPut(puts::put, cleanup, committer, longDrafts);
   }
 
   /**
@@ -272,6 +282,12 @@ public final class Ingest implements AutoCloseable {
   public RowPuts puts() {
     return (info, rows) ->
         spellings.commitRows(info, rows.networks(), checked -> puts.put(checked, rows));
+  }
+
+  /** Where finished puts go that replace their source. */
+  @Internal
+  public ReplacingPut replacing() {
+    return replacing;
   }
 
   public Committer committer() {

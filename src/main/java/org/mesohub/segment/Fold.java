@@ -100,6 +100,29 @@ public final class Fold {
     return shown;
   }
 
+  /**
+   * Per column and key, the version whose cell the folded row shows; -1 where it has none.
+   *
+   * @param existing versions that passed {@link #filter}, every key complete
+   */
+  public int[][] winners(VersionBatch existing) {
+    List<ColumnVector> columns = existing.rows().columns();
+    KeyGroups groups = KeyGroups.of(existing.rows());
+    int[] ranked = rank(existing, groups);
+    int[][] superseding = SupersedingColumns.of(columns);
+    var winners = new int[columns.size()][];
+    for (int i = 0; i < winners.length; i++) {
+      winners[i] = winners(columns, i, superseding[i], groups, ranked);
+      byte[] states = columns.get(i).states();
+      for (int group = 0; group < groups.count(); group++) {
+        if (winners[i][group] >= 0 && states[winners[i][group]] == CellState.ABSENT) {
+          winners[i][group] = -1;
+        }
+      }
+    }
+    return winners;
+  }
+
   private static int[] newest(KeyGroups groups, int[] ranked) {
     var newest = new int[groups.count()];
     for (int group = 0; group < newest.length; group++) {

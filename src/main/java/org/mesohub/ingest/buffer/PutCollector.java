@@ -4,8 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -31,12 +33,14 @@ import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TextLengths;
+import org.mesohub.observation.WholeReports;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
+import org.mesohub.segment.Withdrawals;
 import org.mesohub.store.RejectStore.Rejected;
 
 /**
@@ -59,6 +63,9 @@ public final class PutCollector implements RowSink {
   private static final int NOTES_MAX = 200;
   private static final int WARNINGS_MAX = 20;
 
+  /** The source name that the command line gives to standard input. */
+  private static final String STANDARD_INPUT = "stdin";
+
   private final String putId;
   private final String source;
   private final IngestLimits limits;
@@ -74,6 +81,10 @@ public final class PutCollector implements RowSink {
   private final MessageList warnings = new MessageList(WARNINGS_MAX);
   private final List<StationDescription> described = new ArrayList<>();
   private final List<SpillRun> runs = new ArrayList<>();
+  private final Map<Column, Set<Column>> moves = new HashMap<>();
+  private int moveCount;
+  private @Nullable WholeReports reports;
+  private boolean replacesSource;
   private List<ObservationBatch> batches = new ArrayList<>();
   private boolean staysInMemory;
   private final ConcatSize size = new ConcatSize();
@@ -178,6 +189,36 @@ public final class PutCollector implements RowSink {
   @Override
   public void warn(String text) {
     warnings.add(text);
+  }
+
+  @Override
+  public void moved(Column former, Column current) {
+    if (!former.equals(current) && moveCount < CellLimits.PUT_COLUMNS_MAX) {
+      moveCount += moves.computeIfAbsent(former, column -> new HashSet<>()).add(current) ? 1 : 0;
+    }
+  }
+
+  @Override
+  public void wholeReports(WholeReports rules) {
+    reports = rules;
+  }
+
+  /** Marks the put as one that replaces what its source stored before. */
+  public void replaceSource() {
+    replacesSource = true;
+  }
+
+  /** Whether a source name identifies a file or a feed, rather than all unnamed input. */
+  public static boolean isNamed(String source) {
+    return !source.isEmpty() && !source.equals(STANDARD_INPUT);
+  }
+
+  /** A replacement removes moved values itself, and restores those that they had overwritten. */
+  private Withdrawals withdrawals() {
+    boolean withMoves = !moves.isEmpty() && isNamed(source) && !replacesSource;
+    return withMoves || reports != null || replacesSource
+        ? new Withdrawals(withMoves ? moves : Map.of(), reports, replacesSource)
+        : Withdrawals.NONE;
   }
 
   public PutFindings findings() {
@@ -285,8 +326,8 @@ public final class PutCollector implements RowSink {
       ObservationBatch all = joined();
       stationsInMemory = all.stations().size();
       return isFew(all)
-          ? new PutRows.Few(all)
-          : new PutRows.Sorted(Sorter.sort(all, origin).batch());
+          ? new PutRows.Few(all, withdrawals())
+          : new PutRows.Sorted(Sorter.sort(all, origin).batch(), withdrawals());
     }
     spill();
     while (runs.size() > ChunkLimits.FAN_IN_MAX) {
@@ -297,6 +338,7 @@ public final class PutCollector implements RowSink {
         rows,
         stations.stream().map(StationKey::network).collect(Collectors.toUnmodifiableSet()),
         Set.copyOf(columns),
+        withdrawals(),
         false);
   }
 

@@ -13,10 +13,16 @@ import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
+import org.mesohub.segment.Withdrawals;
 
 /** The rows of a finished put, ready to be read in key order as often as needed. */
 public sealed interface PutRows extends AutoCloseable {
   long rows();
+
+  /** The stored cells that the rows withdraw without mentioning them. */
+  default Withdrawals withdrawals() {
+    return Withdrawals.NONE;
+  }
 
   /** Networks of all rows. */
   default Set<String> networks() {
@@ -41,7 +47,11 @@ public sealed interface PutRows extends AutoCloseable {
   void close();
 
   /** A few rows in input order, to be sorted together with those of other puts. */
-  record Few(ObservationBatch batch) implements PutRows {
+  record Few(ObservationBatch batch, Withdrawals withdrawals) implements PutRows {
+    public Few(ObservationBatch batch) {
+      this(batch, Withdrawals.NONE);
+    }
+
     @Override
     public long rows() {
       return batch.rows();
@@ -56,9 +66,13 @@ public sealed interface PutRows extends AutoCloseable {
    *
    * @param found what their last draft found in the store
    */
-  record Sorted(VersionBatch batch, FoundRows found) implements PutRows {
+  record Sorted(VersionBatch batch, FoundRows found, Withdrawals withdrawals) implements PutRows {
     public Sorted(VersionBatch batch) {
-      this(batch, new FoundRows());
+      this(batch, Withdrawals.NONE);
+    }
+
+    public Sorted(VersionBatch batch, Withdrawals withdrawals) {
+      this(batch, new FoundRows(), withdrawals);
     }
 
     @Override
@@ -87,7 +101,12 @@ public sealed interface PutRows extends AutoCloseable {
    * @param lent whether somebody else deletes them
    */
   record Spilled(
-      List<SpillRun> runs, long rows, Set<String> networks, Set<Column> columns, boolean lent)
+      List<SpillRun> runs,
+      long rows,
+      Set<String> networks,
+      Set<Column> columns,
+      Withdrawals withdrawals,
+      boolean lent)
       implements PutRows {
     @Override
     public void close() {
@@ -100,7 +119,13 @@ public sealed interface PutRows extends AutoCloseable {
   /** The same for somebody who may close them while they are still needed. */
   default PutRows lend() {
     return this instanceof Spilled spilled
-        ? new Spilled(spilled.runs, spilled.rows, spilled.networks, spilled.columns, true)
+        ? new Spilled(
+            spilled.runs,
+            spilled.rows,
+            spilled.networks,
+            spilled.columns,
+            spilled.withdrawals,
+            true)
         : this;
   }
 

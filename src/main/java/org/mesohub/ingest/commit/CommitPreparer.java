@@ -27,6 +27,7 @@ import org.mesohub.query.KeyFilter;
 import org.mesohub.query.KnownKeys;
 import org.mesohub.query.PutKeys;
 import org.mesohub.query.QueryEngine;
+import org.mesohub.query.StoredVersions;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.segment.FoldedCursor;
 import org.mesohub.segment.Origin;
@@ -35,6 +36,7 @@ import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionDiff;
+import org.mesohub.segment.Withdrawals;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.StoreException;
 import org.slf4j.Logger;
@@ -133,7 +135,8 @@ public final class CommitPreparer {
    */
   long compare(CatalogueState basis, ObservationBatch rows) {
     VersionBatch sorted = Sorter.sort(rows, Origin.local("", "")).batch();
-    PreparedCommit draft = new Run(basis, 1, true).draftSmall(sorted, new int[rows.rows()]);
+    PreparedCommit draft =
+        new Run(basis, 1, true, Withdrawals.NONE).draftSmall(sorted, new int[rows.rows()]);
     return draft.tallies().get(0).stored();
   }
 
@@ -160,20 +163,23 @@ public final class CommitPreparer {
    */
   private PreparedCommit storeUncompared(CatalogueState basis, PutRows rows, Origin origin) {
     PutRows fresh =
-        rows instanceof PutRows.Sorted sorted ? new PutRows.Sorted(sorted.batch()) : rows;
+        rows instanceof PutRows.Sorted sorted
+            ? new PutRows.Sorted(sorted.batch(), sorted.withdrawals())
+            : rows;
     return compared(CatalogueState.empty(basis.clusterId()), fresh, origin, false);
   }
 
   private PreparedCommit compared(
       CatalogueState basis, PutRows rows, Origin origin, boolean dryRun) {
     if (rows instanceof PutRows.Stamped stamped) {
-      return new Run(basis, 1, dryRun).draftStamped(stamped.batch());
+      return new Run(basis, 1, dryRun, rows.withdrawals()).draftStamped(stamped.batch());
     }
     if (rows instanceof PutRows.Sorted sorted) {
-      return new Run(basis, 1, dryRun).draftSorted(sorted.batch(), sorted.found());
+      return new Run(basis, 1, dryRun, rows.withdrawals())
+          .draftSorted(sorted.batch(), sorted.found());
     }
     try (VersionCursor windows = rows.windows(origin)) {
-      return new Run(basis, 1, dryRun).draft(windows);
+      return new Run(basis, 1, dryRun, rows.withdrawals()).draft(windows);
     }
   }
 
@@ -219,6 +225,12 @@ public final class CommitPreparer {
   /** Drafts several small puts of one origin as one commit; for the committer's thread. */
   public PreparedCommit draftGroup(
       CatalogueState basis, List<ObservationBatch> puts, Origin origin) {
+    return draftGroup(basis, puts, origin, Withdrawals.NONE);
+  }
+
+  /** The same for puts that share their withdrawals. */
+  PreparedCommit draftGroup(
+      CatalogueState basis, List<ObservationBatch> puts, Origin origin, Withdrawals withdrawals) {
     Sorter.Sorted sorted = Sorter.sort(Sorter.concat(puts), origin);
     int[] putOf = new int[sorted.inputRow().length];
     int[] endOfPut = new int[puts.size()];
@@ -231,7 +243,7 @@ public final class CommitPreparer {
       int found = Arrays.binarySearch(endOfPut, sorted.inputRow()[row] + 1);
       putOf[row] = found >= 0 ? firstEqual(endOfPut, found) : -found - 1;
     }
-    var run = new Run(basis, puts.size(), false);
+    var run = new Run(basis, puts.size(), false, withdrawals);
     return run.draftSmall(sorted.batch(), putOf);
   }
 
@@ -274,6 +286,7 @@ public final class CommitPreparer {
   /** One draft in the making. */
   private final class Run {
     private final CatalogueState basis;
+    private final Withdrawals withdrawals;
     private final PutTally[] tallies;
     private final DayTally days = new DayTally();
     private final @Nullable RunUpload upload;
@@ -281,7 +294,8 @@ public final class CommitPreparer {
     private final PutKeys keys = new PutKeys();
     private @Nullable ComparedPut compared;
 
-    Run(CatalogueState basis, int puts, boolean dryRun) {
+    Run(CatalogueState basis, int puts, boolean dryRun, Withdrawals withdrawals) {
+      this.withdrawals = withdrawals;
       this.basis = basis;
       this.tallies = new PutTally[puts];
       Arrays.fill(tallies, PutTally.NONE);
@@ -293,7 +307,7 @@ public final class CommitPreparer {
         for (VersionBatch w = windows.next(); w != null; w = windows.next()) {
           keys.add(w.rows());
           int[] putOf = new int[w.rows().rows()];
-          take(w.rows(), diff(w, putOf, stored(w.rows())), putOf);
+          take(w.rows(), withdrawing(w, putOf, diff(w, putOf, stored(w.rows()))), putOf);
         }
         return finish();
       } catch (RuntimeException | Error e) {
@@ -309,8 +323,15 @@ public final class CommitPreparer {
         if (basis.mayHaveDeleted(found.commit(), days.days().stream())) {
           found.forget();
         }
-        take(incoming.rows(), found.diff(engine, basis, incoming), new int[incoming.rows().rows()]);
-        compared = found.with(incoming);
+        int[] putOf = new int[incoming.rows().rows()];
+        PutDiff.Result plain = found.diff(engine, basis, incoming);
+        VersionBatch revised = revised(incoming, plain);
+        take(
+            incoming.rows(),
+            revised == null ? plain : diff(revised, putOf, stored(revised.rows())),
+            putOf);
+        // A recount compares cell by cell, and would miss what a concurrent report brought.
+        compared = revised == null && withdrawals.reports() == null ? found.with(incoming) : null;
         return finish();
       } catch (RuntimeException | Error e) {
         giveUp();
@@ -321,7 +342,8 @@ public final class CommitPreparer {
     PreparedCommit draftSmall(VersionBatch only, int[] putOf) {
       try {
         ObservationBatch asked = known.maybeStored(basis, only.rows());
-        PutDiff.Result diff = diff(only, putOf, hot.stored(basis, asked, this::stored));
+        PutDiff.Result diff =
+            withdrawing(only, putOf, diff(only, putOf, hot.stored(basis, asked, this::stored)));
         hot.count(diff);
         ObservationBatch changed = take(only.rows(), diff, putOf);
         if (changed != null) {
@@ -354,6 +376,17 @@ public final class CommitPreparer {
         giveUp();
         throw e;
       }
+    }
+
+    /** A comparison, repeated with the withdrawals as missing cells if there are any. */
+    private PutDiff.Result withdrawing(VersionBatch incoming, int[] putOf, PutDiff.Result plain) {
+      VersionBatch revised = revised(incoming, plain);
+      return revised == null ? plain : diff(revised, putOf, stored(revised.rows()));
+    }
+
+    private @Nullable VersionBatch revised(VersionBatch incoming, PutDiff.Result plain) {
+      var versions = new StoredVersions(engine, basis);
+      return withdrawals.revise(incoming, plain, versions::of, versions.rank());
     }
 
     private void giveUp() {

@@ -70,8 +70,8 @@ public final class PutGroupCommit {
   }
 
   /**
-   * Whether a put can share the commit of another: small, of the same origin, and not the same put
-   * again.
+   * Whether a put can share the commit of another: small, of the same origin, with the same
+   * withdrawals, and not the same put again.
    */
   public static boolean canJoin(PutJob first, PutJob other) {
     PutOptions a = first.info().options();
@@ -79,6 +79,8 @@ public final class PutGroupCommit {
     return isSmall(other)
         && a.source().equals(b.source())
         && a.licence().equals(b.licence())
+        && first.rows().withdrawals().equals(other.rows().withdrawals())
+        && !other.rows().withdrawals().replacesSource()
         && (b.token() == null || !Objects.equals(a.token(), b.token()));
   }
 
@@ -208,7 +210,7 @@ public final class PutGroupCommit {
     }
     List<ObservationBatch> puts =
         jobs.stream().map(job -> ((PutRows.Few) job.rows()).batch()).toList();
-    return drafter.draftGroup(state, puts, origin);
+    return drafter.draftGroup(state, puts, origin, first.rows().withdrawals());
   }
 
   /** The draft if it is still true; it was made beside this thread, and is made anew there. */

@@ -79,6 +79,9 @@ public final class StreamingPutSession implements PutSession {
     this.options = options;
     this.putId = putId;
     this.collector = collector;
+    if (replaces()) {
+      collector.replaceSource();
+    }
     this.place = ingest.largePuts().place(options.token());
     this.digest = options.token() == null ? null : BatchDigest.begin();
     this.readerOptions =
@@ -221,7 +224,9 @@ public final class StreamingPutSession implements PutSession {
     boolean small = plain && bytes <= SMALL_BYTES && running.succeeded();
     return (small ? prepareHere(rest) : prepareOnWorker(rest))
         .onFailure(failure -> collector.discard())
-        .compose(prepared -> ingest.mayPass(options) ? hereOrElsewhere(prepared) : here(prepared))
+        .compose(
+            prepared ->
+                ingest.mayPass(options) && !replaces() ? hereOrElsewhere(prepared) : here(prepared))
         .onComplete(
             ignored -> {
               collector.releaseMemory();
@@ -244,6 +249,10 @@ public final class StreamingPutSession implements PutSession {
 
   private Future<PutOutcome> here(Prepared prepared) {
     return Future.fromCompletionStage(commit(prepared), context());
+  }
+
+  private boolean replaces() {
+    return options.hints().settings().replace();
   }
 
   private Context context() {
@@ -279,6 +288,14 @@ public final class StreamingPutSession implements PutSession {
 
   private CompletableFuture<PutOutcome> commit(Prepared prepared) {
     List<StationDescription> described = collector.described();
+    if (replaces()) {
+      if (!described.isEmpty()) {
+        prepared.rows.close();
+        return CompletableFuture.failedFuture(
+            ReplacingPut.refusal("does not apply to station lists; put the list without it"));
+      }
+      return ingest.replacing().put(prepared.info, prepared.rows);
+    }
     return described.isEmpty()
         ? ingest.puts().put(prepared.info, prepared.rows)
         : ingest.putStations(prepared.info, described);

@@ -1,0 +1,245 @@
+package org.mesohub.ingest.commit;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.catalog.RunBodies;
+import org.mesohub.catalog.RunRef;
+import org.mesohub.catalog.Tombstones;
+import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.cluster.LogException;
+import org.mesohub.ingest.RunUpload;
+import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.internal.v1.Applied;
+import org.mesohub.proto.internal.v1.CommitRows;
+import org.mesohub.proto.internal.v1.DayDelta;
+import org.mesohub.proto.internal.v1.DeleteRows;
+import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.query.QueryEngine;
+import org.mesohub.query.Selection;
+import org.mesohub.query.StoredVersions;
+import org.mesohub.retrieval.Pins;
+import org.mesohub.segment.DeletionRanges;
+import org.mesohub.segment.Origin;
+import org.mesohub.segment.SourceRemoval;
+import org.mesohub.segment.Tombstone;
+import org.mesohub.segment.VersionBatch;
+import org.mesohub.segment.VersionCursor;
+
+/**
+ * Removes what a source stored and its new input lacks: one commit corrects cells, then a tombstone
+ * deletes each range of rows. Every commit is conditional on the days that were examined, and a
+ * repetition continues where an earlier one stopped. Blocks.
+ */
+public final class SourceCleanup {
+  /** Every read checks the tombstones of its days. */
+  private static final int TOMBSTONES_MAX = 1_000;
+
+  private static final int SELECTORS_MAX = 50_000;
+
+  /**
+   * What a replacement has to remove.
+   *
+   * @param days those with versions of the source
+   */
+  public record Survey(Set<Day> days, long deletedRows, long correctedRows) {
+    public boolean isEmpty() {
+      return deletedRows + correctedRows == 0;
+    }
+  }
+
+  private record Plan(
+      Survey survey, DayTally corrected, SortedMap<TimeRange, List<StationKey>> deleted) {}
+
+  private final CatalogueLog catalogue;
+  private final QueryEngine engine;
+  private final Pins pins;
+  private final Supplier<RunUpload> uploads;
+
+  public SourceCleanup(
+      CatalogueLog catalogue, QueryEngine engine, Pins pins, Supplier<RunUpload> uploads) {
+    this.catalogue = catalogue;
+    this.engine = engine;
+    this.pins = pins;
+    this.uploads = uploads;
+  }
+
+  /** The latest commit, once this node is confirmed to know it. */
+  public long confirmedCommit() {
+    catalogue.check(Entry.newBuilder().setCommitRows(CommitRows.getDefaultInstance()));
+    return catalogue.state().commit();
+  }
+
+  /**
+   * Searches all days for the source, and changes nothing.
+   *
+   * @throws ApiException if the removal would need too many tombstones
+   */
+  public Survey survey(String source, PutRows input) {
+    try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
+      return plan(pinned.state(), source, Long.MAX_VALUE, input, null, null).survey;
+    }
+  }
+
+  /**
+   * Removes what versions up to a commit have on the surveyed days.
+   *
+   * @return the last commit that it made, 0 for none; null after a write conflict
+   */
+  public @Nullable Long tryRemove(String source, long lastCommit, PutRows input, Survey survey) {
+    RunUpload upload = uploads.get();
+    boolean settled = true;
+    try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
+      CatalogueState basis = pinned.state();
+      Plan plan = plan(basis, source, lastCommit, input, survey.days, upload);
+      var commits = new Commits(basis);
+      RunRef.Body body = upload.finish(0);
+      if (body != null && !commits.correct(body, plan.corrected)) {
+        return null;
+      }
+      for (Map.Entry<TimeRange, List<StationKey>> range : plan.deleted.entrySet()) {
+        if (!commits.delete(range.getKey(), range.getValue())) {
+          return null;
+        }
+      }
+      return commits.last;
+    } catch (LogException e) {
+      settled = e.reason() != LogException.Reason.INDETERMINATE;
+      throw e;
+    } finally {
+      // An entry that may still be applied keeps its chunks.
+      if (settled) {
+        upload.release();
+      }
+    }
+  }
+
+  /**
+   * @param only the days to examine; null to search all
+   * @param upload takes the corrections; null to count them only
+   */
+  private Plan plan(
+      CatalogueState state,
+      String source,
+      long lastCommit,
+      PutRows input,
+      @Nullable Set<Day> only,
+      @Nullable RunUpload upload) {
+    var stored = new StoredVersions(engine, state);
+    var ranges = new DeletionRanges(TOMBSTONES_MAX, SELECTORS_MAX);
+    var corrected = new DayTally();
+    Set<Day> days = new HashSet<>();
+    try (VersionCursor windows = input.windows(Origin.local(source, ""))) {
+      var removal = new SourceRemoval(source, lastCommit, windows, stored.rank());
+      for (Map.Entry<Day, DayEntry> entry : state.days().entrySet()) {
+        Day day = entry.getKey();
+        if (only == null ? !stored.mayHave(day, removal::isReplaced) : !only.contains(day)) {
+          ranges.skipDay();
+          continue;
+        }
+        days.add(day);
+        try (VersionCursor versions = stored.of(day, entry.getValue())) {
+          for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
+            VersionBatch corrections = removal.next(batch, ranges);
+            if (corrections != null && upload != null) {
+              corrected.changed(corrections.rows(), new boolean[corrections.rows().rows()]);
+              upload.add(corrections);
+            }
+          }
+        }
+      }
+      SortedMap<TimeRange, List<StationKey>> deleted = ranges.finish();
+      if (deleted == null) {
+        throw new ApiException(
+            ApiException.Reason.INVALID,
+            ("--replace would have to delete %d rows of source %s that are scattered among other"
+                    + " rows, in more than %d time ranges or %d stations; delete their stations and"
+                    + " period with mesohub delete, then put the files of that period again")
+                .formatted(ranges.rows(), source, TOMBSTONES_MAX, SELECTORS_MAX));
+      }
+      return new Plan(new Survey(days, ranges.rows(), removal.correctedRows()), corrected, deleted);
+    }
+  }
+
+  /** The commits of one attempt, each based on the examined state and on those before it. */
+  private final class Commits {
+    private final CatalogueState basis;
+    private final Map<Integer, Long> dayVersions = new HashMap<>();
+    private long last;
+
+    Commits(CatalogueState basis) {
+      this.basis = basis;
+    }
+
+    boolean correct(RunRef.Body body, DayTally tally) {
+      List<DayDelta> days = tally.deltas(basis);
+      var command =
+          CommitRows.newBuilder()
+              .setBody(RunBodies.toProto(body))
+              .addAllDays(days)
+              .addAllNetworks(tally.networks())
+              .setCondemnEpoch(basis.condemnEpoch());
+      return propose(Entry.newBuilder().setCommitRows(command), days);
+    }
+
+    boolean delete(TimeRange range, List<StationKey> keys) {
+      List<StationSelector> stations =
+          keys.stream().sorted().map(k -> new StationSelector(k.network(), k.station())).toList();
+      Set<String> networks = keys.stream().map(StationKey::network).collect(Collectors.toSet());
+      List<DayDelta> days = new ArrayList<>();
+      long deleted = 0;
+      for (Map.Entry<Day, DayEntry> day : basis.daysBetween(range.firstDay(), range.lastDay())) {
+        int epochDay = day.getKey().epochDay();
+        TimeRange inDay = range.intersect(day.getKey().range());
+        long rows =
+            engine.count(basis, new Selection(inDay, stations, networks, null, List.of()), 0);
+        deleted += rows;
+        days.add(
+            DayDelta.newBuilder()
+                .setEpochDay(epochDay)
+                .setRows(-rows)
+                .setChanged(rows > 0)
+                .setBasis(dayVersions.getOrDefault(epochDay, day.getValue().version()))
+                .build());
+      }
+      var author = new Tombstone.Author("", 0, basis.timeMicros());
+      var command =
+          DeleteRows.newBuilder()
+              .setTombstone(Tombstones.toProto(new Tombstone(0, range, networks, stations, author)))
+              .addAllDays(days)
+              .setDeleted(deleted);
+      return propose(Entry.newBuilder().setDeleteRows(command), days);
+    }
+
+    private boolean propose(Entry.Builder entry, List<DayDelta> days) {
+      Applied applied = catalogue.propose(entry);
+      if (applied.hasRefused()) {
+        throw new ApiException(
+            ApiException.Reason.valueOf(applied.getRefused().getReason()),
+            applied.getRefused().getMessage());
+      }
+      if (!applied.hasDone()) {
+        return false;
+      }
+      last = applied.getDone().getCommit();
+      days.stream()
+          .filter(DayDelta::getChanged)
+          .forEach(day -> dayVersions.put(day.getEpochDay(), last));
+      return true;
+    }
+  }
+}

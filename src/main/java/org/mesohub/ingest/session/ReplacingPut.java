@@ -1,0 +1,164 @@
+package org.mesohub.ingest.session;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.PutFindings;
+import org.mesohub.api.PutOptions;
+import org.mesohub.api.PutOutcome;
+import org.mesohub.concurrent.Optimistic;
+import org.mesohub.ingest.Committer;
+import org.mesohub.ingest.buffer.PutCollector;
+import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.ingest.commit.PutInfo;
+import org.mesohub.ingest.commit.SourceCleanup;
+import org.mesohub.ingest.commit.SourceCleanup.Survey;
+
+/**
+ * A put that replaces what its source stored before. It is not one commit: the rows are stored
+ * first and the rest is removed afterwards, so no right value is ever absent, and repeating an
+ * interrupted put completes it.
+ */
+public final class ReplacingPut {
+  /** Attempts beside other commits, before one that holds them up. */
+  private static final int ATTEMPTS_BESIDE = 3;
+
+  private final BiFunction<PutInfo, PutRows, CompletableFuture<PutOutcome>> puts;
+  private final SourceCleanup cleanup;
+  private final Committer committer;
+  private final Executor workers;
+
+  /**
+   * @param puts commits an ordinary put
+   * @param workers threads that may block for minutes
+   */
+  public ReplacingPut(
+      BiFunction<PutInfo, PutRows, CompletableFuture<PutOutcome>> puts,
+      SourceCleanup cleanup,
+      Committer committer,
+      Executor workers) {
+    this.puts = puts;
+    this.cleanup = cleanup;
+    this.committer = committer;
+    this.workers = workers;
+  }
+
+  /** Closes the rows. */
+  public CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows) {
+    return CompletableFuture.completedFuture(info)
+        .thenComposeAsync(ignored -> surveyAndPut(info, rows), workers)
+        .whenComplete((outcome, failure) -> rows.close());
+  }
+
+  private CompletableFuture<PutOutcome> surveyAndPut(PutInfo info, PutRows rows) {
+    check(info, rows);
+    PutOptions options = info.options();
+    long before = cleanup.confirmedCommit();
+    Survey survey = cleanup.survey(options.source(), rows);
+    return puts.apply(info, rows.lend())
+        .thenComposeAsync(
+            stored -> {
+              if (options.dryRun() || survey.isEmpty()) {
+                return CompletableFuture.completedFuture(reported(stored, options, survey, 0));
+              }
+              long lastCommit = stored.commit() == 0 ? before : stored.commit();
+              return remove(options.source(), lastCommit, rows, survey)
+                  .thenApply(commit -> reported(stored, options, survey, commit));
+            },
+            workers);
+  }
+
+  private static void check(PutInfo info, PutRows rows) {
+    if (!PutCollector.isNamed(info.options().source())) {
+      throw refusal("needs a source name, and all unnamed input shares one; name it with --source");
+    }
+    if (info.options().hints().settings().contextBytes() > 0) {
+      throw refusal("needs the whole file, not only its new lines");
+    }
+    if (rows.rows() == 0 && info.rejected() > 0) {
+      throw refusal(
+          "would remove all rows of the source, because no row of the input can be read; put it"
+              + " with --dry-run and without --replace to see why");
+    }
+  }
+
+  static ApiException refusal(String why) {
+    return new ApiException(
+        ApiException.Reason.INVALID, "nothing was stored or removed: --replace " + why);
+  }
+
+  private CompletableFuture<Long> remove(
+      String source, long lastCommit, PutRows rows, Survey survey) {
+    return CompletableFuture.completedFuture(survey)
+        .thenApply(days -> attempt(ATTEMPTS_BESIDE, source, lastCommit, rows, survey))
+        .thenCompose(
+            beside ->
+                beside.isPresent()
+                    ? CompletableFuture.completedFuture(beside)
+                    : committer.exclusively(
+                        () -> attempt(Optimistic.ATTEMPTS_MAX, source, lastCommit, rows, survey)))
+        .handle(
+            (commit, failure) -> {
+              if (failure == null && commit.isPresent()) {
+                return commit.get();
+              }
+              Throwable cause =
+                  failure instanceof CompletionException ? failure.getCause() : failure;
+              throw new ApiException(
+                  ApiException.Reason.INDETERMINATE,
+                  ("the rows were stored, but earlier rows of source %s may remain (%s); put the"
+                          + " file again with --replace")
+                      .formatted(
+                          source, cause == null ? "repeated write conflicts" : cause.getMessage()),
+                  cause);
+            });
+  }
+
+  private Optional<Long> attempt(
+      int attempts, String source, long lastCommit, PutRows rows, Survey survey) {
+    return Optimistic.retry(
+        attempts, number -> cleanup.tryRemove(source, lastCommit, rows, survey));
+  }
+
+  private static PutOutcome reported(
+      PutOutcome put, PutOptions options, Survey survey, long commit) {
+    List<String> notes = new ArrayList<>(put.findings().notes());
+    List<String> warnings = new ArrayList<>(put.findings().warnings());
+    if (survey.days().isEmpty()) {
+      warnings.add("nothing to replace: no stored row has the source " + options.source());
+    } else {
+      notes.add(
+          (options.dryRun()
+                  ? "replacing source %s would delete %s and withdraw cells of %s"
+                  : "replaced source %s: deleted %s and withdrew cells of %s")
+              .formatted(
+                  options.source(), rows(survey.deletedRows()), rows(survey.correctedRows())));
+    }
+    return new PutOutcome(
+        put.stored(),
+        put.unchanged(),
+        put.corrected(),
+        put.rejected(),
+        put.future(),
+        Math.max(put.commit(), commit),
+        put.putId(),
+        put.format(),
+        put.replayed(),
+        put.stations(),
+        put.days(),
+        put.firstRejects(),
+        put.span(),
+        put.takenBy(),
+        put.withoutPosition(),
+        new PutFindings(put.findings().rejectedCells(), notes, warnings));
+  }
+
+  private static String rows(long count) {
+    return count + (count == 1 ? " row" : " rows");
+  }
+}

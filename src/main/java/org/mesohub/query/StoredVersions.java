@@ -1,0 +1,46 @@
+package org.mesohub.query;
+
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.observation.Day;
+import org.mesohub.segment.Origin;
+import org.mesohub.segment.RowKey;
+import org.mesohub.segment.VersionCursor;
+import org.mesohub.segment.VersionRank;
+
+/**
+ * The versions that exist in a pinned state, for writes that depend on who stored a cell. They come
+ * in key order with all columns and resolved origins, complete keys per batch. Blocks.
+ */
+public record StoredVersions(QueryEngine engine, CatalogueState at) {
+  /** The versions of some keys, perhaps among others. */
+  public VersionCursor of(SortedSet<RowKey> keys) {
+    return engine.versions(at, keys, 0);
+  }
+
+  public VersionCursor of(Day day, DayEntry entry) {
+    return engine.existing(at, engine.versions(entry.runs(), day.range()));
+  }
+
+  /** False only if a day has no version of some origins; decodes little but the keys. */
+  public boolean mayHave(Day day, Predicate<Origin> wanted) {
+    var rows = new Selection(day.range(), List.of(), Set.of(), null, List.of());
+    try (Answer history = engine.open(at, new Query(rows, Query.KEYS_ONLY, "source", 0, true, 0))) {
+      for (AnswerBatch batch = history.next(); batch != null; batch = history.next()) {
+        if (batch.origins().stream().anyMatch(wanted)) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Which versions win. */
+  public VersionRank rank() {
+    return engine.rank();
+  }
+}

@@ -1,0 +1,232 @@
+package org.mesohub.segment;
+
+import static org.mesohub.segment.diff.ShownCells.NONE;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.BatchBuilder;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.segment.diff.Revision;
+import org.mesohub.segment.diff.ShownCells;
+
+/**
+ * Finds what a source stored and its new input lacks, in one pass over both in key order.
+ *
+ * <p>A row that only this source stored is to be deleted. In any other row, its cells are
+ * corrected: to what another source had there before, or else to missing.
+ */
+public final class SourceRemoval {
+  /** Receives every stored key and the keys of the input before it, in order. */
+  public interface Keys {
+    void accept(RowKey key, boolean deleted);
+  }
+
+  private record Cell(ColumnVector cells, int version) {}
+
+  private final String source;
+  private final long lastCommit;
+  private final VersionCursor input;
+  private final VersionRank rank;
+
+  /** The window of the input that later keys may be in; null at the end. */
+  private @Nullable Revision window;
+
+  private int nextGroup;
+  private long correctedRows;
+
+  /**
+   * @param lastCommit later versions of the source count as another source's
+   * @param input the new rows as sorted windows that share no key; not closed
+   */
+  public SourceRemoval(String source, long lastCommit, VersionCursor input, VersionRank rank) {
+    this.source = source;
+    this.lastCommit = lastCommit;
+    this.input = input;
+    this.rank = rank;
+    nextWindow();
+  }
+
+  /** Whether versions of an origin are replaced. */
+  public boolean isReplaced(Origin origin) {
+    return origin.cluster().isEmpty()
+        && origin.source().equals(source)
+        && origin.commit() <= lastCommit;
+  }
+
+  /** Number of rows that stay, and had cells corrected so far. */
+  public long correctedRows() {
+    return correctedRows;
+  }
+
+  /**
+   * Examines the next stored versions.
+   *
+   * @param stored existing versions with all their columns; complete keys, after those before
+   * @return the corrections to be written, in key order; null for none
+   */
+  public @Nullable VersionBatch next(VersionBatch stored, Keys keys) {
+    int[] kept =
+        IntStream.range(0, stored.rows().rows())
+            .filter(row -> !isReplaced(stored.origins().get(stored.origin()[row])))
+            .toArray();
+    var all = new ShownCells(stored, rank);
+    var others = new ShownCells(Batches.gather(stored, kept, kept.length), rank);
+    var corrections = new Corrections();
+    int next = 0;
+    for (int key = 0; key < all.keys(); key++) {
+      RowKey rowKey = all.key(key);
+      int other = next < others.keys() && others.key(next).equals(rowKey) ? next++ : NONE;
+      int group = inputGroup(rowKey, keys);
+      boolean deleted = group < 0 && other == NONE;
+      keys.accept(rowKey, deleted);
+      if (!deleted) {
+        correct(new Row(all, key, others, other, group), corrections);
+      }
+    }
+    return corrections.build();
+  }
+
+  /**
+   * A key in three places.
+   *
+   * @param other its number among the versions of other sources, or {@link ShownCells#NONE}
+   * @param group its rows in the input window; negative for none
+   */
+  private record Row(ShownCells all, int key, ShownCells others, int other, int group) {}
+
+  private void correct(Row row, Corrections corrections) {
+    List<Cell> stale = new ArrayList<>();
+    for (int c = 0; c < row.all.columns().size(); c++) {
+      ColumnVector cells = row.all.columns().get(c);
+      int version = row.all.version(c, row.key);
+      // In a row of the input, a missing mark may be what this very put has withdrawn.
+      if (version != NONE
+          && isReplaced(row.all.origin(version))
+          && (row.group < 0 || cells.isPresent(version))
+          && !isInInput(row.group, cells.column())) {
+        stale.add(new Cell(cells, version));
+      }
+    }
+    if (stale.isEmpty()) {
+      return;
+    }
+    List<Cell> restored = restored(row, stale);
+    stale.removeIf(
+        cell ->
+            !cell.cells.isPresent(cell.version)
+                || restored.stream().anyMatch(back -> hides(back, cell.cells.column())));
+    correctedRows += stale.isEmpty() && restored.isEmpty() ? 0 : 1;
+    RowKey key = row.all.key(row.key);
+    byOrigin(row.all, stale).forEach((origin, cells) -> corrections.add(key, origin, cells, false));
+    byOrigin(row.others, restored)
+        .forEach((origin, cells) -> corrections.add(key, origin, cells, true));
+  }
+
+  private boolean isInInput(int group, Column column) {
+    Revision rows = window;
+    return rows != null
+        && group >= 0
+        && (column.kind() == ValueKind.TEXT ? rows.has(group, column) : rows.covers(group, column));
+  }
+
+  /** The values of other sources that stale cells hide; texts last, as values hide their flags. */
+  private List<Cell> restored(Row row, List<Cell> stale) {
+    List<Cell> restored = new ArrayList<>();
+    for (int c = 0; row.other != NONE && c < row.others.columns().size(); c++) {
+      ColumnVector cells = row.others.columns().get(c);
+      int version = row.others.versionWithValue(c, row.other);
+      Revision rows = window;
+      if (version != NONE
+          && stale.stream().anyMatch(cell -> hides(cell, cells.column()))
+          && !(rows != null && row.group >= 0 && rows.covers(row.group, cells.column()))) {
+        restored.add(new Cell(cells, version));
+      }
+    }
+    restored.sort(Comparator.comparing(cell -> cell.cells.column().kind() == ValueKind.TEXT));
+    return restored;
+  }
+
+  private static boolean hides(Cell later, Column column) {
+    return later.cells.column().equals(column) || later.cells.column().supersedes(column);
+  }
+
+  /** Corrections keep the source and licence of the cells that they withdraw or restore. */
+  private static Map<Origin, List<Cell>> byOrigin(ShownCells versions, List<Cell> cells) {
+    Map<Origin, List<Cell>> byOrigin = new LinkedHashMap<>();
+    for (Cell cell : cells) {
+      Origin origin = versions.origin(cell.version);
+      byOrigin
+          .computeIfAbsent(Origin.local(origin.source(), origin.licence()), o -> new ArrayList<>())
+          .add(cell);
+    }
+    return byOrigin;
+  }
+
+  /** Advances the input to a key, passing on the keys before it, which are about to be stored. */
+  private int inputGroup(RowKey key, Keys keys) {
+    for (Revision rows = window; rows != null; rows = nextWindow()) {
+      for (; nextGroup < rows.keys(); nextGroup++) {
+        RowKey own = rows.key(nextGroup);
+        int order = own.compareTo(key);
+        if (order >= 0) {
+          return order == 0 ? nextGroup++ : NONE;
+        }
+        keys.accept(own, false);
+      }
+    }
+    return NONE;
+  }
+
+  private @Nullable Revision nextWindow() {
+    VersionBatch batch = input.next();
+    window = batch == null ? null : new Revision(batch.rows());
+    nextGroup = 0;
+    return window;
+  }
+
+  /** Collects new versions, in key order. */
+  private static final class Corrections {
+    private final BatchBuilder rows = new BatchBuilder(0);
+    private final List<Origin> origins = new ArrayList<>();
+    private final Map<Origin, Integer> numbers = new HashMap<>();
+    private final IntStream.Builder origin = IntStream.builder();
+
+    void add(RowKey key, Origin of, List<Cell> cells, boolean withValues) {
+      rows.addRow(rows.station(key.station()), key.timeMicros());
+      if (numbers.putIfAbsent(of, origins.size()) == null) {
+        origins.add(of);
+      }
+      origin.add(numbers.getOrDefault(of, 0));
+      for (Cell cell : cells) {
+        int column = rows.column(cell.cells.column());
+        if (!withValues) {
+          rows.missing(column);
+        } else if (cell.cells instanceof ColumnVector.Decimals decimals) {
+          rows.decimal(column, decimals.unscaled()[cell.version], decimals.states()[cell.version]);
+        } else if (cell.cells instanceof ColumnVector.Floats floats) {
+          rows.float32(column, floats.values()[cell.version]);
+        } else if (cell.cells instanceof ColumnVector.Texts texts) {
+          rows.text(column, texts.dictionary()[texts.codes()[cell.version]]);
+        }
+      }
+    }
+
+    @Nullable VersionBatch build() {
+      if (rows.rows() == 0) {
+        return null;
+      }
+      // The rows are in order already; this orders the stations and the columns.
+      ObservationBatch ordered = Sorter.concat(List.of(rows.build()));
+      return new VersionBatch(ordered, List.copyOf(origins), origin.build().toArray());
+    }
+  }
+}

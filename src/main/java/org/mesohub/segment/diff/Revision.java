@@ -1,0 +1,154 @@
+package org.mesohub.segment.diff;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnBuilder;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.QuantityIndex;
+import org.mesohub.segment.RowKey;
+import org.mesohub.segment.vector.KeyGroups;
+
+/** Sorted incoming rows with pending edits: rows to be emptied, and cells to be marked missing. */
+public final class Revision {
+  private final ObservationBatch rows;
+  private final KeyGroups groups;
+  private final QuantityIndex quantities;
+  private final Map<Column, ColumnVector> byColumn = new HashMap<>();
+  private final Map<Column, int[]> counterparts = new HashMap<>();
+  private final BitSet emptied = new BitSet();
+  private final Map<Column, BitSet> withdrawn = new TreeMap<>();
+
+  public Revision(ObservationBatch sorted) {
+    this.rows = sorted;
+    this.groups = KeyGroups.of(sorted);
+    this.quantities = QuantityIndex.of(sorted.columns());
+    sorted.columns().forEach(cells -> byColumn.put(cells.column(), cells));
+  }
+
+  ObservationBatch original() {
+    return rows;
+  }
+
+  KeyGroups groups() {
+    return groups;
+  }
+
+  /** Number of groups of rows with equal keys. */
+  public int keys() {
+    return groups.count();
+  }
+
+  public RowKey key(int group) {
+    return RowKey.of(rows, groups.start(group));
+  }
+
+  /** The group of rows with a key; negative if there is none. */
+  public int group(RowKey key) {
+    int low = 0;
+    int high = groups.count() - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      int order = key(middle).compareTo(key);
+      if (order == 0) {
+        return middle;
+      } else if (order < 0) {
+        low = middle + 1;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return -1;
+  }
+
+  @Nullable ColumnVector cells(Column column) {
+    return byColumn.get(column);
+  }
+
+  /** Whether a row of a group has a cell in a column. */
+  public boolean has(int group, Column column) {
+    ColumnVector cells = byColumn.get(column);
+    return cells != null && has(group, cells);
+  }
+
+  /** Whether a row of a group has a cell in a column, or in one that supersedes it. */
+  public boolean covers(int group, Column column) {
+    for (int position : counterparts.computeIfAbsent(column, quantities::counterparts)) {
+      if (has(group, rows.columns().get(position))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean has(int group, ColumnVector cells) {
+    for (int row = groups.start(group); row < groups.end(group); row++) {
+      if (cells.states()[row] != CellState.ABSENT && !emptied.get(row)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Makes all cells of a row absent. */
+  void empty(int row) {
+    emptied.set(row);
+  }
+
+  void withdraw(int row, Column column) {
+    withdrawn.computeIfAbsent(column, c -> new BitSet()).set(row);
+  }
+
+  public boolean isEmpty() {
+    return emptied.isEmpty() && withdrawn.isEmpty();
+  }
+
+  /** The edited rows; the original ones are not changed. */
+  public ObservationBatch rows() {
+    List<ColumnVector> columns = new ArrayList<>(rows.columns());
+    for (Column column : withdrawn.keySet()) {
+      if (!byColumn.containsKey(column)) {
+        columns.add(new ColumnBuilder(column, rows.rows()).vector(rows.rows()));
+      }
+    }
+    columns.replaceAll(this::edited);
+    columns.sort(Comparator.comparing(ColumnVector::column));
+    return new ObservationBatch(
+        rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns);
+  }
+
+  private ColumnVector edited(ColumnVector cells) {
+    BitSet missing = withdrawn.get(cells.column());
+    if (missing == null && emptied.isEmpty()) {
+      return cells;
+    }
+    byte[] states = cells.states().clone();
+    emptied.stream().forEach(row -> states[row] = CellState.ABSENT);
+    if (missing != null) {
+      missing.stream().forEach(row -> states[row] = CellState.MISSING);
+    }
+    // Cells without a value hold 0.
+    if (cells instanceof ColumnVector.Decimals decimals) {
+      long[] values = decimals.unscaled().clone();
+      emptied.stream().forEach(row -> values[row] = 0);
+      return new ColumnVector.Decimals(cells.column(), cells.size(), states, values);
+    }
+    if (cells instanceof ColumnVector.Floats floats) {
+      float[] values = floats.values().clone();
+      emptied.stream().forEach(row -> values[row] = 0);
+      return new ColumnVector.Floats(cells.column(), cells.size(), states, values);
+    }
+    var texts = (ColumnVector.Texts) cells;
+    int[] codes = texts.codes().clone();
+    emptied.stream().forEach(row -> codes[row] = 0);
+    return new ColumnVector.Texts(cells.column(), cells.size(), states, codes, texts.dictionary());
+  }
+}
