@@ -27,7 +27,7 @@ final class MetarReport {
   private static final Pattern TEMPERATURE =
       Pattern.compile("(M?[0-9]{2}|//|XX)/(M?[0-9]{2}|//|XX|MM?)?");
   private static final Pattern CLOUD =
-      Pattern.compile("(FEW|SCT|BKN|OVC|VV)([0-9]{3}|///)(?:CB|TCU|///)?");
+      Pattern.compile("(FEW|SCT|BKN|OVC|VV)([0-9]{3}|///)(?:TCU|C[BUICS]|A[CS]|S[CT]|NS|///)?");
 
   /** The pairs of letters that present weather is made of: descriptors and phenomena. */
   private static final Set<String> WEATHER =

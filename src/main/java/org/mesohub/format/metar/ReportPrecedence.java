@@ -58,6 +58,9 @@ enum ReportPrecedence implements WholeReports {
     if (a == null || b == null || later.equals(earlier)) {
       return true;
     }
+    if (differInBlanks(later, earlier)) {
+      return columnsOf(later).size() >= columnsOf(earlier).size();
+    }
     int byCorrection = Integer.compare(correction(a), correction(b));
     return byCorrection != 0 ? byCorrection > 0 : !isCutOff(groups(a), groups(b));
   }
@@ -66,6 +69,9 @@ enum ReportPrecedence implements WholeReports {
   static boolean replacesInInput(Report later, Report earlier) {
     if (later.text().equals(earlier.text())) {
       return later.bulletinCorrection() > earlier.bulletinCorrection();
+    }
+    if (differInBlanks(later.text(), earlier.text())) {
+      return INSTANCE.replaces(later.text(), earlier.text());
     }
     int a = correction(later);
     int b = correction(earlier);
@@ -106,6 +112,11 @@ enum ReportPrecedence implements WholeReports {
     return Stream.of(report.body().split(" "))
         .filter(group -> !group.isEmpty() && !MARKERS.contains(group))
         .toList();
+  }
+
+  /** Relays break lines within groups and join groups; the intact copy decodes to more values. */
+  private static boolean differInBlanks(String a, String b) {
+    return a.replace(" ", "").equals(b.replace(" ", ""));
   }
 
   private static boolean isWithoutRemarks(Report copy, Report full) {

@@ -110,6 +110,7 @@ public class MetarReaderTest {
         "15004KT 3000E -SHRA | visibility_in_air[m]=3000",
         "15004KT 4000 1200NW | visibility_in_air[m]=4000",
         "15004KT 20KM NCD | visibility_in_air[m]=20000",
+        "FEW050CU BKN300CI | cloud_base_altitude[[ft_i]]=5000 sky_cover_text[]#1!text=BKN",
         "45004KT 9999 | DRCT=missing SKNT=4",
         "10/08 RMK PK WND 28045/1215 4/012 I1004 I3000 I6110"
             + "| peak_wind_speed[[kn_i]]=45 peak_wind_from_direction[deg]=280"
@@ -144,6 +145,7 @@ public class MetarReaderTest {
         "CLR 10/05 A3000 RMK SLP160 | CLR 10/05 A3000 RMK SL",
         "COR CLR 10/05 | OVC010 10/05 A3000 RMK P0125",
         "COR CLR 10/05 | CLR 10/05 RMK P0125",
+        "CLR 10/05 Q1016 | CLR 10/05 Q101 6",
         "CCB CLR 10/05 | CCA CLR 11/05",
         "CLR 10/05 RMK COR 1202 | CLR 11/05 RMK AO2"
       })
@@ -259,6 +261,27 @@ public class MetarReaderTest {
       })
   void other_text_is_not_recognized(String text) {
     assertThat(recognizes(text)).isFalse();
+  }
+
+  @Test
+  void any_mixture_of_groups_is_read_or_rejected() {
+    String[] parts =
+        (BULLETINS + OGIMET + TAF + "<pre> </pre> 2023/02/30 12:00 PK WND 99/0SM AAXX")
+            .split("(?<=[ \\n])");
+    for (int seed = 0; seed < 1_000; seed++) {
+      var random = new Random(seed);
+      var text = new StringBuilder("KXYZ 011200Z 10/05=\n");
+      for (int i = 0; i < 80; i++) {
+        text.append(
+            random.nextInt(4) == 0
+                ? "\nKXY%d %02d1200Z ".formatted(random.nextInt(3), random.nextInt(33))
+                : parts[random.nextInt(parts.length)]);
+      }
+      SourceHints hints =
+          List.of(SourceHints.NONE, named("20240229"), named("20230101_20230301")).get(seed % 3);
+      Collected all = read(hints, text.toString());
+      assertThat(all.rowCount() + all.rejects.size()).as("seed %d", seed).isPositive();
+    }
   }
 
   @Test
