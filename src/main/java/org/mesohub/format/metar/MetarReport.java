@@ -20,12 +20,13 @@ final class MetarReport {
   static final String MISSING = "";
 
   private static final Pattern WIND =
-      Pattern.compile("E?(VRB|[0-9]{3}|///)P?([0-9]{2,3}|//)(?:GP?([0-9]{2,3}))?(KT|MPS|KMH)");
+      Pattern.compile(
+          "E?(VRB|[0-9]{3}|///)P?([0-9]{2,3}|//)(?:GP?([0-9]{2,3}))?(KT|MPS|KMH)(?:\\(E\\))?");
   private static final Pattern MILES = Pattern.compile("[MP]?([0-9]{1,3})(?:/([0-9]{1,2}))?SM");
   private static final Pattern METRES = Pattern.compile("([0-9]{4})(?:NDV|[NS][EW]?|[EW])?");
   private static final Pattern KILOMETRES = Pattern.compile("([0-9]{1,2})KM");
   private static final Pattern TEMPERATURE =
-      Pattern.compile("(M?[0-9]{2}|//|XX)/(M?[0-9]{2}|//|XX|MM?)?");
+      Pattern.compile("(M?[0-9]{2}|//|XX)/(M?[0-9]{2}|//|XX|MM?|-[0-9]{1,2})?");
   private static final Pattern CLOUD =
       Pattern.compile("(FEW|SCT|BKN|OVC|VV)([0-9]{3}|///)(?:TCU|C[BUICS]|A[CS]|S[CT]|NS|///)?");
 

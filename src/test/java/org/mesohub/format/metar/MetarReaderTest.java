@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,6 +113,7 @@ public class MetarReaderTest {
         "15004KT 4000 1200NW | visibility_in_air[m]=4000",
         "15004KT 20KM NCD | visibility_in_air[m]=20000",
         "FEW050CU BKN300CI | cloud_base_altitude[[ft_i]]=5000 sky_cover_text[]#1!text=BKN",
+        "35006KT(E) 23/-1 | SKNT=6 air_temperature[Cel]=23 dew_point_temperature[Cel]=missing",
         "45004KT 9999 | DRCT=missing SKNT=4",
         "10/08 RMK PK WND 28045/1215 4/012 I1004 I3000 I6110"
             + "| peak_wind_speed[[kn_i]]=45 peak_wind_from_direction[deg]=280"

@@ -53,6 +53,7 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.segment.Withdrawals;
 
 /** Puts that are compared beside the committing thread count as if each had been alone. */
 class PutQueueTest {
@@ -374,7 +375,7 @@ class PutQueueTest {
     var run = new SpillRun(folder, 1);
     try (var world = new IngestWorld();
         var puts = new PutQueue(world.committer, (info, rows) -> failed(), Runnable::run, 1)) {
-      var rows = new PutRows.Spilled(List.of(run), 1, Set.of(), Set.of(), false);
+      var rows = new PutRows.Spilled(List.of(run), 1, Set.of(), Set.of(), Withdrawals.NONE, false);
       assertThat(puts.put(IngestWorld.info(null, "s", "?"), rows))
           .failsWithin(60, TimeUnit.SECONDS)
           .withThrowableThat()
