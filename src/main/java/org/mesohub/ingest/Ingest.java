@@ -162,7 +162,7 @@ public final class Ingest implements AutoCloseable {
             engine,
             pins,
             () -> new RunUpload(store, leases, catalogue::state, encoders));
-    this.replacing = new ReplacingPut(puts::put, cleanup, committer, longDrafts);
+    this.replacing = new ReplacingPut(puts()::put, cleanup, committer, longDrafts);
   }
 
   /**

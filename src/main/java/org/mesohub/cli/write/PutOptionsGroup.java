@@ -4,15 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.Globs;
 import org.mesohub.config.Units;
 import org.mesohub.proto.v1.PutHeader;
 import picocli.CommandLine.Model.CommandSpec;
@@ -103,19 +99,15 @@ final class PutOptionsGroup {
   @Spec(Spec.Target.MIXEE)
   @Nullable CommandSpec command;
 
-  /** The sources that this invocation replaces; a second file would remove the first one's rows. */
-  private final Set<String> replaced = new HashSet<>();
-
   /**
    * @param fileName used as source when none was given
    */
   PutHeader.Builder header(String fileName) {
-    String name = source.isEmpty() ? fileName : source;
-    if (replace) {
-      checkReplace(name);
+    if (replace && (command == null || !command.name().equals("put"))) {
+      throw CliException.usage("--replace works only with put, which reads whole files");
     }
     return PutHeader.newBuilder()
-        .setSource(name)
+        .setSource(source.isEmpty() ? fileName : source)
         .setReplace(replace)
         .setLicence(licence)
         .setDefaultNetwork(network)
@@ -128,32 +120,6 @@ final class PutOptionsGroup {
         .setAboutUs(
             date == null ? 0 : TimeArgument.parse("--date", date, SelectionOptions.nowMicros()))
         .setMapping(mapping == null ? "" : text(mapping));
-  }
-
-  private synchronized void checkReplace(String name) {
-    if (command == null || !command.name().equals("put")) {
-      throw CliException.usage("--replace works only with put, which reads whole files once");
-    }
-    if (replaced.isEmpty()) {
-      List<String> arguments = command.positionalParameters().get(0).getValue();
-      Set<String> names = new HashSet<>();
-      for (String file : Globs.expand(arguments)) {
-        String own = source.isEmpty() ? String.valueOf(Path.of(file).getFileName()) : source;
-        if (!names.add(own)) {
-          throw sharedSource(own);
-        }
-      }
-    }
-    if (!replaced.add(name)) {
-      throw sharedSource(name);
-    }
-  }
-
-  private static CliException sharedSource(String name) {
-    return CliException.usage(
-        "--replace: several files have the source %s and would remove each other's rows; put one"
-                .formatted(name)
-            + " with --replace, then the others without it");
   }
 
   private int intervalSeconds() {
