@@ -9,6 +9,8 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.api.Right;
+import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.wire.ColumnCodec;
@@ -98,6 +100,9 @@ final class ObservationPut {
       throw invalid("header: sent twice; send it once, as the first message");
     }
     PutOptions options = RequestCodec.options(header, call.principal().name());
+    if (header.getReplace()) {
+      Principals.demand(call.principal(), Right.DELETE);
+    }
     columns = ColumnCodec.readPut(header.getColumnsList());
     dryRun = header.getDryRun();
     PutSession opened = node.put(options);

@@ -223,7 +223,7 @@ public final class StreamingPutSession implements PutSession {
     gathered = new ArrayList<>();
     boolean small = plain && bytes <= SMALL_BYTES && running.succeeded();
     return (small ? prepareHere(rest) : prepareOnWorker(rest))
-        .onFailure(failure -> collector.discard())
+        .onFailure(failure -> discard())
         .compose(
             prepared ->
                 ingest.mayPass(options) && !replaces() ? hereOrElsewhere(prepared) : here(prepared))
@@ -309,10 +309,18 @@ public final class StreamingPutSession implements PutSession {
       gathered = new ArrayList<>();
       running.onComplete(
           ignored -> {
-            collector.discard();
+            discard();
             place.leave();
           });
     }
+  }
+
+  /** Only when no worker is reading. */
+  private void discard() {
+    if (reader != null) {
+      reader.close();
+    }
+    collector.discard();
   }
 
   private record Prepared(PutInfo info, PutRows rows) {}
