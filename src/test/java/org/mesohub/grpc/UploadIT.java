@@ -296,7 +296,9 @@ class UploadIT {
     assertThat(without.head()).contains(" 401 ", "www-authenticate: basic realm=");
     assertThat(post(POST, basic("any:wrong")).status()).isEqualTo(401);
     assertThat(post(POST, "Authorization: Bearer reads").status()).isEqualTo(403);
-    assertThat(post("POST /observations/a.csv?replace", "Authorization: Bearer pu:ts").status())
+    assertThat(
+            post("POST /observations/a.csv?replace HTTP/1.1", "Authorization: Bearer pu:ts")
+                .status())
         .as("replacing needs the right to delete")
         .isEqualTo(403);
     assertThat(post(POST, "mesohub-principal: logger", "mesohub-rights: put").status())
