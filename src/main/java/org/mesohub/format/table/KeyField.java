@@ -3,6 +3,8 @@ package org.mesohub.format.table;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.observation.StationKey;
@@ -26,6 +28,7 @@ public final class KeyField {
   private final byte[] constant;
   private final byte[] given;
   private String joint = " ";
+  private @Nullable Function<TableRow, String> computed;
   private boolean usedGiven;
   private boolean warned;
 
@@ -40,6 +43,13 @@ public final class KeyField {
   /** Stations from columns, which are joined; where these are empty, the sender's station. */
   public static KeyField station(TableContext context, int... indexes) {
     return new KeyField(context, true, indexes, context.settings().station());
+  }
+
+  /** Stations computed from each row; where the result is empty, the sender's station. */
+  public static KeyField station(TableContext context, Function<TableRow, String> id) {
+    KeyField field = station(context);
+    field.computed = id;
+    return field;
   }
 
   /** One station for all rows. */
@@ -67,7 +77,10 @@ public final class KeyField {
   /** Writes the id of a row, at most {@link #BYTES_MAX} bytes; returns where it ends. */
   int write(TableRow row, byte[] out, int at) {
     int end = at;
-    if (indexes.length == 1 && indexes[0] < row.count()) {
+    if (computed != null) {
+      byte[] id = computed.apply(row).getBytes(StandardCharsets.UTF_8);
+      end = copy(id, 0, id.length, out, at);
+    } else if (indexes.length == 1 && indexes[0] < row.count()) {
       CsvFields fields = row.fields();
       int from = fields.start(indexes[0]);
       int to = fields.end(indexes[0]);

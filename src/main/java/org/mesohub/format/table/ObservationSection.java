@@ -83,7 +83,7 @@ final class ObservationSection implements TableSection {
   }
 
   private void write(TableRow row, long micros) {
-    if (plan.variableIndex >= 0) {
+    if (plan.variableIndex >= 0 || plan.joinsReports) {
       addToGroup(row, micros);
       return;
     }
@@ -146,9 +146,12 @@ final class ObservationSection implements TableSection {
     cells.startRow();
     TableRow readable = null;
     for (TableRow row : group) {
+      int valuesBefore = cells.values;
       readFields(series, row);
-      if (cells.rejected.isEmpty()) {
+      if (cells.rejected.isEmpty() || (plan.joinsReports && cells.values > valuesBefore)) {
         readable = row;
+        cells.rejected.forEach(reason -> context.rejectCell(row, reason));
+        cells.rejected.clear();
       } else {
         context.reject(row, cells.rejected.get(0));
         cells.rejected.clear();

@@ -23,6 +23,7 @@ public final class TablePlan {
   int variableIndex = -1;
   int widthMin;
   boolean allowsStrayQuotes;
+  boolean joinsReports;
 
   public TablePlan(String format, Table table, TimeField time) {
     this.format = format;
@@ -52,6 +53,12 @@ public final class TablePlan {
   /** Declares a long table: consecutive rows of one station and time are one observation. */
   public TablePlan variableColumn(int index) {
     variableIndex = index;
+    return this;
+  }
+
+  /** Makes one observation of consecutive rows of one station and time, each a whole report. */
+  public TablePlan joinReports() {
+    joinsReports = true;
     return this;
   }
 

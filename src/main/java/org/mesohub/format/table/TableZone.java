@@ -36,6 +36,9 @@ final class TableZone {
   private boolean agreed;
   private @Nullable ZoneOffset contradicting;
 
+  /** Whether the clocks ignore daylight saving time. */
+  boolean isStandardTime;
+
   /** Why the last time was invalid. */
   String error = "";
 
@@ -111,6 +114,12 @@ final class TableZone {
       throw new FormatException(NO_ZONE, 0);
     }
     sawLocal = true;
+    if (isStandardTime) {
+      Instant about = Instant.ofEpochSecond(time.shownMicros / SECOND);
+      long utc =
+          time.shownMicros - zone.getRules().getStandardOffset(about).getTotalSeconds() * SECOND;
+      return TimeRange.ALL.contains(utc) ? utc : outOfRange(b, from, to);
+    }
     long micros = resolver.toUtc(time.shownMicros, b, from, to);
     if (micros == Timestamps.INVALID) {
       error = resolver.error;

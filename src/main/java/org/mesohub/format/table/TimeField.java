@@ -5,6 +5,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
@@ -17,10 +18,13 @@ import org.mesohub.format.time.DateOrder;
 import org.mesohub.format.time.PatternTimeSyntax;
 import org.mesohub.format.time.TimeSample;
 import org.mesohub.format.time.TimeSyntax;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 
 /** The time of each row, from one column or from several that are joined by spaces. */
 public final class TimeField {
+  private static final long LAST_MINUTE = Day.MICROS - 60_000_000L;
+
   private final Table table;
   private final TableContext context;
   private final int[] indexes;
@@ -28,6 +32,7 @@ public final class TimeField {
   private final ClockTime parsed = new ClockTime();
   private final TimeSyntax syntax;
   private final boolean hasLocalTimes;
+  private @Nullable Predicate<TableRow> endsDay;
   private boolean sawShortYear;
   private String formatQuestion = "";
   private String orderNote = "";
@@ -146,6 +151,18 @@ public final class TimeField {
     return this;
   }
 
+  /** Reads local times at their zone's standard offset all year. */
+  public TimeField inStandardTime() {
+    zone.isStandardTime = true;
+    return this;
+  }
+
+  /** Moves the rows that summarize a day from its 00:00 to its 23:59. */
+  public TimeField atEndOfDay(Predicate<TableRow> isSummary) {
+    endsDay = isSummary;
+    return this;
+  }
+
   /** Whether the sample has local times whose zone is unknown. */
   public boolean needsZone() {
     return hasLocalTimes && !zone.isKnown();
@@ -188,12 +205,12 @@ public final class TimeField {
       int from = fields.start(indexes[0]);
       int to = fields.end(indexes[0]);
       if (from < to && syntax.parse(fields.bytes(), from, to, parsed)) {
-        return toUtc(fields.bytes(), from, to);
+        return toUtc(row, fields.bytes(), from, to);
       }
     }
     byte[] b = joiner.text(row).getBytes(StandardCharsets.UTF_8);
     if (b.length > 0 && syntax.parse(b, 0, b.length, parsed)) {
-      return toUtc(b, 0, b.length);
+      return toUtc(row, b, 0, b.length);
     }
     zone.overlap = null;
     error = "time " + RejectReporter.quote(b, 0, b.length) + " is not " + syntax.expected();
@@ -205,7 +222,10 @@ public final class TimeField {
     return parsed.shownMicros;
   }
 
-  private long toUtc(byte[] b, int from, int to) {
+  private long toUtc(TableRow row, byte[] b, int from, int to) {
+    if (endsDay != null && parsed.shownMicros % Day.MICROS == 0 && endsDay.test(row)) {
+      parsed.shownMicros += LAST_MINUTE;
+    }
     if (parsed.hasShortYear && !sawShortYear) {
       sawShortYear = true;
       context
