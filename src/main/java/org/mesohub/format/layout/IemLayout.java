@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.heading.ColumnNames;
@@ -34,6 +36,9 @@ import org.mesohub.observation.VariableDictionary;
  */
 final class IemLayout implements TableLayout {
   private static final String AMOUNT = "lwe_thickness_of_precipitation_amount";
+
+  /** A region's zone in the heading of a one-minute download. */
+  private static final Pattern ZONE_IN_HEADING = Pattern.compile("(?i)valid\\(([a-z]+/.+)\\)");
 
   /** The metric and mph columns, each with the column from which IEM converts it. */
   private record Converted(String original, String unit) {}
@@ -119,7 +124,11 @@ final class IemLayout implements TableLayout {
         }
       }
     }
-    ZoneId ofHeading = KeyHeadings.zone(table.heading(valid));
+    Matcher named = ZONE_IN_HEADING.matcher(table.name(valid));
+    ZoneId ofHeading =
+        named.matches()
+            ? LocalTimeResolver.zone(named.group(1))
+            : KeyHeadings.zone(table.heading(valid));
     return ofHeading == null ? table.context().declaredZone : ofHeading;
   }
 
