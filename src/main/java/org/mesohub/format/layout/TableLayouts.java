@@ -28,6 +28,13 @@ public final class TableLayouts {
           new SynopticCsvLayout(),
           new IemLayout(),
           new Wis2boxLayout(),
+          new IsdLayout(),
+          new LcdLayout(),
+          new GhcnhLayout(),
+          new NdbcLayout(),
+          new UscrnLayout(),
+          new IsdLiteLayout(),
+          new NoaaStationListLayout(),
           new StationListLayout());
 
   private TableLayouts() {}
