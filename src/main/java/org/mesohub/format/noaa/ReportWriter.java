@@ -153,7 +153,9 @@ public final class ReportWriter implements Field {
       return null;
     }
     NumberSyntax numbers = context.numbers();
-    int state = numbers.parse(text, null);
+    byte[] b = text.getBytes(StandardCharsets.UTF_8);
+    int plain = numbers.parsePlain(b, 0, b.length);
+    int state = plain < 0 ? numbers.parse(text, null) : plain;
     if (state < 0) {
       reject(index, text, numbers.fault);
       return null;

@@ -82,7 +82,7 @@ public final class NumberSyntax {
    *
    * @return its {@link CellState}, or a negative number if {@link #parse} must decide
    */
-  int parsePlain(byte[] b, int from, int to) {
+  public int parsePlain(byte[] b, int from, int to) {
     int state;
     if (!sawComma || sawPoint) {
       state = parser.parse(b, from, to);
