@@ -13,8 +13,9 @@ import org.mesohub.format.mesowest.MesoWestDatReader;
 import org.mesohub.format.mesowest.MesoWestOrCsvReader;
 import org.mesohub.format.mesowest.MesoWestRowParser;
 import org.mesohub.format.metar.MetarReader;
+import org.mesohub.format.nccsv.NccsvReader;
 import org.mesohub.format.oklahoma.OklahomaReader;
-import org.mesohub.format.synoptic.SynopticReader;
+import org.mesohub.format.records.JsonReaders;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.text.LineSplitter;
 import org.mesohub.observation.Timestamps;
@@ -26,6 +27,7 @@ final class FormatDetector {
   /** What is accepted, for messages. */
   static final String ACCEPTED =
       "supported formats are CSV and other tables with a heading or a --mapping, station lists,"
+          + " JSON rows, NCCSV,"
           + " TOA5, METAR, MADIS netCDF, Synoptic JSON and CSV, IEM, Oklahoma MDF and MTS, MesoWest"
           + " .out and .dat, and the others in docs/FORMATS.md, plain or compressed";
 
@@ -50,6 +52,13 @@ final class FormatDetector {
       throw new FormatException(
           "input is binary data, its first line holds a zero byte; " + ACCEPTED, 0);
     }
+    FormatReader json = JsonReaders.reader(b, from, to, options, sink);
+    if (json != null) {
+      return json;
+    }
+    if (NccsvReader.begins(lines.get(0))) {
+      return new NccsvReader(lines.get(0), options, sink);
+    }
     FormatReader own = options.hints().mapping().isEmpty() ? ownReader(lines, options, sink) : null;
     return own == null ? TableLayouts.reader(options, sink, FormatDetector::unknown) : own;
   }
@@ -57,9 +66,6 @@ final class FormatDetector {
   private static @Nullable FormatReader ownReader(
       List<String> lines, ReaderOptions options, RowSink sink) {
     String first = lines.get(0);
-    if (first.stripLeading().startsWith("{")) {
-      return new SynopticReader(options, sink);
-    }
     if (MesoWestDatReader.begins(first)) {
       return new MesoWestDatReader(options, sink);
     }
@@ -76,7 +82,6 @@ final class FormatDetector {
       return new MetarReader(options, sink);
     }
     if (first.stripLeading().startsWith("<")
-        || first.stripLeading().startsWith("[")
         || (first.length() >= LineSplitter.LINE_BYTES_MAX && first.indexOf(',') < 0)) {
       throw unknown(first);
     }
@@ -118,9 +123,7 @@ final class FormatDetector {
     String cut =
         line.length() > QUOTED_CHARS_MAX ? line.substring(0, QUOTED_CHARS_MAX) + "..." : line;
     String hint =
-        line.startsWith("<")
-            ? " (HTML or XML: perhaps an error page was downloaded)"
-            : line.startsWith("[") ? " (JSON)" : "";
+        line.startsWith("<") ? " (HTML or XML: perhaps an error page was downloaded)" : "";
     return new FormatException(
         "not a known format: first line is '%s'%s; %s"
             .formatted(cut.replaceAll("\\p{Cntrl}", "?"), hint, ACCEPTED),

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.text.LineDecoder;
 
 /**
  * Iterates over the tokens of a JSON value that {@link JsonParts} has parsed. Values stay in their
@@ -91,10 +92,22 @@ public final class JsonCursor {
   public String text() {
     int from = start();
     skip();
-    if (bytes[from] != '"') {
-      return new String(bytes, from, at - from, StandardCharsets.UTF_8);
+    return text(bytes, from, at);
+  }
+
+  /** {@link #text()} of input that may be in another encoding than UTF-8. */
+  public String text(LineDecoder decoder) {
+    int from = start();
+    skip();
+    byte[] decoded = decoder.decode(bytes, from, at - from);
+    return decoded == null ? text(bytes, from, at) : text(decoded, 0, decoded.length);
+  }
+
+  private static String text(byte[] b, int from, int to) {
+    if (b[from] != '"') {
+      return new String(b, from, to - from, StandardCharsets.UTF_8);
     }
-    String raw = new String(bytes, from + 1, at - from - 2, StandardCharsets.UTF_8);
+    String raw = new String(b, from + 1, to - from - 2, StandardCharsets.UTF_8);
     if (raw.indexOf('\\') < 0) {
       return raw;
     }

@@ -17,7 +17,8 @@ import org.mesohub.format.read.RejectReporter;
 
 /**
  * Splits a streamed JSON object into its members, and selected arrays into their elements, with
- * Jackson's non-blocking parser. One part is buffered at a time.
+ * Jackson's non-blocking parser; or likewise a {@link #sequence} of values. One part is buffered at
+ * a time.
  *
  * <p>Jackson checks the structure and finds the tokens. The content of scalars is masked from it
  * and read from the original bytes, because Jackson cannot continue after an error: a value such as
@@ -44,7 +45,19 @@ public final class JsonParts {
   /** Receives the parts. */
   public interface Parts {
     /** Whether the elements of a member that is an array are wanted one by one. */
-    boolean inElements(String name);
+    default boolean inElements(String name) {
+      return false;
+    }
+
+    /**
+     * Whether the object or array that begins here is split, rather than being one part.
+     *
+     * @param depth 1 for a value of a sequence, 2 for its members or elements, and so on
+     * @param name of the latest member
+     */
+    default boolean splits(int depth, String name, char bracket) {
+      return depth == 2 && bracket == '[' && inElements(name);
+    }
 
     /** A member's value, or one of its elements; valid during the call only. */
     void part(String name, JsonCursor value);
@@ -54,11 +67,13 @@ public final class JsonParts {
   }
 
   private final Parts parts;
+  private final boolean isSequence;
   private final JsonParser parser;
   private final byte[] masked = new byte[SLICE_BYTES];
   private boolean inString;
   private boolean escaped;
   private boolean inScalar;
+  private int maskDepth;
 
   /** The original bytes of the current part, and the offsets in them at which tokens end. */
   private byte[] buffer = new byte[SLICE_BYTES];
@@ -79,8 +94,22 @@ public final class JsonParts {
   /** Bytes passed to the parser before the current slice. */
   private long parsed;
 
+  private long line = 1;
+  private long partLine = 1;
+
+  /** Reads one object. */
   public JsonParts(Parts parts) {
+    this(parts, false);
+  }
+
+  /** Reads any number of values, with white space or commas between them. */
+  public static JsonParts sequence(Parts parts) {
+    return new JsonParts(parts, true);
+  }
+
+  private JsonParts(Parts parts, boolean isSequence) {
     this.parts = parts;
+    this.isSequence = isSequence;
     try {
       this.parser = JSON.createNonBlockingByteArrayParser();
     } catch (IOException e) {
@@ -103,9 +132,19 @@ public final class JsonParts {
     }
   }
 
-  /** Whether the whole object has been read. */
+  /** Whether the whole object has been read, or a sequence stands between two values. */
   public boolean ended() {
-    return ended;
+    return isSequence ? partDepth == 0 && length == 0 : ended;
+  }
+
+  /** How many split objects and arrays enclose the current part. */
+  public int depth() {
+    return partDepth;
+  }
+
+  /** The line in which the current part begins. */
+  public long line() {
+    return partLine;
   }
 
   /**
@@ -123,7 +162,8 @@ public final class JsonParts {
         escaped = c == '\\';
       } else if (c == '"' || JsonCursor.isSeparator(c) || JsonCursor.nesting(c) != 0) {
         inString ^= c == '"';
-        masked[i - from] = c;
+        maskDepth += JsonCursor.nesting(c);
+        masked[i - from] = isSequence && maskDepth == 0 && c == ',' ? (byte) ' ' : c;
         lastDelimiter = i;
       }
     }
@@ -166,13 +206,17 @@ public final class JsonParts {
     afterName = token == JsonToken.FIELD_NAME;
     tokenEnds.set(length);
     int depth = parser.getParsingContext().getNestingDepth();
-    if (partDepth == 0 && token != JsonToken.START_OBJECT) {
+    if (!isSequence && partDepth == 0 && token != JsonToken.START_OBJECT) {
       throw new FormatException("the JSON is not an object: it must begin with '{'", offset);
     }
-    boolean splitArray = token == JsonToken.START_ARRAY && depth == 2 && parts.inElements(name);
-    if (partDepth == 0 || splitArray || depth < partDepth) {
+    boolean split =
+        token.isStructStart()
+            && depth == partDepth + 1
+            && ((depth == 1 && !isSequence)
+                || parts.splits(depth, name, token.asString().charAt(0)));
+    if (split || depth < partDepth) {
       partDepth = depth;
-      ended = depth == 0;
+      ended = depth == 0 && !isSequence;
     } else if (depth > partDepth) {
       return;
     } else if (token == JsonToken.FIELD_NAME) {
@@ -188,7 +232,11 @@ public final class JsonParts {
   private int append(byte[] b, int from, int to) {
     int start = from;
     while (length == 0 && start < to && JsonCursor.isSeparator(b[start])) {
-      start++;
+      line += b[start++] == '\n' ? 1 : 0;
+    }
+    partLine = length == 0 ? line : partLine;
+    for (int i = start; i < to; i++) {
+      line += b[i] == '\n' ? 1 : 0;
     }
     if (length + to - start > buffer.length) {
       if (buffer.length >= PART_BYTES_MAX) {

@@ -1,0 +1,187 @@
+package org.mesohub.format.nccsv;
+
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.read.RejectReporter;
+
+/** A variable of an NCCSV file: the attributes that affect its values, and their decoding. */
+final class NccsvVariable {
+  static final String SCALAR = "*SCALAR*";
+  static final String TYPE = "*DATA_TYPE*";
+
+  /** The attributes that are kept. */
+  static final Set<String> ATTRIBUTES =
+      Set.of(
+          SCALAR,
+          TYPE,
+          "units",
+          "_FillValue",
+          "missing_value",
+          "scale_factor",
+          "add_offset",
+          "cf_role",
+          "standard_name",
+          "axis",
+          "time_zone",
+          "calendar");
+
+  private static final Pattern TYPED_NUMBER =
+      Pattern.compile("(NaN|[-+]?[0-9.,]++(?:[eE][-+]?[0-9]++)?)(?:u?[bsiL]|[fd])");
+  private static final Pattern CHAR = Pattern.compile("(?s)'(.)'");
+  private static final int NUMBER_CHARS_MAX = 64;
+  private static final int SCALE_MAX = 400;
+
+  final String name;
+  private final Map<String, List<String>> attributes = new HashMap<>();
+
+  /** Whether numbers may have a decimal comma. */
+  private final boolean allowsComma;
+
+  private String type = "";
+  private List<String> missingTexts = List.of();
+  private List<BigDecimal> missingNumbers = List.of();
+  private @Nullable BigDecimal factor;
+  private @Nullable BigDecimal offset;
+
+  NccsvVariable(String name, boolean allowsComma) {
+    this.name = name;
+    this.allowsComma = allowsComma;
+  }
+
+  void set(String attribute, List<String> values) {
+    attributes.put(attribute, values);
+  }
+
+  /** The first value of an attribute; empty if there is none. */
+  String text(String attribute) {
+    List<String> values = attributes.getOrDefault(attribute, List.of());
+    return values.isEmpty() ? "" : Escapes.decode(values.get(0));
+  }
+
+  boolean isScalar() {
+    return attributes.containsKey(SCALAR);
+  }
+
+  /** The value of a scalar, as a cell of the data section would have it. */
+  String scalar() {
+    String value = attributes.getOrDefault(SCALAR, List.of()).stream().findFirst().orElse("");
+    return isText() ? value : withoutSuffix(value);
+  }
+
+  boolean isText() {
+    return type.equals("string") || type.equals("char");
+  }
+
+  /** Evaluates the attributes, after the last of them. */
+  void complete() {
+    type = text(TYPE).toLowerCase(Locale.ROOT);
+    if (type.isEmpty() && isScalar()) {
+      String value = text(SCALAR);
+      if (TYPED_NUMBER.matcher(value).matches()) {
+        type = value.endsWith("f") ? "float" : "double";
+      } else {
+        type = CHAR.matcher(value).matches() ? "char" : "string";
+      }
+    }
+    List<String> codes =
+        Stream.of("_FillValue", "missing_value")
+            .flatMap(attribute -> attributes.getOrDefault(attribute, List.of()).stream())
+            .toList();
+    missingTexts = codes.stream().map(this::decodeText).toList();
+    missingNumbers =
+        codes.stream().flatMap(code -> Stream.ofNullable(number(withoutSuffix(code)))).toList();
+    factor = packing("scale_factor", BigDecimal.ONE);
+    offset = packing("add_offset", BigDecimal.ZERO);
+  }
+
+  /** Null if the attribute changes nothing. */
+  private @Nullable BigDecimal packing(String attribute, BigDecimal neutral) {
+    String text = text(attribute);
+    BigDecimal value = text.isEmpty() ? neutral : number(withoutSuffix(text));
+    if (value == null) {
+      throw new FormatException(
+          "the %s %s of the NCCSV variable %s is not a number; correct it"
+              .formatted(attribute, RejectReporter.quote(text), RejectReporter.quote(name)),
+          0);
+    }
+    return value.compareTo(neutral) == 0 ? null : value.stripTrailingZeros();
+  }
+
+  /**
+   * The value of a cell, without escapes, suffix and packing; an unreadable number as it stands.
+   *
+   * @param missing the result for a missing number
+   */
+  String decode(String cell, String missing) {
+    if (isText()) {
+      String text = decodeText(cell);
+      return missingTexts.contains(text) ? "" : text;
+    }
+    String digits = cell.endsWith("L") ? withoutSuffix(cell) : cell;
+    if (digits.equals("NaN")) {
+      return missing;
+    }
+    boolean isPacked = factor != null || offset != null;
+    BigDecimal value = isPacked || !missingNumbers.isEmpty() ? number(digits) : null;
+    if (value == null) {
+      return digits;
+    }
+    if (isMissing(value)) {
+      return missing;
+    }
+    BigDecimal scaled = factor == null ? value : value.multiply(factor);
+    return isPacked ? (offset == null ? scaled : scaled.add(offset)).toPlainString() : digits;
+  }
+
+  /** Compares in the variable's precision: a float may be written with more or fewer digits. */
+  private boolean isMissing(BigDecimal value) {
+    for (BigDecimal code : missingNumbers) {
+      boolean same =
+          switch (type) {
+            case "float" -> code.floatValue() == value.floatValue();
+            case "double" -> code.doubleValue() == value.doubleValue();
+            default -> code.compareTo(value) == 0;
+          };
+      if (same) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private String decodeText(String value) {
+    String text = Escapes.decode(value);
+    if (!type.equals("char")) {
+      return text;
+    }
+    String bare = CHAR.matcher(text).matches() ? text.substring(1, text.length() - 1) : text;
+    return bare.equals("\uFFFF") ? "" : bare;
+  }
+
+  private static String withoutSuffix(String value) {
+    Matcher typed = TYPED_NUMBER.matcher(value);
+    return typed.matches() ? typed.group(1) : value;
+  }
+
+  /** Null for a text that is no number. */
+  @Nullable BigDecimal number(String text) {
+    if (text.isEmpty() || text.length() > NUMBER_CHARS_MAX || text.equals("NaN")) {
+      return null;
+    }
+    try {
+      var value = new BigDecimal(allowsComma ? text.replace(',', '.') : text);
+      return Math.abs((long) value.scale()) > SCALE_MAX ? null : value;
+    } catch (NumberFormatException e) {
+      return null;
+    }
+  }
+}

@@ -1,0 +1,142 @@
+package org.mesohub.format.records;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.FormatReader;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.json.JsonCursor;
+import org.mesohub.format.json.JsonParts;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.text.LineDecoder;
+
+/** Reads ERDDAP's {@code .json}: a table with column names, types, units and rows. */
+final class ErddapJsonReader implements FormatReader, JsonParts.Parts {
+  static final String TABLE = "table";
+
+  private static final int ROW_DEPTH = 3;
+
+  private final ReaderOptions options;
+  private final RowSink sink;
+  private final JsonParts parts = JsonParts.sequence(this);
+  private final LineDecoder decoder = new LineDecoder(null);
+  private final Map<String, List<String>> header = new HashMap<>();
+  private @Nullable TableFeed feed;
+  private boolean isStationList;
+
+  ErddapJsonReader(ReaderOptions options, RowSink sink) {
+    this.options = options;
+    this.sink = sink;
+  }
+
+  @Override
+  public String format() {
+    return isStationList ? DelimitedReader.STATION_LIST : "erddap-json";
+  }
+
+  @Override
+  public void feed(byte[] buf, int off, int len) {
+    parts.feed(buf, off, len);
+  }
+
+  @Override
+  public void finish() {
+    if (!parts.ended()) {
+      throw JsonReaders.truncated();
+    }
+    endTable();
+    JsonReaders.noteEncoding(decoder, sink);
+  }
+
+  private void endTable() {
+    TableFeed last = feed;
+    if (last == null) {
+      throw new FormatException(
+          "the JSON table has no rows under columnNames, as ERDDAP's has; check that it is the right file",
+          0);
+    }
+    last.finish();
+    isStationList = last.isStationList();
+    feed = null;
+    header.clear();
+  }
+
+  @Override
+  public boolean splits(int depth, String name, char bracket) {
+    if (depth == 1 && !header.isEmpty()) {
+      endTable();
+    }
+    if (depth == ROW_DEPTH && bracket == '[' && name.equals("rows")) {
+      feed = feed == null ? open() : feed;
+      return true;
+    }
+    return bracket == '{' && (depth == 1 || (depth == 2 && name.equals(TABLE)));
+  }
+
+  private TableFeed open() {
+    List<String> names = header.get("columnNames");
+    if (names == null) {
+      throw late("columnNames");
+    }
+    List<String> units = described("columnUnits", names.size());
+    List<String> types = described("columnTypes", names.size());
+    List<TableFeed.Source> columns =
+        IntStream.range(0, names.size())
+            .mapToObj(
+                i ->
+                    new TableFeed.Source(names.get(i), units.get(i), types.get(i).equals("String")))
+            .toList();
+    return new TableFeed("JSON", columns, parts.line(), options, sink);
+  }
+
+  private List<String> described(String name, int count) {
+    List<String> list = header.getOrDefault(name, Collections.nCopies(count, ""));
+    if (list.size() != count) {
+      throw new FormatException(
+          "the JSON table has %d columnNames but %d %s; correct the file"
+              .formatted(count, list.size(), name),
+          0);
+    }
+    return list;
+  }
+
+  private static FormatException late(String name) {
+    return new FormatException(
+        "the JSON table does not have its " + name + " before its rows; move them there", 0);
+  }
+
+  @Override
+  public void growing(int bytes) {
+    sink.reserve(3L * bytes);
+  }
+
+  @Override
+  public void part(String name, JsonCursor json) {
+    if (parts.depth() == 0) {
+      throw JsonReaders.severalDocuments();
+    }
+    if (parts.depth() == ROW_DEPTH && feed != null) {
+      if (json.peek() == '[') {
+        feed.row(cells(json), parts.line());
+      } else {
+        new RejectReporter(sink)
+            .add(parts.line(), "the row is not a JSON array", json.bytes, 0, json.length());
+      }
+    } else if (parts.depth() == 2 && name.matches("column(Names|Units|Types)")) {
+      if (feed != null) {
+        throw late(name);
+      }
+      header.put(name, cells(json));
+    }
+  }
+
+  private List<String> cells(JsonCursor json) {
+    return JsonRecord.elements(json, decoder).stream().map(JsonRecord.Value::cell).toList();
+  }
+}

@@ -1,0 +1,104 @@
+package org.mesohub.format.records;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.FormatReader;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.records.JsonRowsReader.Shape;
+import org.mesohub.format.synoptic.SynopticReader;
+import org.mesohub.format.text.LineDecoder;
+
+/** Chooses the reader of a JSON input by the members of its first value. */
+public final class JsonReaders {
+  /** An array of objects, of arrays or of nothing; or, in group 1, an array that is a row. */
+  private static final Pattern ARRAY =
+      Pattern.compile("\\s*\\[\\s*(?:[{\\[\\]]|$|(\"|null\\s*,|-?[0-9][-+0-9.eE]*+\\s*,))");
+
+  private static final Pattern OBJECT = Pattern.compile("\\s*\\{");
+  private static final Set<String> SYNOPTIC = Set.of("STATION", "SUMMARY", "QC_SUMMARY");
+
+  private JsonReaders() {}
+
+  /**
+   * The reader for an input that begins with these bytes; null if it is not JSON.
+   *
+   * @throws FormatException for JSON without rows
+   */
+  public static @Nullable FormatReader reader(
+      byte[] b, int from, int to, ReaderOptions options, RowSink sink) {
+    String head = new String(b, from, to - from, StandardCharsets.ISO_8859_1);
+    Matcher array = ARRAY.matcher(head);
+    if (array.lookingAt()) {
+      Shape shape = array.group(1) == null ? Shape.ARRAY : Shape.SEQUENCE;
+      return new JsonRowsReader(shape, "", options, sink);
+    }
+    return OBJECT.matcher(head).lookingAt()
+        ? ofObject(Outline.of(b, from, to), options, sink)
+        : null;
+  }
+
+  private static FormatReader ofObject(Outline first, ReaderOptions options, RowSink sink) {
+    if (first.containers.keySet().stream().anyMatch(SYNOPTIC::contains)) {
+      return new SynopticReader(options, sink);
+    }
+    if (first.has(ErddapJsonReader.TABLE, '{')) {
+      return new ErddapJsonReader(options, sink);
+    }
+    if (first.has(GeoJsonReader.FEATURES, '[')) {
+      return new GeoJsonReader(options, sink);
+    }
+    if (first.has("coordinates", '[') && first.scalars.equals(Set.of("type"))) {
+      throw new FormatException(
+          "the GeoJSON has only positions; request it with station, time and variables", 0);
+    }
+    if (first.rowMembers.size() == 1 && !(first.hasTime() && first.hasSuccessor)) {
+      return new JsonRowsReader(Shape.MEMBER, first.rowMembers.iterator().next(), options, sink);
+    }
+    boolean isResponse = first.scalars.isEmpty() && first.containers.equals(Map.of("header", '{'));
+    boolean isMapped = !options.hints().mapping().isEmpty();
+    if (first.hasTime() || first.hasSuccessor || isResponse || (isMapped && first.isComplete)) {
+      return new JsonRowsReader(Shape.SEQUENCE, "", options, sink);
+    }
+    boolean mayBeSynoptic =
+        Stream.concat(first.scalars.stream(), first.containers.keySet().stream())
+            .allMatch(name -> name.equals(name.toUpperCase(Locale.ROOT)));
+    if (mayBeSynoptic) {
+      return new SynopticReader(options, sink);
+    }
+    if (first.fault != null) {
+      throw first.fault;
+    }
+    throw first.isWholeInput && !first.isComplete ? truncated() : unknown(first);
+  }
+
+  private static FormatException unknown(Outline first) {
+    return new FormatException(
+        "the input is JSON, but not a Synoptic API response with a STATION array, an ERDDAP table, GeoJSON features or objects with a time: it begins with '%s'; if it has observations, convert them to one flat object per row"
+            .formatted(first.beginning),
+        0);
+  }
+
+  static FormatException truncated() {
+    return new FormatException(
+        "the JSON ends too early: the file is truncated; put the complete file", 0);
+  }
+
+  static FormatException severalDocuments() {
+    return new FormatException(
+        "the JSON has more data after its end: put each response as a separate file", 0);
+  }
+
+  static void noteEncoding(LineDecoder decoder, RowSink sink) {
+    if (decoder.fellBack()) {
+      sink.note("the text is not UTF-8, and was read as Windows-1252");
+    }
+  }
+}

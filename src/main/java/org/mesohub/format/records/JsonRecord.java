@@ -1,0 +1,108 @@
+package org.mesohub.format.records;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.json.JsonCursor;
+import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.text.LineDecoder;
+import org.mesohub.observation.CellLimits;
+
+/** The values of one row of JSON, by name. Members of nested objects are named {@code a.b}. */
+final class JsonRecord {
+  /** Objects that are nested deeper count as text. */
+  private static final int DEPTH_MAX = 4;
+
+  private static final int NAME_CHARS_MAX = 512;
+  private static final int VALUES_MAX = 2 * CellLimits.PUT_COLUMNS_MAX;
+  private static final int VALUE_OVERHEAD_BYTES = 150;
+
+  /**
+   * A scalar, or the source text of an array.
+   *
+   * @param text without quotes and escapes
+   */
+  record Value(String text, boolean isString) {
+    static Value of(JsonCursor json, LineDecoder decoder) {
+      boolean isString = json.peek() == '"';
+      return new Value(json.text(decoder), isString);
+    }
+
+    boolean isNull() {
+      return !isString && text.equals("null");
+    }
+
+    /** As the cell of a CSV file. */
+    String cell() {
+      return isNull() ? "" : text;
+    }
+  }
+
+  final Map<String, Value> values = new LinkedHashMap<>();
+  final long line;
+
+  /** Approximate heap, bytes. */
+  int weight = VALUE_OVERHEAD_BYTES;
+
+  JsonRecord(long line) {
+    this.line = line;
+  }
+
+  /** The elements of the array at a cursor; none if there is no array. */
+  static List<Value> elements(JsonCursor json, LineDecoder decoder) {
+    List<Value> elements = new ArrayList<>();
+    if (json.enter('[')) {
+      while (json.element()) {
+        checkCount(elements.size());
+        elements.add(Value.of(json, decoder));
+      }
+    }
+    return elements;
+  }
+
+  /** Adds the members of the object at a cursor; skips anything else. */
+  void addMembers(JsonCursor json, LineDecoder decoder) {
+    addMembers("", 1, json, decoder);
+  }
+
+  private void addMembers(String prefix, int depth, JsonCursor json, LineDecoder decoder) {
+    if (!json.enter('{')) {
+      return;
+    }
+    while (json.element()) {
+      String name = depth == 1 ? json.text(decoder) : prefix + json.text(decoder);
+      if (name.length() > NAME_CHARS_MAX) {
+        throw new FormatException(
+            "the JSON key %s in line %d is longer than %d characters; shorten it"
+                .formatted(RejectReporter.quote(name), line, NAME_CHARS_MAX),
+            0);
+      }
+      if (json.peek() == '{' && depth < DEPTH_MAX) {
+        addMembers(name + ".", depth + 1, json, decoder);
+      } else {
+        put(name, Value.of(json, decoder));
+      }
+    }
+  }
+
+  void put(String name, Value value) {
+    checkCount(values.size());
+    values.put(name, value);
+    weight += VALUE_OVERHEAD_BYTES + name.length() + value.text.length();
+  }
+
+  private static void checkCount(int count) {
+    if (count > VALUES_MAX) {
+      BatchFiller.checkColumns(count);
+    }
+  }
+
+  /** The cell of a name; empty if there is none. */
+  String cell(String name) {
+    Value value = values.get(name);
+    return value == null ? "" : value.cell();
+  }
+}

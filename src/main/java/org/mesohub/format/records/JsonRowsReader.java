@@ -1,0 +1,190 @@
+package org.mesohub.format.records;
+
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.FormatReader;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.json.JsonCursor;
+import org.mesohub.format.json.JsonParts;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.text.LineDecoder;
+
+/**
+ * Reads JSON whose rows are objects, or arrays under an array of names: in an array, in a sequence
+ * such as NDJSON, or in one member of an enclosing object.
+ */
+final class JsonRowsReader implements FormatReader, JsonParts.Parts {
+  /** Where the rows are. */
+  enum Shape {
+    SEQUENCE,
+    ARRAY,
+    MEMBER
+  }
+
+  private final Shape shape;
+  private final String member;
+  private final RowSink sink;
+  private final JsonParts parts = JsonParts.sequence(this);
+  private final LineDecoder decoder = new LineDecoder(null);
+  private final RecordTable table;
+
+  /** Null from the first row on that is not as Mesohub writes it, so that rows keep their order. */
+  private @Nullable LabelledRows labelled;
+
+  private @Nullable List<String> heading;
+  private boolean sawRow;
+  private boolean sawEnclosing;
+
+  /** Whether the header of a streamed query response was read, and its end was not. */
+  private boolean inResponse;
+
+  /**
+   * @param member the name of the rows in {@link Shape#MEMBER}
+   */
+  JsonRowsReader(Shape shape, String member, ReaderOptions options, RowSink sink) {
+    this.shape = shape;
+    this.member = member;
+    this.sink = sink;
+    this.table = new RecordTable(options, sink);
+    this.labelled = LabelledRows.allows(options.hints()) ? new LabelledRows(options, sink) : null;
+  }
+
+  @Override
+  public String format() {
+    if (table.isStationList()) {
+      return DelimitedReader.STATION_LIST;
+    }
+    return shape == Shape.SEQUENCE ? "ndjson" : "json";
+  }
+
+  @Override
+  public void feed(byte[] buf, int off, int len) {
+    parts.feed(buf, off, len);
+  }
+
+  @Override
+  public void finish() {
+    if (!parts.ended() || inResponse) {
+      throw JsonReaders.truncated();
+    }
+    if (labelled != null) {
+      labelled.flush();
+    }
+    table.finish();
+    JsonReaders.noteEncoding(decoder, sink);
+  }
+
+  @Override
+  public boolean splits(int depth, String name, char bracket) {
+    if (shape != Shape.MEMBER) {
+      return shape == Shape.ARRAY && depth == 1 && bracket == '[';
+    }
+    if (depth == 1 && sawEnclosing) {
+      throw JsonReaders.severalDocuments();
+    }
+    sawEnclosing = true;
+    return depth == 1 || (depth == 2 && bracket == '[' && name.equals(member));
+  }
+
+  @Override
+  public void growing(int bytes) {
+    sink.reserve(3L * bytes);
+  }
+
+  @Override
+  public void part(String name, JsonCursor json) {
+    if (shape == Shape.MEMBER && parts.depth() == 1) {
+      String skipped =
+          "the rows are in %s; %s is not read"
+              .formatted(RejectReporter.quote(member), RejectReporter.quote(name));
+      if (json.peek() == '[') {
+        sink.warn(skipped);
+      } else {
+        sink.note(skipped);
+      }
+      return;
+    }
+    var row = new JsonRecord(parts.line());
+    if (json.peek() == '{') {
+      row.addMembers(json, decoder);
+      if (!isResponsePart(json.at(0))) {
+        read(row, json);
+      }
+    } else if (json.peek() == '[' && (heading != null || !sawRow)) {
+      array(row, json);
+    } else {
+      reject(json, "the row is not a JSON object");
+    }
+  }
+
+  /** Follows the lines that the HTTP form of a query has before and after its rows. */
+  private boolean isResponsePart(JsonCursor json) {
+    json.enter('{');
+    String name = json.name();
+    if (shape != Shape.SEQUENCE || name == null || json.peek() != '{') {
+      return false;
+    }
+    json.skip();
+    boolean isPart = !json.element() && name.equals(inResponse ? "end" : "header");
+    inResponse ^= isPart;
+    return isPart;
+  }
+
+  private void array(JsonRecord row, JsonCursor json) {
+    List<JsonRecord.Value> values = JsonRecord.elements(json, decoder);
+    List<String> texts = values.stream().map(JsonRecord.Value::text).toList();
+    boolean isHeading = values.stream().allMatch(JsonRecord.Value::isString);
+    List<String> names = heading;
+    if (names == null) {
+      if (!isHeading || texts.stream().anyMatch(CellKinds::isValue)) {
+        throw new FormatException(
+            "the JSON has arrays of values without the names of their columns, as ERDDAP's"
+                + " .jsonlCSV has; request .json, .csvp or .nccsv instead",
+            0);
+      }
+      heading = checked(texts);
+    } else if (isHeading
+        && texts.contains("time")
+        && texts.stream().noneMatch(CellKinds::isValue)) {
+      heading = checked(texts);
+    } else if (values.size() != names.size()) {
+      reject(json, "row has " + values.size() + " fields, expected " + names.size());
+    } else {
+      for (int i = 0; i < names.size(); i++) {
+        row.put(names.get(i), values.get(i));
+      }
+      read(row, json);
+    }
+  }
+
+  private static List<String> checked(List<String> names) {
+    if (Set.copyOf(names).size() < names.size()) {
+      throw new FormatException("the JSON heading names a column twice; name each once", 0);
+    }
+    return names;
+  }
+
+  private void read(JsonRecord row, JsonCursor json) {
+    if (row.values.isEmpty()) {
+      return;
+    }
+    sawRow = true;
+    if (labelled != null) {
+      if (labelled.read(row, json)) {
+        return;
+      }
+      labelled.flush();
+      labelled = null;
+    }
+    table.add(row);
+  }
+
+  private void reject(JsonCursor json, String reason) {
+    new RejectReporter(sink).add(parts.line(), reason, json.bytes, 0, json.length());
+  }
+}

@@ -1,0 +1,50 @@
+package org.mesohub.format.records;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.format.heading.ColumnNames;
+import org.mesohub.format.heading.Heading;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Provenance;
+import org.mesohub.observation.Variable;
+import org.mesohub.observation.VariableDictionary;
+
+/** The names by which Mesohub's own output is recognized. */
+final class OwnNames {
+  static final List<String> KEYS = List.of("network", "station", "time");
+
+  /** Columns that a query adds to its result. */
+  static final Set<String> NOT_STORED =
+      Stream.concat(Provenance.COLUMNS.stream().map(Column::variable), Stream.of("failed_checks"))
+          .collect(Collectors.toUnmodifiableSet());
+
+  private static final List<String> TABLE_START =
+      List.of("network", "station", "time", "latitude", "longitude", "altitude");
+
+  private OwnNames() {}
+
+  /** Whether these are the columns of an HTTP table that was requested without a variable list. */
+  static boolean isWholeTable(List<String> names) {
+    if (Collections.indexOfSubList(names, TABLE_START) != 0) {
+      return false;
+    }
+    Set<String> variables =
+        names.stream()
+            .flatMap(name -> variable(name).stream())
+            .map(Variable::id)
+            .collect(Collectors.toSet());
+    return VariableDictionary.mesowest().stream()
+        .map(Column::variable)
+        .allMatch(variables::contains);
+  }
+
+  /** The dictionary's variable behind a column name of an HTTP table. */
+  static Optional<Variable> variable(String name) {
+    return ColumnNames.dictionary(Heading.of(name.equals("altitude") ? "surface_altitude" : name))
+        .flatMap(column -> VariableDictionary.variable(column.variable()));
+  }
+}

@@ -1,0 +1,166 @@
+package org.mesohub.format.records;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.observation.Variable;
+
+/**
+ * Makes a table of JSON records. Its columns are the keys of the first records; a key that appears
+ * later begins a wider table.
+ */
+final class RecordTable {
+  private static final int SAMPLE_WEIGHT = 4 << 20;
+
+  private static final String NO_UNITS =
+      "ERDDAP's JSON lines state no units: request .json, .csvp or .nccsv instead";
+
+  private final ReaderOptions options;
+  private final RowSink sink;
+
+  /** By name, whether all its values so far were strings or null. */
+  private final Map<String, Boolean> columns = new LinkedHashMap<>();
+
+  private final Set<String> filled = new HashSet<>();
+  private final List<JsonRecord> sample = new ArrayList<>();
+  private long sampleWeight;
+  private Map<String, String> units = Map.of();
+  private List<String> names = List.of();
+  private @Nullable TableFeed feed;
+  private boolean lacksUnits;
+  private boolean isStationList;
+
+  RecordTable(ReaderOptions options, RowSink sink) {
+    this.options = options;
+    this.sink = sink;
+  }
+
+  /** Sets the units that the input declares, by column; before the first record. */
+  void units(Map<String, String> declared) {
+    units = declared;
+  }
+
+  void add(JsonRecord row) {
+    if (feed != null && !columns.keySet().containsAll(row.values.keySet())) {
+      finish();
+    }
+    if (feed != null) {
+      write(feed, row);
+      return;
+    }
+    row.values.forEach(
+        (name, value) -> {
+          columns.merge(name, value.isString() || value.isNull(), Boolean::logicalAnd);
+          if (!value.isNull()) {
+            filled.add(name);
+          }
+        });
+    BatchFiller.checkColumns(columns.size() - OwnNames.KEYS.size());
+    sample.add(row);
+    sampleWeight += row.weight;
+    if (sampleWeight >= SAMPLE_WEIGHT) {
+      open();
+    }
+  }
+
+  private void open() {
+    names = List.copyOf(columns.keySet());
+    boolean isOwnTable = units.isEmpty() && OwnNames.isWholeTable(names);
+    if (isOwnTable && options.hints().mapping().isEmpty()) {
+      units = tableUnits();
+    }
+    lacksUnits =
+        units.isEmpty()
+            && names.containsAll(List.of("station", "time"))
+            && options.hints().mapping().isEmpty();
+    List<TableFeed.Source> sources = new ArrayList<>();
+    columns.forEach(
+        (name, hasStrings) ->
+            sources.add(
+                new TableFeed.Source(
+                    name,
+                    units.getOrDefault(name, ""),
+                    !units.isEmpty() && hasStrings && filled.contains(name))));
+    var opened = new TableFeed("JSON", sources, sample.get(0).line, options, sink);
+    feed = opened;
+    sample.forEach(row -> write(opened, row));
+    sample.clear();
+    sampleWeight = 0;
+  }
+
+  /** Mesohub's HTTP tables show each variable of the dictionary in the dictionary's unit. */
+  private Map<String, String> tableUnits() {
+    Map<String, String> known = new HashMap<>();
+    List<String> unknown = new ArrayList<>();
+    for (String name : names) {
+      Optional<Variable> variable = OwnNames.variable(name);
+      if (variable.isPresent()) {
+        known.put(name, variable.get().unit());
+      } else if (!columns.getOrDefault(name, true) || !filled.contains(name)) {
+        unknown.add(name);
+      }
+    }
+    sink.note("the rows are a table of Mesohub, and were read in the units of such tables");
+    if (!unknown.isEmpty()) {
+      sink.warn(
+          "%s, or %s are stored without a unit"
+              .formatted(NO_UNITS, RejectReporter.quote(String.join(", ", unknown))));
+    }
+    return known;
+  }
+
+  private void write(TableFeed to, JsonRecord row) {
+    try {
+      to.row(names.stream().map(row::cell).toList(), row.line);
+    } catch (FormatException e) {
+      throw explained(e);
+    }
+  }
+
+  /** Delivers the records so far. */
+  void finish() {
+    if (!sample.isEmpty()) {
+      open();
+    }
+    TableFeed last = feed;
+    feed = null;
+    if (last == null) {
+      return;
+    }
+    try {
+      last.finish();
+    } catch (FormatException e) {
+      throw explained(e);
+    }
+    isStationList = last.isStationList();
+  }
+
+  private FormatException explained(FormatException refusal) {
+    String message = String.valueOf(refusal.getMessage());
+    boolean hasTableNames =
+        lacksUnits
+            && names.stream()
+                .anyMatch(
+                    name ->
+                        OwnNames.variable(name).isPresent()
+                            && message.contains("'" + name + "' has no unit"));
+    return hasTableNames
+        ? new FormatException(NO_UNITS + ", if the file is one of them; " + message, 0, refusal)
+        : refusal;
+  }
+
+  boolean isStationList() {
+    return isStationList;
+  }
+}

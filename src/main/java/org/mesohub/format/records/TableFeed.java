@@ -1,0 +1,140 @@
+package org.mesohub.format.records;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.CsvText;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.FormatReader;
+import org.mesohub.format.FormulaGuard;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.heading.ColumnNames;
+import org.mesohub.format.heading.Heading;
+import org.mesohub.format.layout.TableLayouts;
+import org.mesohub.format.mapping.ColumnMapping;
+import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.read.TableCellParser;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.text.LineSplitter;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ValueKind;
+
+/**
+ * Passes rows that another format has parsed to the table reader, as CSV records with their
+ * original line numbers. They are thus understood like a CSV file, with its options and mappings.
+ */
+public final class TableFeed {
+  /** Cells are cut at a length that is still rejected as too long. */
+  private static final int CELL_CHARS_MAX = 2 * TableCellParser.TEXT_BYTES_MAX;
+
+  private static final Pattern LABEL_NAME = Pattern.compile("[^\\[\\s]+");
+
+  /**
+   * A column of the rows.
+   *
+   * @param unit empty if none is stated
+   * @param isText whether the format declares that its cells are text, whatever they look like
+   */
+  public record Source(String name, String unit, boolean isText) {}
+
+  private final FormatReader reader;
+  private final LineSplitter.Lines records;
+  private final boolean hasOwnKeys;
+  private final ByteBuilder out = new ByteBuilder(1024);
+
+  /**
+   * @param format names the input in messages
+   * @param line where the input names its columns
+   */
+  public TableFeed(
+      String format, List<Source> columns, long line, ReaderOptions options, RowSink sink) {
+    BatchFiller.checkColumns(columns.size() - OwnNames.KEYS.size());
+    ColumnMapping mapping = ColumnMapping.parse(options.hints().mapping());
+    ColumnMapping.Settings settings = mapping.settings();
+    if (settings.separator() != null || settings.encoding() != null || !settings.hasHeading()) {
+      throw new FormatException(
+          "the mapping's separator, encoding and header do not apply to %s; remove these lines"
+              .formatted(format),
+          0);
+    }
+    List<String> names = columns.stream().map(Source::name).toList();
+    this.reader = TableLayouts.reader(options, sink, first -> noTable(format, names));
+    this.records = (LineSplitter.Lines) reader;
+    this.hasOwnKeys = names.containsAll(OwnNames.KEYS);
+    // In a long table, the texts name the variables.
+    boolean labelsTexts = hasOwnKeys && !mapping.describesColumns() && !names.contains("value");
+    out.append("sep=,");
+    send(line);
+    row(columns.stream().map(c -> labelsTexts ? heading(c) : c.name).toList(), line);
+    if (columns.stream().anyMatch(column -> !column.unit.isEmpty())) {
+      // The surplus cell marks the row as one of units, even if none of them is known.
+      row(Stream.concat(columns.stream().map(TableFeed::unit), Stream.of("text")).toList(), line);
+    }
+  }
+
+  private static FormatException noTable(String format, List<String> names) {
+    return new FormatException(
+        "the %s has no rows with a time and values: its fields are %s; check that it is the right file"
+            .formatted(format, RejectReporter.quote(String.join(", ", names))),
+        0);
+  }
+
+  /** The label of a text column, under which the table reader takes every cell as it stands. */
+  private static String heading(Source column) {
+    if (!column.isText
+        || !column.unit.isEmpty()
+        || OwnNames.KEYS.contains(column.name)
+        || OwnNames.NOT_STORED.contains(column.name)
+        || !LABEL_NAME.matcher(column.name).matches()) {
+      return column.name;
+    }
+    Column text =
+        ColumnNames.dictionary(Heading.of(column.name))
+            .orElse(new Column(column.name, "", 0, 0, "", ValueKind.TEXT));
+    return text.kind() == ValueKind.TEXT ? ColumnNames.describe(text) : column.name;
+  }
+
+  /** A unit such as 1e-3 is bracketed, or the row would be taken for data. */
+  private static String unit(Source column) {
+    return CellKinds.isValue(column.unit) ? "(" + column.unit + ")" : column.unit;
+  }
+
+  /**
+   * The cell for a missing number. Mesohub's tables write absent cells as missing too, so theirs
+   * must not replace a stored value.
+   */
+  public String missing() {
+    return hasOwnKeys ? "" : "NaN";
+  }
+
+  /** Passes a row; an empty cell is absent. */
+  public void row(List<String> cells, long line) {
+    for (int i = 0; i < cells.size(); i++) {
+      String cell = cells.get(i);
+      String text = cell.length() > CELL_CHARS_MAX ? cell.substring(0, CELL_CHARS_MAX) : cell;
+      if (i > 0) {
+        out.append(',');
+      }
+      out.append(CsvText.field(FormulaGuard.isGuarded(text) ? "'" + text : text));
+    }
+    send(line);
+  }
+
+  private void send(long line) {
+    records.line(out.array(), 0, out.size(), line);
+    out.clear();
+  }
+
+  public void finish() {
+    reader.finish();
+  }
+
+  /** Whether the rows describe stations; known at the latest after {@link #finish}. */
+  public boolean isStationList() {
+    return reader.format().equals(DelimitedReader.STATION_LIST);
+  }
+}
