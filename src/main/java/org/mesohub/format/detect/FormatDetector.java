@@ -2,6 +2,7 @@ package org.mesohub.format.detect;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
@@ -16,6 +17,7 @@ import org.mesohub.format.metar.MetarReader;
 import org.mesohub.format.nccsv.NccsvReader;
 import org.mesohub.format.oklahoma.OklahomaReader;
 import org.mesohub.format.records.JsonReaders;
+import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.text.LineSplitter;
 import org.mesohub.observation.Timestamps;
@@ -27,12 +29,16 @@ final class FormatDetector {
   /** What is accepted, for messages. */
   static final String ACCEPTED =
       "supported formats are CSV and other tables with a heading or a --mapping, station lists,"
-          + " JSON rows, NCCSV,"
-          + " TOA5, METAR, MADIS netCDF, Synoptic JSON and CSV, IEM, Oklahoma MDF and MTS, MesoWest"
-          + " .out and .dat, and the others in docs/FORMATS.md, plain or compressed";
+          + " JSON rows, NCCSV, TOA5, METAR, MADIS netCDF, Synoptic JSON and CSV, IEM, Oklahoma MDF"
+          + " and MTS, MesoWest .out and .dat, and the others in docs/FORMATS.md, plain or compressed";
 
   private static final int LINES_MAX = 100;
   private static final int QUOTED_CHARS_MAX = 60;
+
+  private static final Pattern ERDDAP_NUMBER = Pattern.compile("NaN|-?[0-9]+\\.(?:0|[0-9]*[1-9])");
+  private static final Pattern TIME_CELL =
+      Pattern.compile("(?:^|[,\t])[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+Z[,\t]");
+  private static final Pattern ALIGNED_HEADING = Pattern.compile("NETWORK {2,}STATION {2,}TIME\\b");
 
   private FormatDetector() {}
 
@@ -81,7 +87,9 @@ final class FormatDetector {
     if (MetarReader.begins(first)) {
       return new MetarReader(options, sink);
     }
+    // In an aligned table, a text with a space and an empty cell would shift the values of a row.
     if (first.stripLeading().startsWith("<")
+        || (ALIGNED_HEADING.matcher(first).lookingAt() && first.contains("!text"))
         || (first.length() >= LineSplitter.LINE_BYTES_MAX && first.indexOf(',') < 0)) {
       throw unknown(first);
     }
@@ -101,7 +109,7 @@ final class FormatDetector {
   private static boolean isContractCsv(List<String> lines) {
     List<String> first = fields(lines.get(0));
     if (!CsvLayout.isHeading(first)) {
-      return isContractRow(first);
+      return isContractRow(first) && !isErddapRow(first);
     }
     return lines.size() == 1 || isContractRow(fields(lines.get(1)));
   }
@@ -110,6 +118,18 @@ final class FormatDetector {
     return fields.size() >= CsvLayout.STATION_ROW_FIELDS
         && fields.size() <= CsvLayout.NAMES.size() + 1
         && Timestamps.parse(fields.get(1)) != Timestamps.INVALID;
+  }
+
+  /** Whether a row is spelled as in an HTTP table, whose columns and units can be any. */
+  private static boolean isErddapRow(List<String> fields) {
+    List<String> numbers =
+        fields.stream()
+            .skip(2)
+            .filter(cell -> cell.equals("NaN") || CellKinds.isNumber(cell))
+            .toList();
+    return fields.get(1).endsWith("Z")
+        && !numbers.isEmpty()
+        && numbers.stream().allMatch(ERDDAP_NUMBER.asMatchPredicate());
   }
 
   private static List<String> fields(String line) {
@@ -122,6 +142,17 @@ final class FormatDetector {
     String line = firstLine.strip();
     String cut =
         line.length() > QUOTED_CHARS_MAX ? line.substring(0, QUOTED_CHARS_MAX) + "..." : line;
+    if (!line.startsWith("<") && TIME_CELL.matcher(line).find()) {
+      return new FormatException(
+          "the table has no heading, as ERDDAP's .csv0 and .tsv0 have none; nothing was stored:"
+              + " request .csvp instead, or name the columns in a --mapping with 'header : none'",
+          0);
+    }
+    if (ALIGNED_HEADING.matcher(line).lookingAt()) {
+      return new FormatException(
+          "the input is a table that 'mesohub get' aligned for reading; get it with --format csv or json",
+          0);
+    }
     String hint =
         line.startsWith("<") ? " (HTML or XML: perhaps an error page was downloaded)" : "";
     return new FormatException(

@@ -14,6 +14,7 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.heading.ColumnNames;
+import org.mesohub.format.heading.OwnNames;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;

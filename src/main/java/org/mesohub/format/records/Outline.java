@@ -1,6 +1,5 @@
 package org.mesohub.format.records;
 
-import org.mesohub.format.text.LineSplitter;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +11,7 @@ import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.KeyHeadings;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.json.JsonParts;
+import org.mesohub.format.text.LineSplitter;
 
 /** The members of the first object of a JSON input, as far as its first bytes show them. */
 final class Outline implements JsonParts.Parts {

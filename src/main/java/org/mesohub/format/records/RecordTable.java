@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.heading.OwnNames;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.observation.Variable;
@@ -52,7 +53,7 @@ final class RecordTable {
   }
 
   void add(JsonRecord row) {
-    if (feed != null && !columns.keySet().containsAll(row.values.keySet())) {
+    if (feed != null && !fits(row)) {
       finish();
     }
     if (feed != null) {
@@ -74,6 +75,18 @@ final class RecordTable {
     }
   }
 
+  /** Not if the record has a new key, or shows that a column without values so far has texts. */
+  private boolean fits(JsonRecord row) {
+    for (Map.Entry<String, JsonRecord.Value> member : row.values.entrySet()) {
+      String name = member.getKey();
+      if (!columns.containsKey(name)
+          || (!units.isEmpty() && member.getValue().isString() && !filled.contains(name))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   private void open() {
     names = List.copyOf(columns.keySet());
     boolean isOwnTable = units.isEmpty() && OwnNames.isWholeTable(names);
@@ -84,19 +97,22 @@ final class RecordTable {
         units.isEmpty()
             && names.containsAll(List.of("station", "time"))
             && options.hints().mapping().isEmpty();
-    List<TableFeed.Source> sources = new ArrayList<>();
-    columns.forEach(
-        (name, hasStrings) ->
-            sources.add(
-                new TableFeed.Source(
-                    name,
-                    units.getOrDefault(name, ""),
-                    !units.isEmpty() && hasStrings && filled.contains(name))));
+    List<TableFeed.Source> sources =
+        names.stream()
+            .map(
+                name ->
+                    new TableFeed.Source(
+                        name, units.getOrDefault(name, ""), !units.isEmpty() && isText(name)))
+            .toList();
     var opened = new TableFeed("JSON", sources, sample.get(0).line, options, sink);
     feed = opened;
     sample.forEach(row -> write(opened, row));
     sample.clear();
     sampleWeight = 0;
+  }
+
+  private boolean isText(String name) {
+    return filled.contains(name) && columns.getOrDefault(name, false);
   }
 
   /** Mesohub's HTTP tables show each variable of the dictionary in the dictionary's unit. */
@@ -107,7 +123,7 @@ final class RecordTable {
       Optional<Variable> variable = OwnNames.variable(name);
       if (variable.isPresent()) {
         known.put(name, variable.get().unit());
-      } else if (!columns.getOrDefault(name, true) || !filled.contains(name)) {
+      } else if (!OwnNames.KEYS.contains(name) && !isText(name)) {
         unknown.add(name);
       }
     }

@@ -11,7 +11,8 @@ import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.heading.ColumnNames;
-import org.mesohub.format.heading.Heading;
+import org.mesohub.format.heading.HeadingVocabulary;
+import org.mesohub.format.heading.OwnNames;
 import org.mesohub.format.layout.TableLayouts;
 import org.mesohub.format.mapping.ColumnMapping;
 import org.mesohub.format.read.BatchFiller;
@@ -22,6 +23,7 @@ import org.mesohub.format.table.DelimitedReader;
 import org.mesohub.format.text.LineSplitter;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
 
 /**
  * Passes rows that another format has parsed to the table reader, as CSV records with their
@@ -65,11 +67,9 @@ public final class TableFeed {
     this.reader = TableLayouts.reader(options, sink, first -> noTable(format, names));
     this.records = (LineSplitter.Lines) reader;
     this.hasOwnKeys = names.containsAll(OwnNames.KEYS);
-    // In a long table, the texts name the variables.
-    boolean labelsTexts = hasOwnKeys && !mapping.describesColumns() && !names.contains("value");
     out.append("sep=,");
     send(line);
-    row(columns.stream().map(c -> labelsTexts ? heading(c) : c.name).toList(), line);
+    row(hasOwnKeys && !mapping.describesColumns() ? labels(columns, names) : names, line);
     if (columns.stream().anyMatch(column -> !column.unit.isEmpty())) {
       // The surplus cell marks the row as one of units, even if none of them is known.
       row(Stream.concat(columns.stream().map(TableFeed::unit), Stream.of("text")).toList(), line);
@@ -83,19 +83,33 @@ public final class TableFeed {
         0);
   }
 
-  /** The label of a text column, under which the table reader takes every cell as it stands. */
-  private static String heading(Source column) {
-    if (!column.isText
-        || !column.unit.isEmpty()
-        || OwnNames.KEYS.contains(column.name)
-        || OwnNames.NOT_STORED.contains(column.name)
-        || !LABEL_NAME.matcher(column.name).matches()) {
-      return column.name;
+  /**
+   * The headings of a table with Mesohub's keys. Under a label, the table reader takes every cell
+   * as it stands: so all columns of Mesohub's own table get one, and of another table the texts.
+   */
+  private static List<String> labels(List<Source> columns, List<String> names) {
+    boolean isOwn = OwnNames.isWholeTable(names);
+    // In a long table, the texts name the variables.
+    boolean isLong = !isOwn && names.contains("value");
+    return columns.stream().map(column -> isLong ? column.name : label(column, isOwn)).toList();
+  }
+
+  private static String label(Source source, boolean isOwn) {
+    Column column =
+        OwnNames.column(
+            source.name, source.unit, source.isText ? ValueKind.TEXT : ValueKind.DECIMAL);
+    boolean isText = source.isText && column.kind() == ValueKind.TEXT && source.unit.isEmpty();
+    if (!(isOwn || isText)
+        || column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)
+        || OwnNames.KEYS.contains(source.name)
+        || OwnNames.NOT_STORED.contains(source.name)
+        || !LABEL_NAME.matcher(source.name).matches()) {
+      return source.name;
     }
-    Column text =
-        ColumnNames.dictionary(Heading.of(column.name))
-            .orElse(new Column(column.name, "", 0, 0, "", ValueKind.TEXT));
-    return text.kind() == ValueKind.TEXT ? ColumnNames.describe(text) : column.name;
+    String label = ColumnNames.describe(column);
+    return source.name.startsWith(VariableDictionary.CLOUD_BASE_ALIAS)
+        ? label.replace(VariableDictionary.CLOUD_BASE, VariableDictionary.CLOUD_BASE_ALIAS)
+        : label;
   }
 
   /** A unit such as 1e-3 is bracketed, or the row would be taken for data. */

@@ -117,8 +117,8 @@ public class JsonReadersTest {
       for (int row = 0; row < 600; row++) {
         filler.startRow();
         filler.decimal(0, random.nextLong() % 1_000_000_000_000_000_000L, random.nextInt(18));
-        filler.missing(1 + random.nextInt(3));
-        if (random.nextBoolean()) {
+        filler.missing(row == 0 ? 1 : 1 + random.nextInt(3));
+        if (row == 0 || random.nextBoolean()) {
           filler.float32(
               2, (float) (random.nextGaussian() * Math.pow(10, random.nextInt(70) - 40)));
           filler.text(3, texts.get(random.nextInt(texts.size())).repeat(1 + random.nextInt(2)));
@@ -133,7 +133,7 @@ public class JsonReadersTest {
       written.batches.forEach(batch -> writer.rows(batch, 0, batch.rows(), out));
       writer.tail(out);
 
-      assertThat(rows(out.toString())).as("seed %d", seed).zipSatisfy(written.rows(), (a, b) -> assertThat(a).isEqualTo(b));
+      assertThat(rows(out.toString())).as("seed %d", seed).isEqualTo(written.rows());
     }
   }
 

@@ -1,0 +1,177 @@
+package org.mesohub.node.data;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.cli.Cli;
+import org.mesohub.cli.Console;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.PutResponse;
+
+/** What a node writes gives the same output in an empty node, and changes nothing in its own. */
+class RoundTripIT {
+  private static final String RICH =
+      """
+      {"network":"rt","station":"A","time":"2024-05-01T12:00:00Z","SLAT":40.770,"SLON":-111.85,\
+      "SELV":1465.00,"TMPF":35.61,"SKNT":7.0,"PMSL":1013.25,"DRCT":270,"WTHR":3,"RELH":55,\
+      "air_temperature_qc[]!text":"X","air_temperature[K]@9":293.15,\
+      "air_temperature[Cel]#1/3600s":-0.0,"soil_temperature[Cel]@-0.05#1":12.250,"P24I":0.0001,\
+      "cloud_base_altitude[[ft_i]]":2500,"present_weather_text[]!text":"-RA BR",\
+      "battery[V]":12.70,"note[]!text":"a, \\"b\\"\\nc\\td\\\\n"}
+      {"network":"rt","station":"A","time":"2024-05-01T12:00:00.250001Z","SLAT":40.77,\
+      "SLON":-111.85,"air_temperature[Cel]":18.5,"note[]!text":"=1+1","gain[dB]!float32":1.5E-7}
+      {"network":"rt","station":"Zürich","time":"2024-05-02T00:00:00Z","SLAT":47.4,"SLON":8.5,\
+      "wind_speed[km/h]":10,"RELH":null,"battery[V]":null,"note[]!text":"'=é😀"}
+      {"network":"8","station":"=B","time":"2024-05-02T00:00:00Z","SLAT":1,"SLON":2,\
+      "present_weather_text[]!text":null,"note[]!text":" a\\r\\nb "}
+      {"network":"8","station":"C","time":"2024-05-02T00:00:00Z","SLAT":3,"SLON":4,"note[]!text":"NA"}
+      """;
+
+  /** What a reader would alter in other people's tables. */
+  private static final String UNUSUAL =
+      """
+      {"network":"8","station":"D","time":"2024-05-02T00:00:00Z","air_temperature[Cel]":999.9,\
+      "air_temperature[Cel]@2":7,"rain[mm]":1.5,"höhe[m]":2,"code[]!text":"12"}
+      """;
+
+  private static final String NULL_WORD =
+      """
+      {"network":"8","station":"E","time":"2024-05-02T00:00:00Z","note[]!text":"None"}
+      """;
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"get -f json", "get -f ndjson", "get -f json --qc mark"})
+  void json_keeps_everything(String command) throws IOException {
+    roundTrip(RICH + UNUSUAL + NULL_WORD, command);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"get -f csv", "nccsv", "json"})
+  void typed_tables_keep_unusual_columns(String format) throws IOException {
+    roundTrip(RICH + UNUSUAL, format);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"csv", "csvp", "tsv", "tsvp", "geoJson"})
+  void other_tables_keep_rich_rows(String format) throws IOException {
+    roundTrip(RICH, format);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"jsonlKVP", "jsonlCSV1"})
+  void json_lines_keep_the_variables_of_the_dictionary(String format) throws IOException {
+    roundTrip(RICH.replaceAll(",\"(battery|gain)[^,}]*", ""), format);
+  }
+
+  @Test
+  void mesowest_keeps_its_columns() throws IOException {
+    roundTrip(
+        """
+        network,station,time,SLAT,SLON,SELV,TMPF,SKNT,DRCT,GUST,PMSL,ALTI,DWPF,RELH,WTHR,P24I
+        8,WBB,2018-03-16T22:50:00Z,40.77,-111.85,1465.00,-0.50,7.00,270.00,-9999.00,1013.25,29.92,-9.00,55.00,3.00,0.01
+        """,
+        "get -f mesowest");
+  }
+
+  @Test
+  void history_goes_back_without_its_provenance() throws IOException {
+    try (var origin = new NodeFixture(folder.resolve("origin"));
+        var copy = new NodeFixture(folder.resolve("copy"))) {
+      origin.put(RICH.getBytes(UTF_8));
+      origin.put(RICH.replace("35.61", "36.5").replace("12.70", "null").getBytes(UTF_8));
+
+      copy.put(export(origin, "get -f json --history").getBytes(UTF_8));
+
+      assertThat(export(copy, "get -f json")).isEqualTo(export(origin, "get -f json"));
+    }
+  }
+
+  @Test
+  void output_that_lacks_names_or_units_is_refused_with_the_format_to_use() throws IOException {
+    String contractShape =
+        "csv0?station,time,network,latitude,longitude,altitude,air_temperature,wind_speed,"
+            + "wind_from_direction,wind_speed_of_gust,air_pressure_at_mean_sea_level,"
+            + "altimeter_setting,dew_point_temperature,relative_humidity,present_weather,battery";
+    try (var node = new NodeFixture(folder)) {
+      node.put(RICH.getBytes(UTF_8));
+      for (Map.Entry<String, String> refusal :
+          List.of(
+              Map.entry("csv0", "no heading"),
+              Map.entry("tsv0", "no heading"),
+              Map.entry(contractShape, "no heading"),
+              Map.entry(
+                  "csv0?station,time,latitude,longitude,altitude,air_temperature", "no heading"),
+              Map.entry("jsonlCSV", ".csvp"),
+              Map.entry("jsonlKVP?network,station,time,air_temperature", ".csvp"),
+              Map.entry("nccsvMetadata", "request .nccsv"),
+              Map.entry("htmlTable", "HTML"),
+              Map.entry("get -f table", "--format csv"))) {
+        byte[] output = export(node, refusal.getKey()).getBytes(UTF_8);
+
+        assertThatThrownBy(() -> node.put(output), refusal.getKey())
+            .hasMessageContaining(refusal.getValue());
+      }
+    }
+  }
+
+  private void roundTrip(String rows, String format) throws IOException {
+    try (var origin = new NodeFixture(folder.resolve("origin"));
+        var copy = new NodeFixture(folder.resolve("copy"))) {
+      long count = origin.put(rows.getBytes(UTF_8)).getStored();
+      String stored = export(origin, "get -f json");
+      String output = export(origin, format);
+
+      PutResponse copied = copy.put(output.getBytes(UTF_8));
+      PutResponse again = origin.put(output.getBytes(UTF_8));
+
+      assertThat(count).isEqualTo(rows.lines().filter(row -> !row.startsWith("network")).count());
+      assertThat(copied.getFirstRejectsList()).isEmpty();
+      assertThat(copied.getWarningsList()).isEmpty();
+      assertThat(export(copy, format)).isEqualTo(output);
+      assertThat(again.getCorrected()).isZero();
+      assertThat(again.getUnchanged()).isEqualTo(count);
+      assertThat(export(origin, "get -f json")).isEqualTo(stored);
+    }
+  }
+
+  /** The output of a command, or the HTTP table of a file type. */
+  private static String export(NodeFixture node, String format) throws IOException {
+    String address = "127.0.0.1:" + node.port();
+    if (!format.startsWith("get ")) {
+      // HttpClient of Java 17 cannot read trailers.
+      var url = URI.create("http://" + address + "/erddap/tabledap/observations." + format);
+      try (InputStream in = url.toURL().openStream()) {
+        return new String(in.readAllBytes(), UTF_8);
+      }
+    }
+    var out = new ByteArrayOutputStream();
+    var err = new ByteArrayOutputStream();
+    var console =
+        new Console(
+            new ByteArrayInputStream(new byte[0]),
+            out,
+            new PrintStream(err, true, UTF_8),
+            false,
+            false,
+            false,
+            Map.of("MESOHUB_NODE", address));
+    assertThat(Cli.run(format.split(" "), console)).as("%s: %s", format, err).isZero();
+    return out.toString(UTF_8);
+  }
+}
