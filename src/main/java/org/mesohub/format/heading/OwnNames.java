@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Provenance;
-import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 
@@ -44,30 +43,6 @@ public final class OwnNames {
   /** The dictionary's variable behind a column name of an HTTP table. */
   public static Optional<Variable> variable(String name) {
     return dictionary(name, "").flatMap(column -> VariableDictionary.variable(column.variable()));
-  }
-
-  /**
-   * The stored column behind a column of an HTTP table. A name outside the dictionary is kept as it
-   * is, even if it is an everyday word for a variable.
-   *
-   * @param otherKind the kind of a variable outside the dictionary
-   */
-  public static Column column(String name, String unit, ValueKind otherKind) {
-    Column known = dictionary(name, unit).orElse(null);
-    if (known == null) {
-      return new Column(name, "", 0, 0, UnitNames.code(unit).orElse(unit), otherKind);
-    }
-    // A table names the usual height only if the stored column does.
-    String usual = VariableDictionary.usualLevel(known.variable());
-    return usual.isEmpty() || !name.matches(".*_" + usual.replace('.', 'p') + "m(_[0-9]+)?")
-        ? known
-        : new Column(
-            known.variable(),
-            usual,
-            known.sensor(),
-            known.intervalSeconds(),
-            known.unit(),
-            known.kind());
   }
 
   private static Optional<Column> dictionary(String name, String unit) {

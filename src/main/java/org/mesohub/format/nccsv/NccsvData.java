@@ -120,7 +120,7 @@ final class NccsvData {
     List<String> values = new ArrayList<>(variables.size());
     for (int i = 0; i < variables.size(); i++) {
       String cell = i < scalars.size() ? scalars.get(i) : cells.get(i - scalars.size());
-      values.add(variables.get(i).decode(cell, feed.missing()));
+      values.add(variables.get(i).decode(cell));
     }
     if (time != null) {
       String rewritten = time.rewrite(values.get(timeIndex));

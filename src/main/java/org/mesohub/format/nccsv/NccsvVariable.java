@@ -118,25 +118,20 @@ final class NccsvVariable {
 
   /**
    * The value of a cell, without escapes, suffix and packing; an unreadable number as it stands.
-   *
-   * @param missing the result for a missing number
    */
-  String decode(String cell, String missing) {
+  String decode(String cell) {
     if (isText()) {
       String text = decodeText(cell);
       return missingTexts.contains(text) ? "" : text;
     }
     String digits = cell.endsWith("L") ? withoutSuffix(cell) : cell;
-    if (digits.equals("NaN")) {
-      return missing;
-    }
     boolean isPacked = factor != null || offset != null;
     BigDecimal value = isPacked || !missingNumbers.isEmpty() ? number(digits) : null;
     if (value == null) {
       return digits;
     }
     if (isMissing(value)) {
-      return missing;
+      return "NaN";
     }
     BigDecimal scaled = factor == null ? value : value.multiply(factor);
     return isPacked ? (offset == null ? scaled : scaled.add(offset)).toPlainString() : digits;

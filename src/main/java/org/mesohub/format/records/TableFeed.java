@@ -1,7 +1,6 @@
 package org.mesohub.format.records;
 
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.CsvText;
@@ -10,8 +9,6 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.heading.ColumnNames;
-import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.heading.OwnNames;
 import org.mesohub.format.layout.TableLayouts;
 import org.mesohub.format.mapping.ColumnMapping;
@@ -21,9 +18,6 @@ import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.DelimitedReader;
 import org.mesohub.format.text.LineSplitter;
-import org.mesohub.observation.Column;
-import org.mesohub.observation.ValueKind;
-import org.mesohub.observation.VariableDictionary;
 
 /**
  * Passes rows that another format has parsed to the table reader, as CSV records with their
@@ -32,8 +26,6 @@ import org.mesohub.observation.VariableDictionary;
 public final class TableFeed {
   /** Cells are cut at a length that is still rejected as too long. */
   private static final int CELL_CHARS_MAX = 2 * TableCellParser.TEXT_BYTES_MAX;
-
-  private static final Pattern LABEL_NAME = Pattern.compile("[^\\[\\s]+");
 
   /**
    * A column of the rows.
@@ -45,7 +37,6 @@ public final class TableFeed {
 
   private final FormatReader reader;
   private final LineSplitter.Lines records;
-  private final boolean hasOwnKeys;
   private final ByteBuilder out = new ByteBuilder(1024);
 
   /**
@@ -66,10 +57,9 @@ public final class TableFeed {
     List<String> names = columns.stream().map(Source::name).toList();
     this.reader = TableLayouts.reader(options, sink, first -> noTable(format, names));
     this.records = (LineSplitter.Lines) reader;
-    this.hasOwnKeys = names.containsAll(OwnNames.KEYS);
     out.append("sep=,");
     send(line);
-    row(hasOwnKeys && !mapping.describesColumns() ? labels(columns, names) : names, line);
+    row(names, line);
     if (columns.stream().anyMatch(column -> !column.unit.isEmpty())) {
       // The surplus cell marks the row as one of units, even if none of them is known.
       row(Stream.concat(columns.stream().map(TableFeed::unit), Stream.of("text")).toList(), line);
@@ -83,46 +73,9 @@ public final class TableFeed {
         0);
   }
 
-  /**
-   * The headings of a table with Mesohub's keys. Under a label, the table reader takes every cell
-   * as it stands: so all columns of Mesohub's own table get one, and of another table the texts.
-   */
-  private static List<String> labels(List<Source> columns, List<String> names) {
-    boolean isOwn = OwnNames.isWholeTable(names);
-    // In a long table, the texts name the variables.
-    boolean isLong = !isOwn && names.contains("value");
-    return columns.stream().map(column -> isLong ? column.name : label(column, isOwn)).toList();
-  }
-
-  private static String label(Source source, boolean isOwn) {
-    Column column =
-        OwnNames.column(
-            source.name, source.unit, source.isText ? ValueKind.TEXT : ValueKind.DECIMAL);
-    boolean isText = source.isText && column.kind() == ValueKind.TEXT && source.unit.isEmpty();
-    if (!(isOwn || isText)
-        || column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)
-        || OwnNames.KEYS.contains(source.name)
-        || OwnNames.NOT_STORED.contains(source.name)
-        || !LABEL_NAME.matcher(source.name).matches()) {
-      return source.name;
-    }
-    String label = ColumnNames.describe(column);
-    return source.name.startsWith(VariableDictionary.CLOUD_BASE_ALIAS)
-        ? label.replace(VariableDictionary.CLOUD_BASE, VariableDictionary.CLOUD_BASE_ALIAS)
-        : label;
-  }
-
   /** A unit such as 1e-3 is bracketed, or the row would be taken for data. */
   private static String unit(Source column) {
     return CellKinds.isValue(column.unit) ? "(" + column.unit + ")" : column.unit;
-  }
-
-  /**
-   * The cell for a missing number. Mesohub's tables write absent cells as missing too, so theirs
-   * must not replace a stored value.
-   */
-  public String missing() {
-    return hasOwnKeys ? "" : "NaN";
   }
 
   /** Passes a row; an empty cell is absent. */

@@ -29,7 +29,8 @@ class RoundTripIT {
       {"network":"rt","station":"A","time":"2024-05-01T12:00:00Z","SLAT":40.770,"SLON":-111.85,\
       "SELV":1465.00,"TMPF":35.61,"SKNT":7.0,"PMSL":1013.25,"DRCT":270,"WTHR":3,"RELH":55,\
       "air_temperature_qc[]!text":"X","air_temperature[K]@9":293.15,\
-      "air_temperature[Cel]#1/3600s":-0.0,"soil_temperature[Cel]@-0.05#1":12.250,"P24I":0.0001,\
+      "air_temperature[Cel]#1/3600s":-0.0,"soil_temperature[Cel]@-0.05#1":12.250,\
+      "lwe_thickness_of_precipitation_amount[[in_i]]/3600s":0.0001,"low[V]/3600s":12.1,\
       "cloud_base_altitude[[ft_i]]":2500,"present_weather_text[]!text":"-RA BR",\
       "battery[V]":12.70,"note[]!text":"a, \\"b\\"\\nc\\td\\\\n"}
       {"network":"rt","station":"A","time":"2024-05-01T12:00:00.250001Z","SLAT":40.77,\
@@ -61,22 +62,21 @@ class RoundTripIT {
     roundTrip(RICH + UNUSUAL + NULL_WORD, command);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"get -f csv", "nccsv", "json"})
-  void typed_tables_keep_unusual_columns(String format) throws IOException {
-    roundTrip(RICH + UNUSUAL, format);
+  @Test
+  void csv_keeps_unusual_columns() throws IOException {
+    roundTrip(RICH + UNUSUAL, "get -f csv");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"csv", "csvp", "tsv", "tsvp", "geoJson"})
-  void other_tables_keep_rich_rows(String format) throws IOException {
+  @ValueSource(strings = {"csv", "csvp", "tsv", "tsvp", "nccsv", "json", "geoJson"})
+  void http_tables_keep_rich_rows(String format) throws IOException {
     roundTrip(RICH, format);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"jsonlKVP", "jsonlCSV1"})
   void json_lines_keep_the_variables_of_the_dictionary(String format) throws IOException {
-    roundTrip(RICH.replaceAll(",\"(battery|gain)[^,}]*", ""), format);
+    roundTrip(RICH.replaceAll(",\"(battery|gain|low)[^,}]*", ""), format);
   }
 
   @Test
