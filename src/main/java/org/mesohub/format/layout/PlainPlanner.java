@@ -16,6 +16,7 @@ import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.heading.KeyHeadings;
+import org.mesohub.format.heading.OwnNames;
 import org.mesohub.format.heading.UnitNames;
 import org.mesohub.format.layout.ColumnGuess.Basis;
 import org.mesohub.format.read.BatchFiller;
@@ -62,6 +63,11 @@ final class PlainPlanner {
   /** Whether it also has Mesohub's labels. */
   private final boolean isOwn;
 
+  /** Whether it is an HTTP table of Mesohub with all its columns. */
+  private final boolean isOwnTable;
+
+  private final boolean hasNaN;
+
   private int stationIndex = -1;
 
   PlainPlanner(Table table) {
@@ -76,6 +82,8 @@ final class PlainPlanner {
                 && table.indexOfKey(List.of("station")) >= 0
                 && table.indexOfKey(List.of("time")) >= 0)
             || table.hasAll("STN", "MNET");
+    this.isOwnTable = OwnNames.isWholeTable(table.headings().stream().map(Heading::name).toList());
+    this.hasNaN = isOwnTable && table.rows().stream().anyMatch(row -> row.cells().contains("NaN"));
     this.isOwn =
         hasOwnKeys
             && (hasCodes
@@ -301,7 +309,7 @@ final class PlainPlanner {
     String name = table.name(index);
     return name.isEmpty()
         || name.startsWith("Unnamed: ")
-        || (hasOwnKeys && ColumnGuess.RESERVED.contains(name))
+        || (hasOwnKeys && OwnNames.NOT_STORED.contains(name.replace("[]!text", "")))
         || (name.startsWith(VariableDictionary.CLOUD_BASE_ALIAS)
             && table
                 .names()
@@ -310,7 +318,38 @@ final class PlainPlanner {
                         VariableDictionary.CLOUD_BASE_ALIAS, VariableDictionary.CLOUD_BASE)));
   }
 
+  /** The column of a name in Mesohub's HTTP table, or of declared text; null for another. */
+  private @Nullable Column statedColumn(int index, Heading heading) {
+    boolean isDeclaredText = hasOwnKeys && heading.unit().equals(OwnNames.TEXT);
+    if (isOwn || !(isOwnTable || isDeclaredText) || heading.name().contains(" ")) {
+      return null;
+    }
+    List<String> cells = table.values(index);
+    CellKinds.Content content = CellKinds.content(cells);
+    // As CSV, such a table writes every number with a point, or as NaN.
+    boolean isText =
+        heading.unit().isEmpty()
+            && (content == CellKinds.Content.TEXT
+                || (hasNaN
+                    && cells.stream().noneMatch(cell -> cell.matches("NaN|-?[0-9]+[.,][0-9]+"))));
+    if (!isText
+        && content == CellKinds.Content.UNKNOWN
+        && heading.unit().isEmpty()
+        && OwnNames.variable(heading.name()).isEmpty()) {
+      return null;
+    }
+    Column column =
+        isText || isDeclaredText
+            ? OwnNames.column(heading.name(), "", ValueKind.TEXT)
+            : OwnNames.column(heading.name(), heading.unit(), ValueKind.DECIMAL);
+    return column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT) ? null : column;
+  }
+
   private ColumnGuess guess(int index, Heading heading) {
+    Column stated = statedColumn(index, heading);
+    if (stated != null) {
+      return new ColumnGuess(stated, Basis.EXACT);
+    }
     ColumnGuess guess = ColumnGuess.of(heading, isOwn, hasCodes);
     if (guess.basis() == Basis.NONE && hasOwnKeys && !isOwn) {
       return guess.with(ColumnNames.withIntervalOfName(guess.column()));
@@ -394,7 +433,7 @@ final class PlainPlanner {
             return knownField(index, ColumnGuess.ofKind(column, kind), false);
           });
     }
-    boolean verbatim = isOwn && guess.basis() == Basis.EXACT;
+    boolean verbatim = (isOwn || isOwnTable) && guess.basis() == Basis.EXACT;
     if (!verbatim) {
       report.column(index, column);
     }
@@ -407,9 +446,10 @@ final class PlainPlanner {
       return verbatim || (hasOwnKeys && !isOwn) ? texts.verbatim() : texts;
     }
     NumberField numbers = NumberField.of(table, index, column);
-    return verbatim
-        ? numbers.verbatim()
-        : hasOwnKeys && !isOwn ? numbers.missingAsAbsent() : numbers;
+    if (hasOwnKeys && !isOwn) {
+      numbers.missingAsAbsent();
+    }
+    return verbatim ? numbers.verbatim() : numbers;
   }
 
   /** The columns of each station, if all headings have the form "station - variable". */

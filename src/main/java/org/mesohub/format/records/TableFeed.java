@@ -9,6 +9,8 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.heading.Heading;
+import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.heading.OwnNames;
 import org.mesohub.format.layout.TableLayouts;
 import org.mesohub.format.mapping.ColumnMapping;
@@ -60,9 +62,12 @@ public final class TableFeed {
     out.append("sep=,");
     send(line);
     row(names, line);
-    if (columns.stream().anyMatch(column -> !column.unit.isEmpty())) {
+    boolean hasOwnKeys = names.containsAll(OwnNames.KEYS) && !mapping.describesColumns();
+    List<String> units =
+        columns.stream().map(c -> hasOwnKeys && isCustomText(c) ? OwnNames.TEXT : unit(c)).toList();
+    if (units.stream().anyMatch(unit -> !unit.isEmpty())) {
       // The surplus cell marks the row as one of units, even if none of them is known.
-      row(Stream.concat(columns.stream().map(TableFeed::unit), Stream.of("text")).toList(), line);
+      row(Stream.concat(units.stream(), Stream.of(OwnNames.TEXT)).toList(), line);
     }
   }
 
@@ -71,6 +76,14 @@ public final class TableFeed {
         "the %s has no rows with a time and values: its fields are %s; check that it is the right file"
             .formatted(format, RejectReporter.quote(String.join(", ", names))),
         0);
+  }
+
+  private static boolean isCustomText(Source column) {
+    return column.isText
+        && column.unit.isEmpty()
+        && !OwnNames.KEYS.contains(column.name)
+        && OwnNames.variable(column.name).isEmpty()
+        && HeadingVocabulary.column(Heading.of(column.name)).isEmpty();
   }
 
   /** A unit such as 1e-3 is bracketed, or the row would be taken for data. */

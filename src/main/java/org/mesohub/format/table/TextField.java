@@ -35,7 +35,7 @@ public final class TextField implements Field {
     return NULLS.contains(text);
   }
 
-  /** For Mesohub's own CSV: no word means missing, and null is absent. */
+  /** For Mesohub's own CSV: every word is a text. */
   public TextField verbatim() {
     verbatim = true;
     return this;
@@ -51,9 +51,7 @@ public final class TextField implements Field {
   /** Writes a text that is not empty. */
   public void write(String text, CellWriter out) {
     if (verbatim) {
-      if (!isNull(text)) {
-        out.text(slot, heading, text);
-      }
+      out.text(slot, heading, text);
     } else if (isNull(text) || MISSING.contains(text) || codes.hasWord(text)) {
       out.missing(slot);
     } else {

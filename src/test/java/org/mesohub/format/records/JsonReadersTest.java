@@ -45,7 +45,7 @@ public class JsonReadersTest {
           "columnTypes": ["String", "String", "String", "double", "String", "double"],
           "columnUnits": [null, null, "UTC", "degree_C", null, "1e-3"],
           "rows": [
-            ["rt", "A", "2024-05-01T12:00:00Z", 18.5, "a12", null],
+            ["rt", "A", "2024-05-01T12:00:00Z", 18.5, "12", null],
             ["rt", "A", "2024-05-01T13:00:00Z", null, "NA", 35.1]
           ]
         }
@@ -258,7 +258,7 @@ public class JsonReadersTest {
   void an_erddap_table_has_its_units_and_types() {
     List<String> expected =
         List.of(
-            ROW + " air_temperature[Cel]@9/3600s=18.5 code[]!text=a12",
+            ROW + " air_temperature[Cel]@9/3600s=18.5 code[]!text=12",
             "rt/A 2024-05-01T13:00:00Z code[]!text=NA salt[1e-3]=35.1");
 
     assertThat(rows(ERDDAP)).isEqualTo(expected);
@@ -266,7 +266,7 @@ public class JsonReadersTest {
         .hasSize(4)
         .last()
         .isEqualTo(expected.get(1));
-    assertThat(faults(read(ERDDAP.replace("\"a12\", ", ""))))
+    assertThat(faults(read(ERDDAP.replace("\"12\", ", ""))))
         .containsExactly("row 7: row has 5 fields, expected 6");
     refused(ERDDAP.replace("\"UTC\", ", ""), "6 columnNames but 5 columnUnits");
     refused(

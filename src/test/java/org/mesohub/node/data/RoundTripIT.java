@@ -62,15 +62,25 @@ class RoundTripIT {
     roundTrip(RICH + UNUSUAL + NULL_WORD, command);
   }
 
-  @Test
-  void csv_keeps_unusual_columns() throws IOException {
-    roundTrip(RICH + UNUSUAL, "get -f csv");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "get -f csv",
+        "get -f csv --qc mark",
+        "csv",
+        "csvp",
+        "tsv",
+        "tsvp",
+        "nccsv",
+        "json"
+      })
+  void tables_keep_every_value(String format) throws IOException {
+    roundTrip(RICH + UNUSUAL + NULL_WORD, format);
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"csv", "csvp", "tsv", "tsvp", "nccsv", "json", "geoJson"})
-  void http_tables_keep_rich_rows(String format) throws IOException {
-    roundTrip(RICH, format);
+  @Test
+  void geojson_keeps_rows_with_a_position() throws IOException {
+    roundTrip(RICH, "geoJson");
   }
 
   @ParameterizedTest
