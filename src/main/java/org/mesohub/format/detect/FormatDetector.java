@@ -84,7 +84,7 @@ final class FormatDetector {
     if (isContractCsv(lines)) {
       return new MesoWestOrCsvReader(true, options, sink);
     }
-    if (MetarReader.begins(first)) {
+    if (MetarReader.recognizes(lines)) {
       return new MetarReader(options, sink);
     }
     // In an aligned table, a text with a space and an empty cell would shift the values of a row.

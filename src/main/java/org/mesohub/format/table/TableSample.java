@@ -14,6 +14,7 @@ public final class TableSample {
   private static final int TITLE_ROWS_MAX = 100;
 
   private static final int CELLS_SCORED_MAX = 64;
+  private static final List<String> YEARS = List.of("year", "yyyy", "yy");
 
   /** Thrown by {@link #requireLonger}; the reader then plans again with more rows. */
   static final class TooShort extends RuntimeException {
@@ -133,6 +134,8 @@ public final class TableSample {
             .map(Heading::of)
             .anyMatch(
                 heading ->
-                    KeyHeadings.isOnlyTime(heading) || KeyHeadings.STATION.contains(heading.key()));
+                    KeyHeadings.isOnlyTime(heading)
+                        || KeyHeadings.STATION.contains(heading.key())
+                        || YEARS.contains(heading.key()));
   }
 }

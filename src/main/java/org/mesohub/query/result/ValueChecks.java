@@ -60,11 +60,13 @@ public final class ValueChecks {
   }
 
   /**
-   * Whether a flag says that a value failed: a letter of MADIS, or numbers of Synoptic's checks.
+   * Whether a flag says that a value failed: a letter of MADIS, numbers of Synoptic's checks, or
+   * the verdict on a code of NOAA's archives.
    */
   static boolean isRefused(String flag) {
     return !flag.isEmpty()
         && ((flag.length() == 1 && REFUSED.indexOf(flag.charAt(0)) >= 0)
+            || flag.startsWith("failed:")
             || (flag.charAt(0) >= '0' && flag.charAt(0) <= '9'));
   }
 
