@@ -32,7 +32,7 @@ class QualityTest {
 
   private static List<Row> rows(Random random) {
     var rows = new ArrayList<Row>();
-    String[] flags = {null, "V", "X", "Q", "1, 2", "Z"};
+    String[] flags = {null, "V", "X", "Q", "1, 2", "Z", "failed:6", "passed:1"};
     for (int i = 0; i < 40; i++) {
       rows.add(
           new Row(
@@ -77,7 +77,9 @@ class QualityTest {
       return false;
     }
     double usual = Units.convert((double) value, unit, unit.equals("%") ? "%" : "Cel");
-    return usual < min || usual > max || (flag != null && List.of("X", "Q", "1, 2").contains(flag));
+    return usual < min
+        || usual > max
+        || (flag != null && List.of("X", "Q", "1, 2", "failed:6").contains(flag));
   }
 
   @Test
