@@ -50,14 +50,20 @@ class FieldFilesTest {
         .hasSize(200)
         .startsWith("MolenhofWeer 2023-04-17T16:58:40Z air_temperature[Cel]=14");
     assertThat(file("single_station.csv").refusal())
-        .contains("station : ?", "time = Datum_dummy + Tijd (UTC)", "air_temperature[?] = temperature air")
+        .contains(
+            "station : ?",
+            "time = Datum_dummy + Tijd (UTC)",
+            "air_temperature[?] = temperature air")
         .doesNotContain("zone");
   }
 
   @Test
   void bulletins_with_a_sequence_number_and_one_that_is_no_metar() {
-    assertThat(file("kawn.txt").rows()).anyMatch(row -> row.startsWith("LFBA ") && row.contains("air_temperature[Cel]=17"));
-    assertThat(file("collective.txt").rows()).anyMatch(row -> row.startsWith("KSPS "));
-    assertThat(file("A_SMRO01YRBK171200_C_EDZW_20230117120502_51362175.txt").refusal()).contains("SYNOP");
+    assertThat(file("kawn.txt").rows())
+        .anyMatch(row -> row.startsWith("LFBA ") && row.contains("air_temperature[Cel]=17"));
+    assertThat(file("collective.txt").read().rows())
+        .anyMatch(row -> row.startsWith("default/KSPS "));
+    assertThat(file("A_SMRO01YRBK171200_C_EDZW_20230117120502_51362175.txt").refusal())
+        .contains("SYNOP");
   }
 }
