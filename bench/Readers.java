@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.regex.Pattern;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.FormatReaders;
 import org.mesohub.format.ReaderOptions;
@@ -35,7 +37,8 @@ public final class Readers {
   private record Template(String name, List<String> header, String row) {
     static Template of(String block) {
       List<String> lines = block.lines().toList();
-      return new Template(lines.get(0), lines.subList(1, lines.size() - 1), lines.get(lines.size() - 1));
+      return new Template(
+          lines.get(0), lines.subList(1, lines.size() - 1), lines.get(lines.size() - 1));
     }
 
     byte[] file(int rows) {
@@ -46,7 +49,9 @@ public final class Readers {
       boolean oneStation = !row.contains("%1$");
       for (int i = 0; i < rows; i++) {
         int step = oneStation ? i : i / STATIONS;
-        LocalDateTime time = LocalDateTime.of(2018, 3, 13, 0, 0).plusMinutes(5L * step);
+        LocalDateTime time =
+            LocalDateTime.of(2018, 3, 13, 0, 0)
+                .plusMinutes((name.equals("ISD-Lite") ? 60L : 5L) * step);
         String line =
             String.format(
                 locale,
@@ -61,7 +66,35 @@ public final class Readers {
                 random.nextInt(30));
         out.writeBytes(line.getBytes(StandardCharsets.UTF_8));
       }
+      if (name.equals("NCCSV")) {
+        out.writeBytes("*END_DATA*\n".getBytes(StandardCharsets.UTF_8));
+      }
       return out.toByteArray();
+    }
+  }
+
+  /** The file in the container or binary format that a template's name ends with. */
+  private static byte[] converted(byte[] csv, String name) throws IOException, SQLException {
+    if (name.endsWith("as zip")) {
+      var out = new ByteArrayOutputStream();
+      try (var zip = new ZipOutputStream(out)) {
+        zip.putNextEntry(new ZipEntry("table.csv"));
+        zip.write(csv);
+      }
+      return out.toByteArray();
+    }
+    if (!name.endsWith("as Parquet")) {
+      return csv;
+    }
+    Path path = Files.write(Files.createTempFile("readers", ".csv"), csv);
+    Path parquet = Path.of(path + ".parquet");
+    try (var db = DriverManager.getConnection("jdbc:duckdb:");
+        var sql = db.createStatement()) {
+      sql.execute("COPY (FROM read_csv('" + path + "')) TO '" + parquet + "'");
+      return Files.readAllBytes(parquet);
+    } finally {
+      Files.delete(path);
+      Files.deleteIfExists(parquet);
     }
   }
 
@@ -89,7 +122,8 @@ public final class Readers {
   public static void main(String[] args) throws IOException, SQLException {
     int rows = Integer.parseInt(args[1]);
     Pattern wanted = Pattern.compile(args[2]);
-    System.out.println("| input | format | bytes per row | rows/s | MB/s | × DuckDB |\n|---|---|---|---|---|---|");
+    System.out.println(
+        "| input | format | bytes per row | rows/s | MB/s | × DuckDB |\n|---|---|---|---|---|---|");
     for (String block : Files.readString(Path.of(args[0])).split("\n\n")) {
       Template template = Template.of(block);
       if (!block.startsWith("#") && wanted.matcher(template.name).find()) {
@@ -99,8 +133,10 @@ public final class Readers {
   }
 
   private static void measure(Template template, int rows) throws IOException, SQLException {
-    byte[] file = template.file(rows);
-    var hints = new SourceHints("41001h2018_20180315.txt", null, 1_530_000_000_000_000L, ZoneOffset.UTC, "");
+    byte[] file = converted(template.file(rows), template.name);
+    var hints =
+        new SourceHints(
+            template.name.equals("NDBC") ? "41001h2018.txt" : "KSLC_20180313_20180331.txt", null, 1_530_000_000_000_000L, ZoneOffset.UTC, "");
     double[] seconds = new double[WARMUP + ROUNDS];
     String format = "";
     for (int round = 0; round < seconds.length; round++) {
@@ -111,19 +147,27 @@ public final class Readers {
         reader.feed(file, at, Math.min(PIECE_BYTES, file.length - at));
       }
       reader.finish();
-      seconds[round] = (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start) / 1e9;
+      seconds[round] =
+          (ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start) / 1e9;
       format = reader.format();
       if (counter.rows != rows) {
         throw new IllegalStateException(template.name + " gave " + counter.rows + " rows");
       }
     }
     double median = median(seconds);
-    String peer = template.name.startsWith("table") || template.name.startsWith("own CSV")
-        ? "%.2f".formatted(duckDb(file, template.name) / median)
-        : "";
+    String peer =
+        template.name.startsWith("table") || template.name.startsWith("own CSV")
+            ? "%.2f".formatted(duckDb(file, template.name) / median)
+            : "";
     System.out.printf(
-        Locale.ROOT, "| %s | `%s` | %d | %,d | %.0f | %s |%n",
-        template.name, format, file.length / rows, Math.round(rows / median / 1e4) * 10_000, file.length / median / 1e6, peer);
+        Locale.ROOT,
+        "| %s | `%s` | %d | %,d | %.0f | %s |%n",
+        template.name,
+        format,
+        file.length / rows,
+        Math.round(rows / median / 1e4) * 10_000,
+        file.length / median / 1e6,
+        peer);
   }
 
   /** Seconds in which DuckDB parses all columns of a file. */
@@ -136,7 +180,8 @@ public final class Readers {
       sql.execute("SET threads = 1");
       for (int round = 0; round < seconds.length; round++) {
         long start = System.nanoTime();
-        sql.executeQuery("SELECT count(COLUMNS(*)) FROM read_csv('" + path + "'" + options + ")").close();
+        sql.executeQuery("SELECT count(COLUMNS(*)) FROM read_csv('" + path + "'" + options + ")")
+            .close();
         seconds[round] = (System.nanoTime() - start) / 1e9;
       }
     } finally {

@@ -16,6 +16,9 @@ class TextFormatsFuzz {
 
   static Stream<byte[]> seeds() {
     return Stream.of(
+            "Title\n\nStation;Date;Time;Temp (°C);note\nA;13.5.24;1:00 PM;1.013,2;\"a\nb\"\n",
+            "time,North - Temp (°F),South - rh\n1714564800,65,NA\n",
+            "station,lat,lon,elevation_ft,name\nA,40.5,-111.5,4800,Roof\n",
             TableReadersTest.DAT,
             TableReadersTest.IEM,
             TableReadersTest.OKLAHOMA,

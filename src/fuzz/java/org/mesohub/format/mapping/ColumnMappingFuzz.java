@@ -13,6 +13,12 @@ class ColumnMappingFuzz {
     return Stream.of(
             "station = S\ntime = D + T\ntimeFormat : dd.MM.yyyy HH:mm\nzone : Europe/Berlin\n"
                 + "decimal : ,\nTMPF = x\n\0S;D;T;x\na;31.12.2018;10:00;1,5\n",
+            "header : none\nwhere $1 : 1\nstation : a\ntime = $2\nTMPF = $3\nscale $3 : 0.1\n"
+                + "missing $3 : 99\n\0"
+                + "1 1714564800 655\n",
+            "station = s\ntime = t\nvariable = v\nvalue = x\n\0s,t,v,x\na,2018-01-01T00:00Z,rh,1\n",
+            "station = *\ntime = t\nTMPF = T_*\n\0t,T_a,T_b\n2018-01-01T00:00Z,1,2\n",
+            "station = s\nlatitude = y\nlongitude = x\n\0s,y,x\na,1,2\n",
             "station : a\ntime = t\nzone : UTC\nair_temperature[Cel]@2 = x\n\0t,x\n2018-01-01,1\n")
         .map(text -> text.getBytes(StandardCharsets.UTF_8));
   }
