@@ -269,6 +269,7 @@ final class PlainPlanner {
   private Map<Integer, ColumnGuess> guesses() {
     Map<Integer, ColumnGuess> guesses = new TreeMap<>();
     Set<String> names = new HashSet<>();
+    List<Integer> inexact = new ArrayList<>();
     var sensors = new SensorNumbers();
     // By name, so that the sensor numbers do not depend on the order of the columns.
     for (int index :
@@ -287,9 +288,15 @@ final class PlainPlanner {
       if (!names.add(table.name(index)) && guess.basis() == Basis.EXACT) {
         throw new FormatException("CSV heading names a column twice; name each once", 0);
       }
-      guesses.put(
-          index,
-          guess.basis() == Basis.EXACT ? guess : guess.with(sensors.distinct(guess.column())));
+      guesses.put(index, guess);
+      if (guess.basis() == Basis.EXACT) {
+        sensors.distinct(guess.column());
+      } else {
+        inexact.add(index);
+      }
+    }
+    for (int index : inexact) {
+      guesses.computeIfPresent(index, (any, guess) -> guess.with(sensors.distinct(guess.column())));
     }
     guesses.forEach(
         (index, guess) -> draftColumn(guess, draft.reference(index), table.name(index)));

@@ -31,6 +31,7 @@ public final class KeyField {
   private @Nullable Function<TableRow, String> computed;
   private boolean usedGiven;
   private boolean warned;
+  private boolean warnedOfExponent;
 
   private KeyField(TableContext context, boolean isStation, int[] indexes, String constant) {
     this.context = context;
@@ -137,6 +138,9 @@ public final class KeyField {
       out[written++] = blank > 0 ? (byte) '_' : b[i];
       i += Math.max(blank, 1);
     }
+    if (written - at > 4 && out[written - 3] == '+' && out[written - 4] == 'E') {
+      warnOfExponent(new String(out, at, written - at, StandardCharsets.UTF_8));
+    }
     if (altered && !warned && written - at < BYTES_MAX) {
       warned = true;
       context
@@ -150,6 +154,17 @@ public final class KeyField {
                       indexes.length == 0 ? "" : ", and others likewise"));
     }
     return written;
+  }
+
+  private void warnOfExponent(String id) {
+    if (!warnedOfExponent && CellKinds.isNumber(id)) {
+      warnedOfExponent = true;
+      context
+          .sink()
+          .warn(
+              "the id '%s' is a number that a spreadsheet has rounded, so several stations may share it; save that column as text"
+                  .formatted(id));
+    }
   }
 
   /** Bytes of a space or a no-break space at a position; 0 for anything else. */

@@ -46,10 +46,27 @@ public final class Table {
     if (sample.separator() == ' ' && names.get(0).equals("#")) {
       names.remove(0);
     }
+    if (hasRowNumbers(sample.rows(), headingRow)) {
+      names.add(0, "");
+    }
     while (!names.isEmpty() && names.get(names.size() - 1).isEmpty()) {
       names.remove(names.size() - 1);
     }
     return names;
+  }
+
+  /** R's write.table numbers the rows in a first column that has no heading. */
+  private static boolean hasRowNumbers(List<TableRow> rows, int headingRow) {
+    int width = rows.get(headingRow).count() + 1;
+    return headingRow + 2 < rows.size()
+        && IntStream.of(1, 2)
+            .allMatch(
+                number -> {
+                  TableRow row = rows.get(headingRow + number);
+                  return row.count() == width
+                      && !row.isEmptyFrom(width - 1)
+                      && row.text().startsWith("\"" + number + "\"");
+                });
   }
 
   public TableSample sample() {

@@ -113,7 +113,9 @@ public final class TimeField {
       DateOrder only = orders.iterator().next();
       context.dateOrder = only;
       orderNote =
-          "dates such as '%s' are read as %s".formatted(sample.example(), only.description());
+          sample.isCustomary(only)
+              ? ""
+              : "dates such as '%s' are read as %s".formatted(sample.example(), only.description());
       return only;
     }
     if (known != null && orders.contains(known)) {

@@ -32,7 +32,7 @@ public final class CommonTimeSyntax implements TimeSyntax {
     }
     DateOrder ofTable = order;
     if (ofTable == null) {
-      var allowed = scanner.orders();
+      var allowed = scanner.usualOrders();
       if (allowed.size() > 1) {
         return false;
       }

@@ -3,6 +3,7 @@ package org.mesohub.format.time;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -20,10 +21,14 @@ public final class TimeSample {
   private static final Pattern EPOCH_MS = Pattern.compile("[0-9]{13}(?:[.,]0+)?");
   private static final Pattern EXCEL = Pattern.compile("[1-6][0-9]{4}(?:[.,][0-9]+)?");
 
+  private static final int SPAN_RATIO = 10;
+
   private final Map<DateOrder, Integer> validDates = new EnumMap<>(DateOrder.class);
   private final Map<DateOrder, Long> previous = new EnumMap<>(DateOrder.class);
   private final Set<DateOrder> continuous = EnumSet.noneOf(DateOrder.class);
   private final Map<DateOrder, String> patterns = new EnumMap<>(DateOrder.class);
+  private final Map<DateOrder, LongSummaryStatistics> spans = new EnumMap<>(DateOrder.class);
+  private final Set<DateOrder> usual = EnumSet.noneOf(DateOrder.class);
   private final TimeScanner scanner;
   private final int yearMax;
   private int dates;
@@ -68,6 +73,7 @@ public final class TimeSample {
   }
 
   private void addUnordered(String text, Set<DateOrder> orders) {
+    usual.addAll(scanner.usualOrders());
     long other = Timestamps.INVALID;
     for (DateOrder order : orders) {
       long shown = scanner.shownMicros(order, yearMax);
@@ -76,6 +82,7 @@ public final class TimeSample {
       }
       validDates.merge(order, 1, Integer::sum);
       patterns.putIfAbsent(order, scanner.pattern(order));
+      spans.computeIfAbsent(order, any -> new LongSummaryStatistics()).accept(shown);
       Long before = previous.put(order, shown);
       if (before != null
           && Math.abs(shown - before) < Day.MICROS / 2 + 1
@@ -126,7 +133,25 @@ public final class TimeSample {
     if (fitting.size() > 1 && fitting.stream().anyMatch(continuous::contains)) {
       fitting.retainAll(continuous);
     }
+    // An unusual order remains a candidate if the usual ones would spread the rows over years.
+    long shortest = fitting.stream().filter(usual::contains).mapToLong(this::span).min().orElse(-1);
+    if (shortest >= 0) {
+      fitting.removeIf(
+          order ->
+              !usual.contains(order)
+                  && (order != DateOrder.YEAR_FIRST || span(order) > shortest / SPAN_RATIO - 1));
+    }
     return fitting;
+  }
+
+  private long span(DateOrder order) {
+    LongSummaryStatistics times = spans.getOrDefault(order, new LongSummaryStatistics());
+    return times.getMax() - times.getMin();
+  }
+
+  /** Whether the dates have the only order in which their form is commonly written. */
+  public boolean isCustomary(DateOrder order) {
+    return usual.equals(Set.of(order));
   }
 
   /** Whether some date means different days in different orders. */

@@ -106,13 +106,21 @@ public final class TimeScanner {
     if (namedMonth >= 0) {
       return EnumSet.of(namedMonth == 0 ? DateOrder.MONTH_FIRST : DateOrder.DAY_FIRST);
     }
-    if (separator == '.') {
-      return EnumSet.of(DateOrder.DAY_FIRST);
-    }
-    boolean yearMayLead = widths[2] <= 2 && (separator == '-' || parts[0] > 31);
-    return yearMayLead
+    return widths[2] <= 2 && widths[0] == 2
         ? EnumSet.allOf(DateOrder.class)
         : EnumSet.of(DateOrder.DAY_FIRST, DateOrder.MONTH_FIRST);
+  }
+
+  /** The orders in which dates with this separator are commonly written. */
+  Set<DateOrder> usualOrders() {
+    Set<DateOrder> orders = orders();
+    if (orders.size() > 1 && separator != '-') {
+      orders.remove(DateOrder.YEAR_FIRST);
+      if (separator == '.') {
+        orders.remove(DateOrder.MONTH_FIRST);
+      }
+    }
+    return orders;
   }
 
   /** The order to use: the date's own if its form has only one, else that of its table. */

@@ -152,6 +152,28 @@ class CellsTest {
   }
 
   @Test
+  void the_row_numbers_of_r_have_no_heading() {
+    assertThat(
+            TextInput.of(
+                    "\"station\" \"time\" \"temp_c\"",
+                    "\"1\" \"A\" \"2024-05-01T00:00Z\" 1",
+                    "\"2\" \"A\" \"2024-05-01T01:00Z\" NA")
+                .rows())
+        .containsExactly(
+            "A 2024-05-01T00:00:00Z air_temperature[Cel]=1",
+            "A 2024-05-01T01:00:00Z air_temperature[Cel]=missing");
+  }
+
+  @Test
+  void an_id_that_a_spreadsheet_has_rounded_is_reported() {
+    assertThat(
+            TextInput.of("station,time,temp_c", "7.20001E+10,2024-05-01T00:00Z,1").read().warnings)
+        .singleElement()
+        .asString()
+        .contains("rounded");
+  }
+
+  @Test
   void an_altered_id_is_reported() {
     Collected read = TextInput.of("station,time,temp_c", "A B,2024-05-01T00:00Z,1").read();
 

@@ -116,6 +116,18 @@ class TimesTest {
   }
 
   @Test
+  void other_rows_overrule_the_usual_order_of_a_form() {
+    assertThat(times(table("05.01.2024", "05.13.2024").zone("UTC")))
+        .startsWith("2024-05-01T00:00:00Z");
+    assertThat(times(table("24/05/01 23:00", "24/05/02 00:00").zone("UTC")))
+        .startsWith("2024-05-01T23:00:00Z");
+    assertThat(table("24.05.01", "24.05.02", "24.05.03").zone("UTC").refusal())
+        .contains("yy.M.d", "d.M.yy");
+    assertThat(times(table("13.05.24", "14.05.24", "15.05.24").zone("UTC")))
+        .startsWith("2024-05-13T00:00:00Z");
+  }
+
+  @Test
   void the_time_may_stand_in_several_columns() {
     for (String table :
         List.of(
