@@ -28,6 +28,10 @@ for path, calls in description["paths"].items():
     for method, call in calls.items():
         body = call.get("requestBody", {}).get("content", {}).get("application/json", {}).get("example")
         request = requests.Request(method.upper(), base + path.format(**examples(call, "path")), params=examples(call, "query"), json=body)
+        if "$ref" in call.get("requestBody", {}):
+            content = description["components"]["requestBodies"][call["requestBody"]["$ref"].split("/")[-1]]["content"]
+            request.data = content["text/csv"]["example"].encode()
+            request.headers["content-type"] = "text/csv"
         prepared = request.prepare()
         api.validate_request(RequestsOpenAPIRequest(prepared))
         with requests.Session() as session, session.send(prepared, stream=True, timeout=60) as answer:

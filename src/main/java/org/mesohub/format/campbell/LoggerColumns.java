@@ -51,7 +51,7 @@ public final class LoggerColumns {
   private static final Pattern OTHER_QUANTITY =
       Pattern.compile(
           "(?:max|mx|(?<![0-9])min|std|stdev|stddev|sigma|tmx|tmn|smm|change|tend|diff|delta|trend|raw|offset"
-              + "|sealevel|slp|msl|qnh|vap|soil|panel|indoor|inside|gust|refl|direct|net)"
+              + "|sealevel|slp|msl|qnh|vap|soil|panel|indoor|inside|internal|encl|logger|yesterday|gust|refl|direct|net)"
               + "|_(?:sd[0-9u]*|u_wvt|u_wvc)(?:_|\\(|$)");
 
   /** What release 0.1.0 did not take for a variable. */
@@ -59,6 +59,7 @@ public final class LoggerColumns {
       Pattern.compile(".*_(?:Max|Min|Std|TMx|TMn|SD[0-9U]*(?:_WVT)?|U_WVT)(?:\\(.*\\))?");
 
   private static final Pattern WIND_ARRAY = Pattern.compile("(?i)(.*_WVc)\\(([1-4])\\)");
+  private static final Pattern HEIGHT = Pattern.compile("_([0-9]{1,3})m(?:_|$)");
   private static final Set<String> LEVELS = Set.of("", "smp", "avg", "wvc");
 
   private LoggerColumns() {}
@@ -92,6 +93,14 @@ public final class LoggerColumns {
     boolean isOther = OTHER_QUANTITY.matcher(folded.replace("direction", "dir")).find();
     return fits && !isOther && !(array.matches() && variable.equals(DIRECTION))
         ? inUnit(variable, unit)
+        : Optional.empty();
+  }
+
+  /** The height in a name such as {@code AirTC_10m_Avg}, in metres; empty for none. */
+  public static Optional<String> height(String name) {
+    Matcher height = HEIGHT.matcher(name);
+    return height.find()
+        ? Optional.of(String.valueOf(Integer.parseInt(height.group(1))))
         : Optional.empty();
   }
 

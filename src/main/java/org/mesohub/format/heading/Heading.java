@@ -22,6 +22,11 @@ public record Heading(String text, String name, String unit, List<String> words)
 
   private static final Pattern BRACKETS =
       Pattern.compile("(?s)(.*?)(?:\\(([^()]*)\\)|\\[((?:[^\\[\\]]|\\[[^\\[\\]]*])*)])\\s*");
+  private static final Pattern APPENDED_UNIT = Pattern.compile("(.+)(?: - |, )([^,]{1,12})");
+
+  /** HOBO loggers end each heading with their serial numbers. */
+  private static final Pattern SERIAL_NUMBERS = Pattern.compile(" ?\\(LGR S/N[^()]*\\)$");
+
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
   private static final Pattern CAMEL = Pattern.compile("(?<=[a-z])(?=[A-Z])|(?=%)");
   private static final Pattern GAPS = Pattern.compile("[^\\p{L}\\p{N}%]+");
@@ -40,7 +45,15 @@ public record Heading(String text, String name, String unit, List<String> words)
       return new Heading(tidy, tidy, "", List.of());
     }
     String ofRow = unitOfRow(unitRow);
-    Matcher brackets = BRACKETS.matcher(tidy);
+    String label = SERIAL_NUMBERS.matcher(tidy).replaceFirst("");
+    Matcher appended = APPENDED_UNIT.matcher(label);
+    if (ofRow.isEmpty()
+        && appended.matches()
+        && !appended.group(2).matches("[A-Za-z]|.*[)\\]]")
+        && UnitNames.code(appended.group(2)).isPresent()) {
+      return new Heading(tidy, appended.group(1), appended.group(2), words(appended.group(1)));
+    }
+    Matcher brackets = BRACKETS.matcher(label);
     if (brackets.matches() && !brackets.group(1).isBlank()) {
       String unit = enclosed(brackets);
       if (ofRow.isEmpty() || UnitNames.code(unit).isPresent()) {

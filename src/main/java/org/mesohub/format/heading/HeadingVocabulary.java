@@ -64,7 +64,7 @@ public final class HeadingVocabulary {
    * name, and for a known one with a unit of another quantity, such as a sensor's millivolts.
    */
   public static Optional<Column> column(Heading heading) {
-    var name = new Name(heading.words());
+    var name = new Name(heading.words(), heading.name().contains(" in "));
     if (!heading.unit().isEmpty()) {
       Optional<Column> column = name.match(name.text, heading.unit());
       // A bare degree sign leaves the scale open.
@@ -87,7 +87,7 @@ public final class HeadingVocabulary {
     private BigDecimal height = BigDecimal.ZERO;
     private int intervalSeconds;
 
-    Name(List<String> words) {
+    Name(List<String> words, boolean isPhrase) {
       var joined = new StringBuilder();
       for (int i = 0; i < words.size(); i++) {
         String word = words.get(i);
@@ -98,7 +98,7 @@ public final class HeadingVocabulary {
           height = new BigDecimal(level.group(2)).movePointLeft(word.endsWith("cm") ? 2 : 0);
         } else if (period.matches()) {
           intervalSeconds = Integer.parseInt(period.group(1)) * (word.endsWith("min") ? 60 : 3600);
-        } else if (!NEUTRAL.contains(word) && !introducesUnit(words, i)) {
+        } else if (!NEUTRAL.contains(word) && !(isPhrase && introducesUnit(words, i))) {
           joined.append(word);
         }
         wordEnds.add(joined.length());
@@ -106,7 +106,7 @@ public final class HeadingVocabulary {
       text = joined.toString();
     }
 
-    /** The word in "Temperature in °C", not that in "inTemp" or "in Hg". */
+    /** The word in "Temperature in °C", not that in "inTemp", "temp_in_f" or "in Hg". */
     private static boolean introducesUnit(List<String> words, int i) {
       return words.get(i).equals("in")
           && i > 0

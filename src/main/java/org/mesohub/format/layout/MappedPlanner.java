@@ -22,6 +22,7 @@ import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.UnitNames;
 import org.mesohub.format.mapping.ColumnMapping;
 import org.mesohub.format.mapping.ColumnMapping.Role;
+import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Field;
 import org.mesohub.format.table.Fields;
@@ -194,6 +195,16 @@ final class MappedPlanner {
     }
     int[] times = indexes(Role.TIME);
     ZoneId stated = context.settings().zone() == null ? TimeColumns.statedZone(table, times) : null;
+    ZoneId zone = context.settings().zone();
+    if (zone != null
+        && !zone.getRules().isFixedOffset()
+        && StatedZones.isStandardTime(table, times)) {
+      context
+          .sink()
+          .warn(
+              "the heading of the time says standard time, but %s has daylight saving time; give a fixed offset such as -05:00"
+                  .formatted(zone));
+    }
     var plan =
         new TablePlan("mapped", table, new TimeField(table, TimeField.Known.zone(stated), times))
             .network(KeyField.network(context, indexes(Role.NETWORK)));
@@ -371,7 +382,7 @@ final class MappedPlanner {
   private ColumnGuess longMeaning(Heading name) {
     Column mapped = mapping.values().get(name.text());
     if (mapped != null) {
-      return new ColumnGuess(mapped, ColumnGuess.Basis.EXACT);
+      return new ColumnGuess(inRowUnit(mapped, name), ColumnGuess.Basis.EXACT);
     }
     ColumnGuess guess = ColumnGuess.of(name, false, ColumnNames.isDistinctCode(name.text()));
     if (!guess.lacksUnit()) {
@@ -395,6 +406,24 @@ final class MappedPlanner {
                     ColumnNames.describe(guess.column()),
                     name.text()));
     return guess.with(named.get());
+  }
+
+  /** A row's own unit goes before the mapping's. */
+  private Column inRowUnit(Column mapped, Heading name) {
+    if (name.unit().isEmpty()
+        || mapped.kind() == ValueKind.TEXT
+        || mapping.scales().containsKey(name.text())) {
+      return mapped;
+    }
+    Optional<String> unit = UnitNames.code(name.unit(), mapped.unit());
+    if (unit.isEmpty() && !name.unit().equals(mapped.unit())) {
+      context
+          .sink()
+          .warn(
+              "the unit '%s' of %s is unknown, so the mapping's %s is used"
+                  .formatted(name.unit(), name.text(), mapped.unit()));
+    }
+    return unit.map(code -> TableCellParser.withUnit(mapped, code)).orElse(mapped);
   }
 
   private TableSection stationList() {

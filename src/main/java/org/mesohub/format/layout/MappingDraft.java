@@ -25,6 +25,7 @@ final class MappingDraft {
     String name = table.name(index);
     boolean usable =
         !name.isEmpty()
+            && table.hasWrittenNames()
             && Collections.frequency(table.names(), name) == 1
             && !name.matches("(?s).*(\\p{Cntrl}| \\+ |\\*).*|\\?");
     return usable ? name : "$" + (index + 1);

@@ -1,7 +1,6 @@
 package org.mesohub.format.layout;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,35 +8,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.FormatException;
 import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.heading.Heading;
-import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.heading.KeyHeadings;
-import org.mesohub.format.heading.OwnNames;
-import org.mesohub.format.heading.UnitNames;
 import org.mesohub.format.layout.ColumnGuess.Basis;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.CellKinds;
-import org.mesohub.format.table.Field;
 import org.mesohub.format.table.Fields;
 import org.mesohub.format.table.KeyField;
-import org.mesohub.format.table.NumberField;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.TablePlan;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
-import org.mesohub.format.table.TextField;
 import org.mesohub.format.table.TimeField;
-import org.mesohub.observation.Column;
-import org.mesohub.observation.ValueKind;
-import org.mesohub.observation.Variable;
-import org.mesohub.observation.VariableDictionary;
 
 /**
  * Plans a table by its headings alone: Mesohub's own CSV, its HTTP tables, and anybody's CSV with
@@ -48,6 +36,10 @@ final class PlainPlanner {
   /** Between the station and the variable in a table with one column per station. */
   private static final String STATION_SEPARATOR = " - ";
 
+  private static final Pattern NOT_A_STATION =
+      Pattern.compile(
+          "(?i)avg|average|mean|max|maximum|min|minimum|high|low|sum|std|(in|out)(door|side)?");
+
   private static final int REPEATS_MIN = 4;
 
   private final Table table;
@@ -55,18 +47,7 @@ final class PlainPlanner {
   private final MappingDraft draft;
   private final ColumnReport report;
   private final Set<Integer> used = new HashSet<>();
-  private final boolean hasCodes;
-
-  /** Whether the table has Mesohub's key columns. */
-  private final boolean hasOwnKeys;
-
-  /** Whether it also has Mesohub's labels. */
-  private final boolean isOwn;
-
-  /** Whether it is an HTTP table of Mesohub with all its columns. */
-  private final boolean isOwnTable;
-
-  private final boolean hasNaN;
+  private final PlainColumns columns;
 
   private int stationIndex = -1;
 
@@ -76,27 +57,14 @@ final class PlainPlanner {
     this.context = table.context();
     this.draft = new MappingDraft(table);
     this.report = new ColumnReport(table);
-    this.hasCodes = table.names().stream().anyMatch(ColumnNames::isDistinctCode);
-    this.hasOwnKeys =
-        (table.indexOfKey(List.of("network")) >= 0
-                && table.indexOfKey(List.of("station")) >= 0
-                && table.indexOfKey(List.of("time")) >= 0)
-            || table.hasAll("STN", "MNET");
-    this.isOwnTable = OwnNames.isWholeTable(table.headings().stream().map(Heading::name).toList());
-    this.hasNaN = isOwnTable && table.rows().stream().anyMatch(row -> row.cells().contains("NaN"));
-    this.isOwn =
-        hasOwnKeys
-            && (hasCodes
-                || table.width() == 3
-                || table.names().contains("GUST")
-                || table.names().stream().anyMatch(name -> ColumnNames.label(name).isPresent()));
+    this.columns = new PlainColumns(table, draft, report);
   }
 
   /** The table in a sample; null if it has neither a heading nor rows of values. */
   static @Nullable Table find(TableSample sample) {
     Table headed = sample.likeliest();
     if (headed != null) {
-      Table table = headed.withUnitRowIfAny();
+      Table table = GroupHeadings.joined(headed).withUnitRowIfAny();
       if (table.rows().stream().anyMatch(PlainPlanner::hasValues)
           || table.headings().stream().anyMatch(KeyHeadings::isOnlyTime)) {
         return table;
@@ -127,23 +95,31 @@ final class PlainPlanner {
     KeyField station = stationColumns.isEmpty() ? station() : null;
     TimeField time = time(times);
     var plan =
-        time == null ? null : new TablePlan(isOwn ? "csv" : "table", table, time).network(network);
+        time == null
+            ? null
+            : new TablePlan(columns.isOwn ? "csv" : "table", table, time).network(network);
     int variable =
         table.indexOfKey(List.of("variable", "parameter", "element", "metric", "variablename"));
     int value = table.indexOfKey(List.of("value"));
     List<Runnable> steps = new ArrayList<>();
     if (station == null) {
       draft.known("station = *");
+      context
+          .sink()
+          .note("the headings name the stations: " + String.join(", ", stationColumns.keySet()));
       Set<String> drafted = new HashSet<>();
       stationColumns.forEach((id, indexes) -> steps.add(stationStep(plan, id, indexes, drafted)));
     } else if (variable >= 0 && value >= 0) {
       steps.add(longStep(plan, station, variable, value));
-    } else {
-      Map<Integer, ColumnGuess> guesses = guesses();
       if (time != null) {
-        checkRepeats(time, station, network);
+        checkRepeats(time, station, network, variable);
       }
-      steps.add(() -> require(plan).rows(station, fields(guesses)));
+    } else {
+      Map<Integer, ColumnGuess> guesses = columns.guesses(used);
+      if (time != null) {
+        checkRepeats(time, station, network, -1);
+      }
+      steps.add(() -> require(plan).rows(station, columns.fields(guesses)));
     }
     if (draft.hasQuestions()) {
       throw draft.refusal();
@@ -158,7 +134,7 @@ final class PlainPlanner {
   }
 
   private void role(String role, int... indexes) {
-    if (!hasOwnKeys) {
+    if (!columns.hasOwnKeys) {
       report.role(role, indexes);
     }
   }
@@ -189,7 +165,8 @@ final class PlainPlanner {
       used.add(stationIndex);
       draft.known("station = " + draft.reference(stationIndex));
       role("the station", stationIndex);
-      return KeyField.station(context, stationIndex);
+      KeyField ids = KeyField.station(context, stationIndex);
+      return columns.hasOwnKeys ? ids : ids.fromDataFrame();
     }
     if (isGiven) {
       draft.known("station : " + context.settings().station());
@@ -219,7 +196,8 @@ final class PlainPlanner {
     draft.known("time = " + draft.references(times.indexes()));
     role("the time", times.positions());
     TimeField time = times.field(table);
-    if (isOwn) {
+    StatedZones.check(table, times.positions());
+    if (columns.isOwn) {
       time.orUtc();
     }
     String format =
@@ -238,21 +216,25 @@ final class PlainPlanner {
           "zone : ?");
     } else if (context.settings().zone() != null) {
       draft.known("zone : " + context.settings().zone());
-    } else if (isOwn) {
+    } else if (columns.isOwn) {
       draft.known("zone : UTC");
     }
     return time;
   }
 
-  /** Refuses a table whose rows would mostly replace each other. */
-  private void checkRepeats(TimeField time, KeyField station, KeyField network) {
+  /**
+   * Refuses a table whose rows would mostly replace each other.
+   *
+   * @param variable the column of a long table that names the variable; else -1
+   */
+  private void checkRepeats(TimeField time, KeyField station, KeyField network, int variable) {
     Set<List<String>> keys = new HashSet<>();
     Set<List<String>> distinctRows = new HashSet<>();
-    if (hasOwnKeys) {
+    if (columns.hasOwnKeys) {
       return;
     }
     for (TableRow row : table.rows()) {
-      keys.add(List.of(network.id(row), station.id(row), time.text(row)));
+      keys.add(List.of(network.id(row), station.id(row), time.text(row), row.cell(variable)));
       distinctRows.add(row.cells());
     }
     int repeats = distinctRows.size() - keys.size();
@@ -265,216 +247,25 @@ final class PlainPlanner {
     }
   }
 
-  /** The meaning of each remaining column, by position. */
-  private Map<Integer, ColumnGuess> guesses() {
-    Map<Integer, ColumnGuess> guesses = new TreeMap<>();
-    Set<String> names = new HashSet<>();
-    List<Integer> inexact = new ArrayList<>();
-    var sensors = new SensorNumbers();
-    // By name, so that the sensor numbers do not depend on the order of the columns.
-    for (int index :
-        IntStream.range(0, table.width())
-            .boxed()
-            .sorted(Comparator.comparing(table::name))
-            .toList()) {
-      if (used.contains(index)) {
-        continue;
-      }
-      if (isSkipped(index)) {
-        report.skipped(index);
-        continue;
-      }
-      ColumnGuess guess = guess(index, table.heading(index));
-      if (!names.add(table.name(index)) && guess.basis() == Basis.EXACT) {
-        throw new FormatException("CSV heading names a column twice; name each once", 0);
-      }
-      guesses.put(index, guess);
-      if (guess.basis() == Basis.EXACT) {
-        sensors.distinct(guess.column());
-      } else {
-        inexact.add(index);
-      }
-    }
-    for (int index : inexact) {
-      guesses.computeIfPresent(index, (any, guess) -> guess.with(sensors.distinct(guess.column())));
-    }
-    guesses.forEach(
-        (index, guess) -> draftColumn(guess, draft.reference(index), table.name(index)));
-    boolean anyMeaning =
-        guesses.values().stream()
-            .anyMatch(guess -> guess.basis() != Basis.NONE || !guess.column().unit().isEmpty());
-    if (!anyMeaning && !hasOwnKeys) {
-      draft.open(
-          "no heading names a known variable",
-          "Name the variable and unit of each column above, as in:",
-          "# air_temperature[Cel] = COLUMN");
-    }
-    return guesses;
-  }
-
-  private boolean isSkipped(int index) {
-    String name = table.name(index);
-    return name.isEmpty()
-        || name.startsWith("Unnamed: ")
-        || (hasOwnKeys && OwnNames.NOT_STORED.contains(name.replace("[]!text", "")))
-        || (name.startsWith(VariableDictionary.CLOUD_BASE_ALIAS)
-            && table
-                .names()
-                .contains(
-                    name.replace(
-                        VariableDictionary.CLOUD_BASE_ALIAS, VariableDictionary.CLOUD_BASE)));
-  }
-
-  /** The column of a name in Mesohub's HTTP table, or of declared text; null for another. */
-  private @Nullable Column statedColumn(int index, Heading heading) {
-    boolean isDeclaredText = hasOwnKeys && heading.unit().equals(OwnNames.TEXT);
-    if (isOwn || !(isOwnTable || isDeclaredText) || heading.name().contains(" ")) {
-      return null;
-    }
-    List<String> cells = table.values(index);
-    CellKinds.Content content = CellKinds.content(cells);
-    // As CSV, such a table writes every number with a point, or as NaN.
-    boolean isText =
-        heading.unit().isEmpty()
-            && (content == CellKinds.Content.TEXT
-                || (hasNaN
-                    && cells.stream().noneMatch(cell -> cell.matches("NaN|-?[0-9]+[.,][0-9]+"))));
-    if (!isText
-        && content == CellKinds.Content.UNKNOWN
-        && heading.unit().isEmpty()
-        && OwnNames.variable(heading.name()).isEmpty()) {
-      return null;
-    }
-    Column column =
-        isText || isDeclaredText
-            ? OwnNames.column(heading.name(), "", ValueKind.TEXT)
-            : OwnNames.column(heading.name(), heading.unit(), ValueKind.DECIMAL);
-    return column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT) ? null : column;
-  }
-
-  private ColumnGuess guess(int index, Heading heading) {
-    Column stated = statedColumn(index, heading);
-    if (stated != null) {
-      return new ColumnGuess(stated, Basis.EXACT);
-    }
-    ColumnGuess guess = ColumnGuess.of(heading, isOwn, hasCodes);
-    if (guess.basis() == Basis.NONE && hasOwnKeys && !isOwn) {
-      return guess.with(ColumnNames.withIntervalOfName(guess.column()));
-    }
-    if (guess.basis() != Basis.NAME) {
-      return guess;
-    }
-    List<String> values = table.values(index);
-    if (guess.lacksUnit()) {
-      String unit = unitInCells(guess.column(), values);
-      if (unit != null) {
-        return guess.with(TableCellParser.withUnit(guess.column(), unit));
-      }
-      // "Wind" with N and SW, or "Rain" with yes and no, is not the number that its name suggests.
-      boolean isText =
-          CellKinds.content(values) == CellKinds.Content.TEXT
-              && values.stream().noneMatch(cell -> cell.matches(".*[0-9].*"));
-      return isText ? ColumnGuess.unknown(heading) : guess;
-    }
-    boolean mayBeFraction =
-        guess.column().variable().equals("relative_humidity")
-            && heading.unit().isEmpty()
-            && !heading.key().matches(".*(%|pct|percent)")
-            && values.stream().anyMatch(cell -> cell.matches("0?[.,][0-9]*[1-9][0-9]*"))
-            && values.stream()
-                .noneMatch(cell -> cell.matches("([2-9]|[1-9][0-9]{1,2})([.,][0-9]*)?"));
-    return mayBeFraction
-        ? guess.with(TableCellParser.withUnit(guess.column(), HeadingVocabulary.UNKNOWN_UNIT))
-        : guess;
-  }
-
-  /** The unit that follows the numbers themselves, as in {@code 65.3 °F}; null for none. */
-  private static @Nullable String unitInCells(Column column, List<String> values) {
-    String like = VariableDictionary.variable(column.variable()).map(Variable::unit).orElse("");
-    List<String> units =
-        values.stream()
-            .filter(cell -> !cell.isEmpty() && !CellKinds.isMissingWord(cell))
-            .map(
-                cell ->
-                    UnitNames.code(cell.replaceFirst("^[-+−]?[0-9.,]+\\h*", ""), like).orElse(""))
-            .distinct()
-            .toList();
-    return units.size() == 1 && !units.get(0).isEmpty() ? units.get(0) : null;
-  }
-
-  private void draftColumn(ColumnGuess guess, String reference, String name) {
-    String line = ColumnNames.describe(guess.column()) + " = " + reference;
-    if (guess.lacksUnit()) {
-      String unit =
-          VariableDictionary.variable(guess.column().variable()).map(Variable::unit).orElse("");
-      draft.open(
-          "'" + name + "' has no unit",
-          "The unit: "
-              + (unit.equals("%")
-                  ? "%, or 1 for a fraction"
-                  : String.join(", ", UnitNames.usual(unit)))
-              + ".",
-          line);
-    } else {
-      draft.known(line);
-    }
-  }
-
-  private List<Field> fields(Map<Integer, ColumnGuess> guesses) {
-    List<Field> fields = new ArrayList<>();
-    var derived = new DerivedColumns(hasOwnKeys && !isOwn ? guesses : Map.of());
-    guesses.forEach(
-        (index, guess) ->
-            fields.add(derived.withoutCopies(index, guess.column(), field(index, guess))));
-    return fields;
-  }
-
-  private Field field(int index, ColumnGuess guess) {
-    Column column = guess.column();
-    if (guess.basis() == Basis.NONE) {
-      return Fields.inferred(
-          table,
-          index,
-          kind -> {
-            report.column(index, ColumnGuess.ofKind(column, kind));
-            return knownField(index, ColumnGuess.ofKind(column, kind), false);
-          });
-    }
-    boolean verbatim = (isOwn || isOwnTable) && guess.basis() == Basis.EXACT;
-    if (!verbatim) {
-      report.column(index, column);
-    }
-    return knownField(index, column, verbatim);
-  }
-
-  private Field knownField(int index, Column column, boolean verbatim) {
-    if (column.kind() == ValueKind.TEXT) {
-      TextField texts = TextField.of(table, index, column);
-      return verbatim || (hasOwnKeys && !isOwn) ? texts.verbatim() : texts;
-    }
-    NumberField numbers = NumberField.of(table, index, column);
-    if (hasOwnKeys && !isOwn) {
-      numbers.missingAsAbsent();
-    }
-    return verbatim ? numbers.verbatim() : numbers;
-  }
-
   /** The columns of each station, if all headings have the form "station - variable". */
   private Map<String, List<Integer>> stationColumns() {
-    Map<String, List<Integer>> columns = new LinkedHashMap<>();
+    Map<String, List<Integer>> byStation = new LinkedHashMap<>();
     for (int i = 0; i < table.width(); i++) {
-      if (used.contains(i) || isSkipped(i)) {
+      if (used.contains(i) || columns.isSkipped(i)) {
         continue;
       }
       int cut = table.name(i).lastIndexOf(STATION_SEPARATOR);
       if (cut <= 0 || ColumnGuess.of(variablePart(i), false, false).basis() == Basis.NONE) {
         return Map.of();
       }
-      columns
+      byStation
           .computeIfAbsent(table.name(i).substring(0, cut).strip(), id -> new ArrayList<>())
           .add(i);
     }
-    return columns.size() > 1 && context.settings().station().isEmpty() ? columns : Map.of();
+    boolean areStations = byStation.keySet().stream().noneMatch(NOT_A_STATION.asMatchPredicate());
+    return areStations && byStation.size() > 1 && context.settings().station().isEmpty()
+        ? byStation
+        : Map.of();
   }
 
   private Heading variablePart(int index) {
@@ -490,15 +281,16 @@ final class PlainPlanner {
     var sensors = new SensorNumbers();
     for (int index : indexes) {
       Heading heading = variablePart(index);
-      ColumnGuess guess = guess(index, heading);
+      ColumnGuess guess = columns.guess(index, heading);
       guess = guess.with(sensors.distinct(guess.column()));
       guesses.put(index, guess);
       if (drafted.add(heading.text())) {
-        draftColumn(guess, "*" + STATION_SEPARATOR + heading.text(), heading.text());
+        columns.draftColumn(guess, "*" + STATION_SEPARATOR + heading.text(), heading.text());
       }
     }
     return () ->
-        require(plan).stationColumns(KeyField.station(context, id), fields(guesses), indexes);
+        require(plan)
+            .stationColumns(KeyField.station(context, id), columns.fields(guesses), indexes);
   }
 
   private Runnable longStep(@Nullable TablePlan plan, KeyField station, int variable, int value) {
@@ -509,12 +301,13 @@ final class PlainPlanner {
       draft.known("unit = " + draft.reference(unit));
     }
     Set<String> drafted = new HashSet<>();
+    Set<List<String>> seen = new HashSet<>();
     for (TableRow row : table.rows()) {
       String name = row.cell(variable);
-      if (!name.isEmpty() && drafted.add(name)) {
+      if (!name.isEmpty() && seen.add(List.of(name, row.cell(unit)))) {
         ColumnGuess guess = longGuess(Heading.of(name, row.cell(unit)));
-        if (guess.basis() != Basis.NONE) {
-          draftColumn(guess, name, name);
+        if (guess.lacksUnit() && drafted.add(name)) {
+          columns.draftColumn(guess, name, name);
         }
       }
     }
@@ -543,7 +336,7 @@ final class PlainPlanner {
   private ColumnGuess clearLongGuess(Heading name) {
     ColumnGuess guess = longGuess(name);
     if (guess.lacksUnit()) {
-      draftColumn(guess, name.text(), name.text());
+      columns.draftColumn(guess, name.text(), name.text());
       throw draft.refusal();
     }
     return guess;

@@ -1,11 +1,14 @@
 package org.mesohub.format.layout;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.StationRecord;
@@ -30,6 +33,9 @@ import org.mesohub.observation.VariableDictionary;
 public final class StationListSection implements TableSection {
   private static final int STATIONS_PER_CALL = 4096;
   private static final String ELEVATION = "surface_altitude";
+  private static final Pattern NORTH_OR_SOUTH = Pattern.compile("([0-9.,]+) ?°? ?([NS])");
+  private static final Pattern EAST_OR_WEST = Pattern.compile("([0-9.,]+) ?°? ?([EW])");
+  private static final BigDecimal FULL_CIRCLE = BigDecimal.valueOf(360);
 
   /** The texts that describe a station. */
   public enum Text {
@@ -153,11 +159,21 @@ public final class StationListSection implements TableSection {
         (isElevation ? "elevation" : column.variable()) + " " + RejectReporter.quote(cell);
     ValueRange possible = VariableDictionary.range(column).orElse(null);
     NumberSyntax numbers = context.numbers();
-    int state = numbers.parse(cell, possible, column.unit());
+    boolean isLongitude = column.variable().equals("longitude");
+    Matcher hemisphere = (isLongitude ? EAST_OR_WEST : NORTH_OR_SOUTH).matcher(cell);
+    String signed =
+        isElevation || !hemisphere.matches()
+            ? cell
+            : ("SW".contains(hemisphere.group(2)) ? "-" : "") + hemisphere.group(1);
+    int state = numbers.parse(signed, possible, column.unit());
     if (state < 0) {
       return name + " " + numbers.fault;
     }
     var value = new Decimal(numbers.unscaled, state);
+    if (isLongitude && value.toDouble() > 180 && value.toDouble() <= 360) {
+      BigDecimal west = BigDecimal.valueOf(numbers.unscaled, state).subtract(FULL_CIRCLE);
+      value = new Decimal(west.unscaledValue().longValueExact(), state);
+    }
     if (Sentinels.isMesoWestMissing(numbers.unscaled, state)
         || value.toDouble() == -999
         || value.toDouble() == -999.9) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.heading.Heading;
@@ -12,8 +13,10 @@ import org.mesohub.format.heading.KeyHeadings;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TimeField;
+import org.mesohub.format.time.ClockTime;
 import org.mesohub.format.time.TimeSample;
 import org.mesohub.format.time.TimeScanner;
+import org.mesohub.format.time.ZoneNames;
 
 /**
  * The columns that hold the time of a table's rows, found by their headings and cells.
@@ -34,6 +37,37 @@ record TimeColumns(List<Integer> indexes, String format) {
   }
 
   static TimeColumns find(Table table) {
+    TimeColumns found = dateAndClock(table);
+    if (found.indexes.isEmpty() || !found.format.isEmpty()) {
+      return found;
+    }
+    List<Integer> indexes = new ArrayList<>(found.indexes);
+    int last = indexes.get(indexes.size() - 1);
+    if (last + 1 < table.width()
+        && isAll(table, last + 1, cell -> cell.matches("(?i)[ap]\\.?m\\.?"))) {
+      indexes.add(last + 1);
+    }
+    int zone = StatedZones.column(table);
+    if (zone >= 0
+        && statedZone(table, found.positions()) == null
+        && isAll(
+            table,
+            last,
+            cell -> !cell.matches(".*:.*(?:[Zz]|UTC|[+-][0-9:]+)") && !TimeSample.isEpoch(cell))
+        && isAll(
+            table, zone, cell -> ZoneNames.offsetSeconds(cell, false) != ClockTime.NO_OFFSET)) {
+      indexes.add(zone);
+    }
+    return new TimeColumns(indexes, "");
+  }
+
+  private static boolean isAll(Table table, int index, Predicate<String> test) {
+    List<String> cells =
+        table.values(index).stream().limit(CELLS_MAX).filter(cell -> !cell.isEmpty()).toList();
+    return !cells.isEmpty() && cells.stream().allMatch(test);
+  }
+
+  private static TimeColumns dateAndClock(Table table) {
     List<Kind> kinds = IntStream.range(0, table.width()).mapToObj(i -> kind(table, i)).toList();
     int timestamp = best(table, kinds, Kind.TIMESTAMP);
     int date = best(table, kinds, Kind.DATE);
@@ -66,7 +100,9 @@ record TimeColumns(List<Integer> indexes, String format) {
   }
 
   private static boolean isAtMidnight(Table table, int index) {
-    return table.values(index).stream().allMatch(cell -> cell.endsWith("00:00:00"));
+    return table.values(index).stream()
+        .allMatch(
+            cell -> cell.endsWith("00:00:00") || !cell.matches(".*[0-9][:h][0-9].*|[0-9.,]{9,}"));
   }
 
   private static TimeColumns fromParts(Table table) {
@@ -202,9 +238,10 @@ record TimeColumns(List<Integer> indexes, String format) {
   }
 
   TimeField field(Table table) {
-    return new TimeField(
-        table,
-        TimeField.Known.zone(statedZone(table, positions())).withFormat(format),
-        positions());
+    ZoneId stated = statedZone(table, positions());
+    var time = new TimeField(table, TimeField.Known.zone(stated).withFormat(format), positions());
+    return stated == null && StatedZones.isStandardTime(table, positions())
+        ? time.inStandardTime()
+        : time;
   }
 }

@@ -88,13 +88,9 @@ final class Toa5Columns {
     List<Integer> unusual = new ArrayList<>();
     for (int index : indexes) {
       Column former = former(index);
-      Optional<Column> usual =
-          isPrefixed(index)
-              ? Optional.empty()
-              : LoggerColumns.usual(
-                  table.name(index), table.unit(index), processing(index), table.names());
+      Optional<Column> usual = usual(index);
       if (usual.isPresent()) {
-        fields.add(field(index, usual.get(), former));
+        fields.add(field(index, atHeight(index, usual.get(), indexes), former));
       } else {
         fields.add(
             Fields.inferred(table, index, kind -> field(index, own(index, kind, former), former)));
@@ -111,6 +107,31 @@ final class Toa5Columns {
     }
     report.send();
     return fields;
+  }
+
+  private Optional<Column> usual(int index) {
+    return isPrefixed(index)
+        ? Optional.empty()
+        : LoggerColumns.usual(
+            table.name(index), table.unit(index), processing(index), table.names());
+  }
+
+  /** On a tower that has a variable at several heights, the unusual heights become levels. */
+  private Column atHeight(int index, Column column, List<Integer> indexes) {
+    String usualLevel = VariableDictionary.usualLevel(column.variable());
+    String height = LoggerColumns.height(table.name(index)).orElse(usualLevel);
+    if (usualLevel.isEmpty() || height.equals(usualLevel)) {
+      return column;
+    }
+    boolean hasOtherHeight =
+        indexes.stream()
+            .filter(
+                i -> LoggerColumns.height(table.name(i)).filter(h -> !h.equals(height)).isPresent())
+            .flatMap(i -> usual(i).stream())
+            .anyMatch(other -> other.variable().equals(column.variable()));
+    return hasOtherHeight
+        ? new Column(column.variable(), height, 0, 0, column.unit(), column.kind())
+        : column;
   }
 
   /** Whether the sample has no numbers or a possible one: loggers' units can be wrong. */

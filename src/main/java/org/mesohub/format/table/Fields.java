@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.heading.UnitNames;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
@@ -58,9 +59,13 @@ public final class Fields {
    * @param ofKind makes the field once the kind is known
    */
   public static Field inferred(Table table, int index, Function<ValueKind, Field> ofKind) {
-    return switch (CellKinds.content(table.values(index))) {
+    List<String> sample = table.values(index);
+    boolean isMeasured =
+        UnitNames.code(table.heading(index).unit()).isPresent()
+            && sample.stream().anyMatch(CellKinds::isNumber);
+    return switch (CellKinds.content(sample)) {
       case NUMBERS -> ofKind.apply(ValueKind.DECIMAL);
-      case TEXT -> ofKind.apply(ValueKind.TEXT);
+      case TEXT -> ofKind.apply(isMeasured ? ValueKind.DECIMAL : ValueKind.TEXT);
       case UNKNOWN -> new Deferred(index, ofKind);
     };
   }

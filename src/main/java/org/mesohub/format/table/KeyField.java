@@ -29,6 +29,8 @@ public final class KeyField {
   private final byte[] given;
   private String joint = " ";
   private @Nullable Function<TableRow, String> computed;
+  private boolean isFromDataFrame;
+  private boolean warnedOfFraction;
   private boolean usedGiven;
   private boolean warned;
   private boolean warnedOfExponent;
@@ -69,6 +71,12 @@ public final class KeyField {
     return this;
   }
 
+  /** Reads ids as R and pandas write them: NA or NaN for none, and 433.0 for 433. */
+  public KeyField fromDataFrame() {
+    isFromDataFrame = true;
+    return this;
+  }
+
   /** The id of a row. */
   public String id(TableRow row) {
     byte[] id = new byte[BYTES_MAX];
@@ -84,7 +92,7 @@ public final class KeyField {
     } else if (indexes.length == 1 && indexes[0] < row.count()) {
       CsvFields fields = row.fields();
       int from = fields.start(indexes[0]);
-      int to = fields.end(indexes[0]);
+      int to = withoutZeroFraction(fields.bytes(), from, fields.end(indexes[0]));
       end = isNoId(fields.bytes(), from, to) ? at : copy(fields.bytes(), from, to, out, at);
     } else if (indexes.length > 1) {
       List<String> parts = Arrays.stream(indexes).mapToObj(row::cell).toList();
@@ -109,7 +117,30 @@ public final class KeyField {
     usedGiven = true;
   }
 
+  private int withoutZeroFraction(byte[] b, int from, int to) {
+    if (!isFromDataFrame || to - from < 3 || b[to - 1] != '0' || b[to - 2] != '.') {
+      return to;
+    }
+    for (int i = from; i < to - 2; i++) {
+      if (b[i] < '0' || b[i] > '9') {
+        return to;
+      }
+    }
+    if (!warnedOfFraction) {
+      warnedOfFraction = true;
+      String id = new String(b, from, to - 2 - from, StandardCharsets.US_ASCII);
+      context.sink().warn("the id '%s.0' is stored as '%s', and others likewise".formatted(id, id));
+    }
+    return to - 2;
+  }
+
   private boolean isNoId(byte[] b, int from, int to) {
+    if (isFromDataFrame && to - from >= 2 && b[from] == 'N') {
+      boolean isNa = to - from == 2 && b[from + 1] == 'A';
+      if (isNa || (to - from == 3 && b[from + 1] == 'a' && b[from + 2] == 'N')) {
+        return true;
+      }
+    }
     if (to - from < 3 || to - from > 4 || (isStation && b[from] != '#')) {
       return false;
     }

@@ -106,9 +106,13 @@ public final class NumberSyntax {
       return parse(wrapped.group(1) == null ? wrapped.group(2) : wrapped.group(1), possible);
     }
     Matcher withUnit = WITH_UNIT.matcher(text);
-    boolean hasUnit =
-        withUnit.matches() && UnitNames.code(withUnit.group(2), unit).equals(Optional.of(unit));
-    return parse(hasUnit ? withUnit.group(1) : text, possible);
+    Optional<String> own =
+        withUnit.matches() ? UnitNames.code(withUnit.group(2), unit) : Optional.empty();
+    if (own.isPresent() && !own.get().equals(unit)) {
+      fault = "is not in the column's unit, " + unit;
+      return UNREADABLE;
+    }
+    return parse(own.isPresent() ? withUnit.group(1) : text, possible);
   }
 
   /** With ordinary digits and spaces, and cut to one character more than a number can have. */

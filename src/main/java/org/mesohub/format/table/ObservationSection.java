@@ -2,7 +2,9 @@ package org.mesohub.format.table;
 
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.observation.Timestamps;
@@ -145,11 +147,22 @@ final class ObservationSection implements TableSection {
     TablePlan.Series series = plan.series.get(0);
     cells.startRow();
     TableRow readable = null;
+    Map<String, TableRow> byVariable = new HashMap<>();
     for (TableRow row : group) {
+      TableRow earlier = plan.joinsReports ? null : byVariable.get(row.cell(plan.variableIndex));
+      if (earlier != null && !earlier.cells().equals(row.cells())) {
+        context.reject(
+            row,
+            "an earlier row has this variable for the same station and time; select rows with 'where COLUMN : VALUE' in a mapping");
+        continue;
+      }
       int valuesBefore = cells.values;
       readFields(series, row);
       if (cells.rejected.isEmpty() || (plan.joinsReports && cells.values > valuesBefore)) {
         readable = row;
+        if (cells.values > valuesBefore) {
+          byVariable.put(row.cell(plan.variableIndex), row);
+        }
         cells.rejected.forEach(reason -> context.rejectCell(row, reason));
         cells.rejected.clear();
       } else {

@@ -130,6 +130,11 @@ public final class Table {
     return new Table(sample, headingRow, firstRow, defined, units);
   }
 
+  /** Whether the names are those of the heading, by which a mapping can refer to columns. */
+  public boolean hasWrittenNames() {
+    return names.equals(names(sample, headingRow, firstRow));
+  }
+
   public int width() {
     return names.size();
   }

@@ -73,11 +73,11 @@ public final class TimeScanner {
     return scan(bytes, 0, bytes.length);
   }
 
-  /** Whether a text is a time of day with a colon and without a date. */
+  /** Whether a text is a time of day with a colon or an h, and without a date. */
   public boolean isClock(String text) {
     byte[] bytes = text.strip().getBytes(StandardCharsets.UTF_8);
     start(bytes, 0, bytes.length);
-    return text.indexOf(':') > 0 && isDigit() && clock() && zone();
+    return (text.indexOf(':') > 0 || text.indexOf('h') > 0) && isDigit() && clock() && zone();
   }
 
   private void start(byte[] bytes, int from, int to) {
@@ -288,7 +288,12 @@ public final class TimeScanner {
     int before = at;
     skipSpaces();
     int half = skipOne("Aa") ? 0 : skipOne("Pp") ? 1 : -1;
-    skipOne(".");
+    if (skipOne(".")) {
+      int afterPoint = at;
+      skipSpaces();
+      boolean isM = end - at >= 2 && (b[at] | 0x20) == 'm' && b[at + 1] == '.';
+      at = isM ? at : afterPoint;
+    }
     skipOne("Mm");
     skipOne(".");
     if (half < 0 || isLetter()) {

@@ -28,6 +28,10 @@ public final class MovedCells {
   private static final Pattern NUMBER =
       Pattern.compile("[-+]?(?:[0-9]{1,30}\\.?[0-9]{0,30}|\\.[0-9]{1,30})(?:[eE][-+]?[0-9]{1,3})?");
 
+  /** Codes for a missing value that were stored as numbers. */
+  private static final Pattern CODE =
+      Pattern.compile("(?:[67]999|-?9{3,}(?:\\.9+)?|-99(?:\\.9+)?)(?:\\.0+)?");
+
   /** Amounts below this stand for a trace, which text columns spell T. */
   private static final BigDecimal TRACE_LIMIT = new BigDecimal("0.01");
 
@@ -87,6 +91,8 @@ public final class MovedCells {
             return Match.EQUAL;
           }
           match = Match.DIFFERENT;
+        } else if (cells.states()[row] == CellState.MISSING && CODE.matcher(value).matches()) {
+          return Match.EQUAL;
         }
       }
     }

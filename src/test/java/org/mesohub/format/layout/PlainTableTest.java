@@ -29,6 +29,8 @@ class PlainTableTest {
           Dew Point °C             | dew_point_temperature[Cel]
           Humidity (%)             | relative_humidity[%]
           wind_ms                  | wind_speed[m/s]
+          Temp - °F                | air_temperature[[degF]]
+          High Wind Speed - mph    | wind_speed_of_gust[[mi_i]/h]
           windspeedmph             | wind_speed[[mi_i]/h]
           Wind Speed km/h          | wind_speed[km/h]
           Wind (°)                 | wind_from_direction[deg]
@@ -193,5 +195,68 @@ class PlainTableTest {
             "0-20000-0-123 "
                 + TIME
                 + " air_temperature[K]=290.15 lwe_precipitation_rate[mm/h]=3.600 lwe_thickness_of_precipitation_amount[mm]/10800s=2.5");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Date,Time,AM/PM | 2024-05-01,1:30,PM          | 13:30
+          Date,Time       | 2024-05-01,1:30 p. m.       | 13:30
+          Date,Time       | 2024-05-01,13h30            | 13:30
+          """)
+  void the_time_of_day_is_read_whole(String headings, String cells, String expected) {
+    assertThat(
+            TextInput.of("station,%s,temp_c".formatted(headings), "A,%s,3".formatted(cells))
+                .zone("UTC")
+                .rows())
+        .containsExactly("A 2024-05-01T%s:00Z air_temperature[Cel]=3".formatted(expected));
+  }
+
+  @Test
+  void in_before_a_unit_may_mean_indoors() {
+    assertThat(TextInput.of("station,time,temp_in_c,temp_out_c", "A," + TIME + ",21,3").rows())
+        .singleElement()
+        .asString()
+        .contains("temp_in_c[]=21", "air_temperature[Cel]=3");
+  }
+
+  @Test
+  void a_column_of_offsets_belongs_to_the_time() {
+    assertThat(TextInput.of("station,time,timezone,temp_c", "A,2024-05-01 06:00,-06:00,3").rows())
+        .containsExactly("A " + TIME + " air_temperature[Cel]=3");
+  }
+
+  @Test
+  void ids_of_data_frames_are_read_as_they_were_meant() {
+    Collected read =
+        TextInput.of("station,time,temp_c", "433.0," + TIME + ",3", "NA," + TIME + ",4").read();
+
+    assertThat(read.rejects).hasSize(1);
+    assertThat(TextInput.of("station,time,temp_c", "433.0," + TIME + ",3").rows())
+        .containsExactly("433 " + TIME + " air_temperature[Cel]=3");
+  }
+
+  @Test
+  void a_long_table_does_not_let_one_height_replace_another() {
+    Collected read =
+        TextInput.of(
+                "station,time,variable,height_m,value,unit",
+                "A," + TIME + ",temp,2,18.5,C",
+                "A," + TIME + ",temp,10,17.0,C")
+            .read();
+
+    assertThat(read.rejects).singleElement().asString().contains("an earlier row");
+  }
+
+  @Test
+  void positions_may_have_hemispheres_or_count_longitudes_to_360() {
+    Collected read =
+        TextInput.of("station,lat,lon", "A,40.77 S,111.95 W", "B,40.77 N,248.05").read();
+
+    assertThat(read.stations)
+        .extracting(station -> station.latitude() + " " + station.longitude())
+        .containsExactly("-40.77 -111.95", "40.77 -111.95");
   }
 }

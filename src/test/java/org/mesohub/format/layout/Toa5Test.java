@@ -129,4 +129,15 @@ class Toa5Test {
     assertThat(input.station("ORCHARD").rows())
         .containsExactly("ORCHARD 2024-05-02T01:00:00Z RELH=50");
   }
+
+  @Test
+  void the_heights_of_a_tower_become_levels() {
+    assertThat(cells("AirTC_10m|Deg C|Smp|7", "AirTC_2m|Deg C|Smp|9"))
+        .contains("air_temperature[Cel]@10=7", "air_temperature[Cel]=9");
+  }
+
+  @Test
+  void the_humidity_of_an_enclosure_is_not_that_of_the_air() {
+    assertThat(cells("RH_Encl|%|Smp|12")).isEqualTo("RH_Encl[%]=12");
+  }
 }

@@ -240,7 +240,7 @@ public class JsonReadersTest {
   @Test
   void rows_keep_their_order_when_their_form_changes() {
     assertThat(rows(KEY + ",\"TMPF\":1}" + KEY + ",\"temp_c\":2}" + KEY + ",\"TMPF\":3}"))
-        .containsExactly(ROW + " TMPF=1", ROW + " air_temperature[Cel]=2", ROW + " TMPF=3");
+        .containsExactly(ROW + " TMPF=1", ROW + " air_temperature[Cel]#1=2", ROW + " TMPF=3");
   }
 
   @Test

@@ -61,7 +61,9 @@ class HttpPutIT {
                 new NodeFixture(
                     NodeFixture.config(
                         folder.resolve(self.id()), new Members(self.id(), members))));
-    eventually("the cluster stores", () -> nodes.get(0).put(rows("first", 1), 1));
+    for (NodeFixture node : nodes) {
+      eventually("each node stores", () -> node.put(rows("first", 1), 1));
+    }
     follower = nodes.stream().filter(HttpPutIT::follows).findFirst().orElseThrow();
   }
 
@@ -81,7 +83,7 @@ class HttpPutIT {
       String station = version.replace('.', '-');
       Files.write(folder.resolve("roof.csv"), rows(station, 40_000));
       Reply put = curl("/?licence=CC0-1.0", "--" + version, "-T", "roof.csv");
-      assertThat(put.status()).as(version).isEqualTo(200);
+      assertThat(put.status()).as(version + " " + put.json()).isEqualTo(200);
       assertThat(put.json().getLong("stored")).isEqualTo(40_000);
       assertThat(put.json().getString("file")).isEqualTo("roof.csv");
       assertThat(count(station)).isEqualTo(40_000);

@@ -151,7 +151,8 @@ class PeersIT {
     run(0, trio.get(0), "peer", "remove", "other");
     for (NodeFixture node : trio) {
       awaitStatus(node, "has no peers");
-      assertThat(FederationIT.rows(node, query(Scope.SCOPE_AUTO))).isEmpty();
+      // The status changes just before the routes do.
+      awaitRows(node, query(Scope.SCOPE_AUTO), List.of());
     }
   }
 

@@ -158,7 +158,12 @@ class HttpClientsIT {
 
   @Test
   void everyCallThatIsDescribedCanBeMadeByItsExamples() throws Exception {
-    assertThat(ClientPrograms.python(folder, "openapi_core", "call_described.py", base()))
-        .contains("openapi-core: 22 calls");
+    try (var own = new NodeFixture(folder.resolve("described"))) {
+      own.put(ROWS.getBytes(StandardCharsets.UTF_8));
+      own.put(STATIONS.getBytes(StandardCharsets.UTF_8));
+      String url = "http://127.0.0.1:" + own.port();
+      assertThat(ClientPrograms.python(folder, "openapi_core", "call_described.py", url))
+          .contains("openapi-core: 26 calls");
+    }
   }
 }
