@@ -1,6 +1,6 @@
-package org.mesohub.web.table;
+package org.mesohub.format;
 
-import org.mesohub.format.ByteBuilder;
+import java.nio.charset.StandardCharsets;
 
 /** Structs in Thrift's compact protocol, as far as Parquet needs it. */
 final class Thrift {
@@ -55,7 +55,15 @@ final class Thrift {
 
   /** An element of a list. */
   Thrift text(String value) {
-    byte[] bytes = Binary.utf8(value);
+    return element(value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  Thrift bytes(int id, byte[] value) {
+    field(id, BINARY);
+    return element(value);
+  }
+
+  private Thrift element(byte[] bytes) {
     varint(out, bytes.length);
     out.append(bytes);
     return this;
