@@ -117,6 +117,12 @@ public interface NodeApi {
   /** Days with rows in a range, ascending. */
   Future<List<java.util.Map.Entry<Day, DayEntry>>> days(TimeRange range);
 
+  /** The fingerprints of this cluster's days in a range. */
+  default Future<DayFingerprints> fingerprints(TimeRange range) {
+    return Future.failedFuture(
+        new ApiException(ApiException.Reason.INVALID, "fingerprints: this node has none"));
+  }
+
   /** The same as {@link #stations}, with those of other clusters that may be asked. */
   default Future<Listed<StationInfo>> listStations(Selection selection) {
     return stations(selection).map(Listed::own);

@@ -15,6 +15,7 @@ import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Caller;
 import org.mesohub.api.CopyHolder;
+import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.CompactOutcome;
@@ -243,6 +244,11 @@ final class FederatedNode implements NodeApi {
   @Override
   public Future<List<Map.Entry<Day, DayEntry>>> days(TimeRange range) {
     return local.days(range);
+  }
+
+  @Override
+  public Future<DayFingerprints> fingerprints(TimeRange range) {
+    return local.fingerprints(range);
   }
 
   @Override

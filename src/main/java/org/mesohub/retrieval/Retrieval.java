@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -11,6 +12,7 @@ import org.mesohub.admission.RelayTurns;
 import org.mesohub.admission.Turns;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.Caller;
+import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.NodeApi.Counted;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.catalog.CatalogueState;
@@ -197,6 +199,26 @@ public final class Retrieval {
                 : state.daysBetween(range.firstDay(), range.lastDay()).stream()
                     .filter(e -> e.getValue().rows() > 0)
                     .toList());
+  }
+
+  /** The fingerprints of the days in a range, all of one state. */
+  public Future<DayFingerprints> fingerprints(TimeRange range) {
+    return pinned(
+        state ->
+            new DayFingerprints(
+                state.clusterId(),
+                state.commit(),
+                range.isEmpty()
+                    ? List.of()
+                    : state.daysBetween(range.firstDay(), range.lastDay()).stream()
+                        .map(day -> fingerprint(state, day.getKey(), day.getValue()))
+                        .toList()));
+  }
+
+  private DayFingerprints.Entry fingerprint(CatalogueState state, Day day, DayEntry entry) {
+    Query all = Query.of(new Selection(day.range(), List.of(), Set.of(), null, List.of()));
+    return new DayFingerprints.Entry(
+        day, entry.rows(), entry.version(), engine.fingerprint(state, all, false));
   }
 
   /** Tells something that a state has at hand, of which no chunk is read. */

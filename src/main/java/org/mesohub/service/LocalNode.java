@@ -17,6 +17,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Caller;
 import org.mesohub.api.Damage;
+import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.CompactOutcome;
 import org.mesohub.api.NodeApi.Counted;
@@ -306,6 +307,11 @@ public final class LocalNode implements NodeApi {
   @Override
   public Future<List<Map.Entry<Day, DayEntry>>> days(TimeRange range) {
     return translated(parts.retrieval.days(range));
+  }
+
+  @Override
+  public Future<DayFingerprints> fingerprints(TimeRange range) {
+    return translated(parts.retrieval.fingerprints(range));
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.Shares;
+import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
@@ -54,6 +55,9 @@ public final class ObservationReads {
 
   /** Length of a message from which no further day is added, in bytes. */
   static final int DAYS_BYTES = 1 << 20;
+
+  /** Most days with fingerprints in one message. */
+  private static final int FINGERPRINTS_MAX = 4_096;
 
   private final NodeApi node;
   private final ResultCache results;
@@ -195,9 +199,42 @@ public final class ObservationReads {
   }
 
   void days(Call call, DaysRequest request) {
+    if (request.getFingerprints()) {
+      reading(request.getMaxStalenessMs())
+          .fingerprints(RequestCodec.range(request.getFromUs(), request.getToUs()))
+          .onComplete(snapshot -> writeFingerprints(call, snapshot), call::fail);
+      return;
+    }
     reading(call, request.getMaxStalenessMs(), request.getScope())
         .listDays(RequestCodec.range(request.getFromUs(), request.getToUs()))
         .onComplete(days -> writeDays(call, days), call::fail);
+  }
+
+  private static void writeFingerprints(Call call, DayFingerprints snapshot) {
+    var left = snapshot.days().iterator();
+    Outbound.pump(
+        call,
+        () -> {
+          if (!left.hasNext()) {
+            return null;
+          }
+          var response = DaysResponse.newBuilder();
+          while (left.hasNext() && response.getDaysCount() < FINGERPRINTS_MAX) {
+            DayFingerprints.Entry day = left.next();
+            response
+                .addDaysBuilder()
+                .setDay(day.day().toString())
+                .setRows(day.rows())
+                .setVersion(day.version())
+                .setFingerprint(day.fingerprint());
+          }
+          return Buffer.buffer(response.build().toByteArray());
+        },
+        () ->
+            DaysResponse.newBuilder()
+                .setCluster(snapshot.cluster())
+                .setCommit(snapshot.commit())
+                .build());
   }
 
   public static void writeDays(Call call, Listed<Map.Entry<Day, DayEntry>> days) {

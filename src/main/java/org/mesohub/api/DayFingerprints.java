@@ -1,0 +1,17 @@
+package org.mesohub.api;
+
+import java.util.List;
+import org.mesohub.observation.Day;
+
+/**
+ * What identifies the content of each day in one snapshot of a cluster.
+ *
+ * @param days ascending, including those whose rows were deleted
+ */
+public record DayFingerprints(String cluster, long commit, List<Entry> days) {
+  /**
+   * @param version commit of the last change
+   * @param fingerprint equal only for equal rows; compaction changes it too
+   */
+  public record Entry(Day day, long rows, long version, String fingerprint) {}
+}
