@@ -44,6 +44,7 @@ class ArchitectureTest {
       catalog: proto observation segment placement;
       query: hash observation segment catalog;
       web: hash observation format segment query;
+      export: hash observation format;
       routing: hash;
       tls:;
       bus: placement tls;
@@ -80,7 +81,8 @@ class ArchitectureTest {
       node: proto observation format segment placement catalog query routing tls bus store
           replication cluster api admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
-      cli: proto observation format segment placement query tls api config grpc recovery node;
+      cli: proto observation format segment placement query export tls api config grpc recovery
+          node;
       """;
 
   private static final List<Layer> LAYERS =
@@ -115,6 +117,7 @@ class ArchitectureTest {
     "org.mesohub.placement..",
     "org.mesohub.routing..",
     "org.mesohub.query..",
+    "org.mesohub.export..",
     "org.mesohub.web.."
   };
 

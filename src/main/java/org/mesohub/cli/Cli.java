@@ -22,6 +22,7 @@ import org.mesohub.cli.backup.RepairCommand;
 import org.mesohub.cli.backup.RestoreCommand;
 import org.mesohub.cli.bench.BenchCommand;
 import org.mesohub.cli.client.CallException;
+import org.mesohub.cli.export.ExportCommand;
 import org.mesohub.cli.object.ObjectsCommand;
 import org.mesohub.cli.read.CheckCommand;
 import org.mesohub.cli.read.DaysCommand;
@@ -57,6 +58,7 @@ public final class Cli {
     commands.put("put", PutCommand::new);
     commands.put("watch", WatchCommand::new);
     commands.put("get", GetCommand::new);
+    commands.put("export", ExportCommand::new);
     commands.put("delete", DeleteCommand::new);
     commands.put("latest", LatestCommand::new);
     commands.put("stations", StationsCommand::new);

@@ -1,0 +1,172 @@
+package org.mesohub.cli.export;
+
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.export.ExportException;
+import org.mesohub.export.ExportSchema;
+import org.mesohub.export.InexactColumnsException;
+import org.mesohub.export.Manifest;
+import org.mesohub.export.Manifest.Partition;
+import org.mesohub.export.MonthSorter;
+import org.mesohub.export.Snapshot;
+import org.mesohub.format.ParquetFile;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeRange;
+
+/**
+ * One run of an export. A month is read if its basis has changed, and its file is replaced if the
+ * result differs: compaction, or a change outside the selection, costs a read but no write.
+ */
+final class ExportRun {
+  /** What a run did, in months. */
+  record Outcome(long commit, long rows, int written, int unchanged, int removed) {}
+
+  private final ExportSource source;
+  private final ExportFolder folder;
+  private final boolean overwrite;
+  private final IntConsumer progress;
+  private final @Nullable Manifest old;
+  private final Snapshot snapshot;
+  private final SortedMap<YearMonth, Partition> partitions = new TreeMap<>();
+  private final Set<YearMonth> staged = new TreeSet<>();
+
+  /**
+   * Takes the snapshot.
+   *
+   * @param overwrite whether to write every month, whatever store the folder was exported from
+   * @param progress receives the number of rows of each batch
+   */
+  ExportRun(ExportSource source, ExportFolder folder, boolean overwrite, IntConsumer progress)
+      throws IOException {
+    this.source = source;
+    this.folder = folder;
+    this.overwrite = overwrite;
+    this.progress = progress;
+    this.old = folder.inspect();
+    this.snapshot = source.snapshot(TimeRange.ALL);
+  }
+
+  Outcome run() throws IOException {
+    Set<String> decimals = new HashSet<>();
+    if (old != null && !overwrite) {
+      checkSameStore(old);
+      old.columns().entrySet().stream()
+          .filter(column -> column.getValue().equals(ParquetFile.Type.DECIMAL.name()))
+          .forEach(column -> decimals.add(column.getKey()));
+    }
+    ExportSchema schema = stageAll(source.columns(), decimals);
+    var next =
+        new Manifest(
+            true,
+            snapshot.cluster(),
+            snapshot.commit(),
+            schema.types(),
+            partitions,
+            snapshot.versions());
+    folder.inspect(); // files may have been added meanwhile
+    folder.publish(old, next, staged);
+    Set<YearMonth> months = ExportFolder.months(next);
+    return new Outcome(
+        snapshot.commit(),
+        partitions.values().stream().mapToLong(Partition::rows).sum(),
+        staged.size(),
+        months.size() - staged.size(),
+        (int) ExportFolder.months(old).stream().filter(month -> !months.contains(month)).count());
+  }
+
+  private void checkSameStore(Manifest earlier) {
+    Optional<String> conflict = snapshot.conflict(earlier);
+    if (conflict.isPresent()) {
+      throw new ExportException(
+          "the data set is of another or a restored store: "
+              + conflict.get()
+              + "; check --node, or replace the data set with --overwrite");
+    }
+  }
+
+  /** Starts over whenever a column turns out to need decimals. */
+  private ExportSchema stageAll(List<Column> columns, Set<String> decimals) throws IOException {
+    // The newest month is the likeliest to change, and the oldest to expire.
+    List<YearMonth> months = new ArrayList<>(snapshot.months(source.range()));
+    Collections.rotate(months, 1);
+    while (true) {
+      var schema = new ExportSchema(columns, decimals);
+      staged.clear();
+      try {
+        for (YearMonth month : months) {
+          partitions.put(month, stage(month, schema));
+        }
+        return schema;
+      } catch (InexactColumnsException e) {
+        decimals.addAll(e.names());
+      }
+    }
+  }
+
+  private Partition stage(YearMonth month, ExportSchema schema)
+      throws IOException, InexactColumnsException {
+    TimeRange range = Snapshot.range(month, source.range());
+    String basis = snapshot.basis(range, source.options(), schema);
+    Partition existing = existing(month);
+    if (existing != null && existing.basis().equals(basis)) {
+      return existing;
+    }
+    Partition fresh = write(month, range, schema, basis);
+    if (existing != null && existing.sha256().equals(fresh.sha256())) {
+      Files.deleteIfExists(folder.staged(month));
+      return existing.withBasis(basis);
+    }
+    if (fresh.hasFile()) {
+      staged.add(month);
+    }
+    return fresh;
+  }
+
+  /** What the folder is known to hold of a month. After an interrupted run, nothing is known. */
+  private @Nullable Partition existing(YearMonth month) throws IOException {
+    Partition recorded =
+        old == null || overwrite || !old.complete() ? null : old.partitions().get(month);
+    return recorded != null && folder.isIntact(month, recorded) ? recorded : null;
+  }
+
+  private Partition write(YearMonth month, TimeRange range, ExportSchema schema, String basis)
+      throws IOException, InexactColumnsException {
+    try (FileChannel spill = folder.openSpill()) {
+      var sorter = new MonthSorter(schema, spill);
+      source.read(snapshot, range, sorter, progress);
+      if (sorter.rows() == 0) {
+        return new Partition(basis, 0, 0, 0, "");
+      }
+      Path path = folder.staged(month);
+      Files.deleteIfExists(path);
+      String sha256;
+      try (FileChannel file =
+          FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+        sha256 = sorter.writeTo(Channels.newOutputStream(file));
+        file.force(true);
+      }
+      return new Partition(
+          basis,
+          sorter.rows(),
+          Files.size(path),
+          Files.getLastModifiedTime(path).toMillis(),
+          sha256);
+    }
+  }
+}

@@ -1,0 +1,121 @@
+package org.mesohub.cli.export;
+
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import org.mesohub.cli.client.CallException;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.QueryResultReader;
+import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.export.ExportException;
+import org.mesohub.export.MonthSorter;
+import org.mesohub.export.Snapshot;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.v1.DayInfo;
+import org.mesohub.proto.v1.DaysRequest;
+import org.mesohub.proto.v1.DaysResponse;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.Scope;
+import org.mesohub.proto.v1.Selection;
+import org.mesohub.query.AnswerBatch;
+
+/** Reads the selected rows of one cluster, range by range, as of one commit. */
+final class ExportSource {
+  private final NodeClient client;
+  private final QueryRequest query;
+
+  ExportSource(NodeClient client, QueryRequest query) {
+    this.client = client;
+    this.query = query.toBuilder().setScope(Scope.SCOPE_LOCAL).build();
+  }
+
+  /** The selected times. */
+  TimeRange range() {
+    Selection selection = query.getSelection();
+    return selection.getFromUs() == 0 && selection.getToUs() == 0
+        ? TimeRange.ALL
+        : new TimeRange(selection.getFromUs(), selection.getToUs()).intersect(TimeRange.ALL);
+  }
+
+  /** Everything else that decides the rows and their values, unambiguously. */
+  String options() {
+    return query.toBuilder()
+        .setSelection(query.getSelection().toBuilder().clearFromUs().clearToUs())
+        .toString();
+  }
+
+  /** The days of a range at the latest commit. */
+  Snapshot snapshot(TimeRange range) {
+    DaysRequest request =
+        DaysRequest.newBuilder()
+            .setFromUs(range.fromMicros())
+            .setToUs(range.toMicros())
+            .setScope(Scope.SCOPE_LOCAL)
+            .setFingerprints(true)
+            .build();
+    var days = new TreeMap<LocalDate, Snapshot.DayState>();
+    DaysResponse last = DaysResponse.getDefaultInstance();
+    try (var response = ResponseReader.open(client, ObservationServiceGrpcClient.Days, request)) {
+      for (DaysResponse some = response.next(); some != null; some = response.next()) {
+        for (DayInfo day : some.getDaysList()) {
+          days.put(
+              LocalDate.parse(day.getDay()),
+              new Snapshot.DayState(day.getVersion(), day.getFingerprint()));
+        }
+        last = some;
+      }
+    }
+    if (last.getCluster().isEmpty()) {
+      throw new ExportException(
+          client.node() + " does not identify its days for an export; upgrade the cluster");
+    }
+    return new Snapshot(last.getCluster(), last.getCommit(), days);
+  }
+
+  /** The columns of the whole selection. */
+  List<Column> columns() {
+    try (QueryResultReader result = open(query.toBuilder().setLimit(1))) {
+      return result.columns();
+    }
+  }
+
+  /**
+   * Reads a range as the snapshot has it, or fails. If the cluster no longer keeps that commit, the
+   * latest one serves, provided that the range has not changed.
+   *
+   * @param progress receives the number of rows of each batch
+   */
+  void read(Snapshot snapshot, TimeRange range, MonthSorter sorter, IntConsumer progress)
+      throws IOException {
+    long commit;
+    try (QueryResultReader result = openAsOf(snapshot.commit(), range)) {
+      commit = result.header().getCommit();
+      for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
+        sorter.add(batch.rows());
+        progress.accept(batch.rows().rows());
+      }
+    }
+    snapshot.checkRead(range, commit, snapshot(range));
+  }
+
+  private QueryResultReader openAsOf(long commit, TimeRange range) {
+    QueryRequest.Builder request = query.toBuilder();
+    request.getSelectionBuilder().setFromUs(range.fromMicros()).setToUs(range.toMicros());
+    try {
+      return open(request.setAsOfCommit(commit));
+    } catch (CallException e) {
+      if (!e.status().equals("OUT_OF_RANGE")) {
+        throw e;
+      }
+      return open(request.clearAsOfCommit());
+    }
+  }
+
+  private QueryResultReader open(QueryRequest.Builder request) {
+    return QueryResultReader.open(client, ObservationServiceGrpcClient.Query, request.build());
+  }
+}

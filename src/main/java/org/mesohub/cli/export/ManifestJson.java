@@ -1,0 +1,104 @@
+package org.mesohub.cli.export;
+
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.mesohub.export.Manifest;
+import org.mesohub.export.Manifest.Partition;
+
+/** The manifest as JSON. */
+final class ManifestJson {
+  private static final long FORMAT = 1;
+
+  private ManifestJson() {}
+
+  static String write(Manifest manifest) {
+    var columns = new JsonObject();
+    manifest.columns().forEach(columns::put);
+    var partitions = new JsonObject();
+    manifest.partitions().forEach((month, file) -> partitions.put(month.toString(), json(file)));
+    var days = new JsonObject();
+    manifest.days().forEach((day, version) -> days.put(day.toString(), version));
+    return new JsonObject()
+            .put("format", FORMAT)
+            .put("complete", manifest.complete())
+            .put("cluster", manifest.cluster())
+            .put("commit", manifest.commit())
+            .put("columns", columns)
+            .put("partitions", partitions)
+            .put("days", days)
+            .encodePrettily()
+        + "\n";
+  }
+
+  private static JsonObject json(Partition partition) {
+    return new JsonObject()
+        .put("rows", partition.rows())
+        .put("bytes", partition.bytes())
+        .put("sha256", partition.sha256())
+        .put("modified_ms", partition.modifiedMillis())
+        .put("basis", partition.basis());
+  }
+
+  /** Empty if the text is damaged or of another format. */
+  static Optional<Manifest> read(String text) {
+    try {
+      var json = new JsonObject(text);
+      return number(json, "format") == FORMAT ? Optional.of(manifest(json)) : Optional.empty();
+    } catch (DecodeException | DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Manifest manifest(JsonObject json) {
+    var manifest =
+        new Manifest(
+            field(json, "complete", Boolean.class),
+            field(json, "cluster", String.class),
+            number(json, "commit"),
+            new LinkedHashMap<>(),
+            new TreeMap<>(),
+            new TreeMap<>());
+    JsonObject columns = field(json, "columns", JsonObject.class);
+    for (String name : columns.fieldNames()) {
+      manifest.columns().put(name, field(columns, name, String.class));
+    }
+    JsonObject partitions = field(json, "partitions", JsonObject.class);
+    for (String month : partitions.fieldNames()) {
+      manifest
+          .partitions()
+          .put(YearMonth.parse(month), partition(field(partitions, month, JsonObject.class)));
+    }
+    JsonObject days = field(json, "days", JsonObject.class);
+    for (String day : days.fieldNames()) {
+      manifest.days().put(LocalDate.parse(day), number(days, day));
+    }
+    return manifest;
+  }
+
+  private static Partition partition(JsonObject json) {
+    return new Partition(
+        field(json, "basis", String.class),
+        number(json, "rows"),
+        number(json, "bytes"),
+        number(json, "modified_ms"),
+        field(json, "sha256", String.class));
+  }
+
+  private static long number(JsonObject json, String name) {
+    return field(json, name, Number.class).longValue();
+  }
+
+  private static <T> T field(JsonObject json, String name, Class<T> type) {
+    Object value = json.getValue(name);
+    if (!type.isInstance(value)) {
+      throw new DecodeException(name + " is missing");
+    }
+    return type.cast(value);
+  }
+}
