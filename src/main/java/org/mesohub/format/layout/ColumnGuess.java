@@ -37,6 +37,7 @@ record ColumnGuess(Column column, Basis basis) {
     Optional<Column> exact =
         ColumnNames.label(heading.text())
             .filter(label -> own || isCertain(label, heading))
+            .or(() -> labelWithUnit(heading))
             .or(
                 () ->
                     heading.unit().isEmpty() && (hasCodes || (own && heading.text().equals("GUST")))
@@ -55,6 +56,15 @@ record ColumnGuess(Column column, Basis basis) {
   /** Whether a label is more than a name with a unit in square brackets. */
   private static boolean isCertain(Column label, Heading heading) {
     return !heading.text().endsWith("]") || label.unit().isEmpty();
+  }
+
+  /** A label that is followed by its own unit once more. */
+  private static Optional<Column> labelWithUnit(Heading heading) {
+    return ColumnNames.label(heading.name())
+        .filter(label -> !label.unit().isEmpty())
+        .filter(
+            label ->
+                UnitNames.code(heading.unit(), label.unit()).equals(Optional.of(label.unit())));
   }
 
   private static Optional<Column> codeWithUnit(Heading heading) {

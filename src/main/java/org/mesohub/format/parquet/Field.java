@@ -33,6 +33,7 @@ final class Field {
   private static final int DECIMAL_DIGITS_MAX = 77;
 
   private static final int DECIMAL_BYTES_MAX = 32;
+  private static final int EXACT_DIGITS_MAX = 18;
 
   /** What the values mean. */
   enum Kind {
@@ -173,7 +174,7 @@ final class Field {
               : Long.toUnsignedString(column.getLong());
       case FLOATING ->
           type == Type.FLOAT ? (Object) column.getFloat() : (Object) column.getDouble();
-      case DECIMAL -> new BigDecimal(unscaled(column), scale).toPlainString();
+      case DECIMAL -> withoutPadding(new BigDecimal(unscaled(column), scale)).toPlainString();
       case TEXT -> column.getBinary().toStringUsingUTF8();
       case DATE -> LocalDate.ofEpochDay(integer(column)).toString();
       case TIME_OF_DAY ->
@@ -181,6 +182,11 @@ final class Field {
               LocalTime.ofNanoOfDay(Math.multiplyExact(integer(column), nanosPerTick)));
       case INSTANT, LOCAL_TIME -> micros(column);
     };
+  }
+
+  /** The zeros that pad a number to a wide column's scale would make it too long to be exact. */
+  private static BigDecimal withoutPadding(BigDecimal number) {
+    return number.precision() > EXACT_DIGITS_MAX ? number.stripTrailingZeros() : number;
   }
 
   /** Writes a {@link #value}, or an empty cell for null. */

@@ -29,6 +29,7 @@ class PlainTableTest {
           Dew Point °C             | dew_point_temperature[Cel]
           Humidity (%)             | relative_humidity[%]
           wind_ms                  | wind_speed[m/s]
+          soil_temperature[K]@-0.05#1/3600s (K) | soil_temperature[K]@-0.05#1/3600s
           Temp - °F                | air_temperature[[degF]]
           High Wind Speed - mph    | wind_speed_of_gust[[mi_i]/h]
           windspeedmph             | wind_speed[[mi_i]/h]
