@@ -153,7 +153,7 @@ class ExportIT {
 
   @Test
   void putReadsTheDataSetBack() throws Exception {
-    put(ALL_KINDS.replace("23456789012345", ""));
+    put(ALL_KINDS);
     export().expect(0);
     node.close();
     node = start("other");
