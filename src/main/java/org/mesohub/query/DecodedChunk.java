@@ -5,6 +5,7 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.query.plan.CurrentVersions;
 import org.mesohub.query.plan.HourStations;
 import org.mesohub.query.plan.KeyFingerprints;
 import org.mesohub.segment.Chunk;
@@ -22,6 +23,7 @@ public final class DecodedChunk {
   private final AtomicReferenceArray<@Nullable PackedLongs> times;
   private final AtomicReferenceArray<@Nullable PackedLongs> origins;
   private final AtomicReferenceArray<@Nullable KeyFingerprints> prints;
+  private final AtomicReferenceArray<@Nullable CurrentVersions> current;
   private final IntConsumer onGrowth;
   private volatile @Nullable HourStations hours;
   private volatile @Nullable ChunkSummary summary;
@@ -35,6 +37,7 @@ public final class DecodedChunk {
     this.times = new AtomicReferenceArray<>(chunk.blocks());
     this.origins = new AtomicReferenceArray<>(chunk.blocks());
     this.prints = new AtomicReferenceArray<>(chunk.blocks());
+    this.current = new AtomicReferenceArray<>(chunk.blocks());
     this.onGrowth = onGrowth;
   }
 
@@ -71,6 +74,18 @@ public final class DecodedChunk {
   public void keep(int block, KeyFingerprints noted) {
     if (prints.compareAndSet(block, null, noted)) {
       onGrowth.accept(noted.bytes());
+    }
+  }
+
+  @Internal
+  public @Nullable CurrentVersions current(int block) {
+    return current.get(block);
+  }
+
+  @Internal
+  public void keep(int block, CurrentVersions versions) {
+    if (current.compareAndSet(block, null, versions)) {
+      onGrowth.accept(versions.bytes());
     }
   }
 

@@ -37,10 +37,25 @@ public final class OpenSlice {
   private final @Nullable DecodedChunk decoded;
   private final boolean keeps;
 
+  /** Whether versions that later ones of their block replace may be left out. */
+  private final boolean skipsReplaced;
+
   /**
+   * Opens a slice with all its versions.
+   *
    * @param keeps whether what is decoded is kept for later readers
    */
   public OpenSlice(ChunkSlice slice, ChunkSource source, KeyScope scope, boolean keeps) {
+    this(slice, source, scope, keeps, Long.MIN_VALUE);
+  }
+
+  /**
+   * Opens a slice for a reader that resolves versions: some that cannot show are left out.
+   *
+   * @param asOfCommit the reader's snapshot
+   */
+  public OpenSlice(
+      ChunkSlice slice, ChunkSource source, KeyScope scope, boolean keeps, long asOfCommit) {
     this.slice = slice;
     this.keeps = keeps;
     this.chunk = slice.part().open(source);
@@ -48,6 +63,7 @@ public final class OpenSlice {
     long commit = slice.part().ref().commit();
     long commitTime = slice.part().ref().commitTimeMicros();
     this.origins = chunk.origins(commit, commitTime);
+    this.skipsReplaced = origins.lastCommit() <= asOfCommit;
     this.stations = scope.stationsIn(chunk, slice.part().summary().networks());
     this.hasFewStations = stations != null && stations.cardinality() <= FEW_STATIONS_MAX;
     this.keys = scope.keys();
@@ -143,10 +159,12 @@ public final class OpenSlice {
           index,
           KeyFingerprints.of(chunk.stations(), rows.station(), rows.timeMicros(), rows.rows()));
     }
+    CurrentVersions current = current(index, rows);
+    if (current != CurrentVersions.ALL) {
+      return narrowed(rows, current.rowsOf(stations));
+    }
     if (coverage == Coverage.SOME && stations != null && hasFewStations) {
-      int[] picks = asked(rows, block.rowsOf(stations));
-      rows.keepOnly(picks);
-      return picks.length == 0 ? null : rows;
+      return narrowed(rows, block.rowsOf(stations));
     }
     keepTimes(rows);
     keepDays(rows);
@@ -162,6 +180,25 @@ public final class OpenSlice {
       keys.narrow(rows, chunk.stations(), numbers);
     }
     return rows;
+  }
+
+  /** Computed only where it can be cached, also for readers that cache no columns: it is small. */
+  private CurrentVersions current(int index, BlockRows rows) {
+    if (!skipsReplaced || decoded == null || rows.block().singleVersions()) {
+      return CurrentVersions.ALL;
+    }
+    CurrentVersions known = decoded.current(index);
+    if (known == null) {
+      known = CurrentVersions.of(chunk, rows.block(), rows.station(), rows.timeMicros());
+      decoded.keep(index, known);
+    }
+    return known;
+  }
+
+  private @Nullable BlockRows narrowed(BlockRows rows, int[] candidates) {
+    int[] picks = asked(rows, candidates);
+    rows.keepOnly(picks);
+    return picks.length == 0 ? null : rows;
   }
 
   /** Those of some rows whose times, and keys, are asked for. */

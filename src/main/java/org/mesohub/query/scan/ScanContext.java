@@ -68,6 +68,8 @@ public record ScanContext(
     if (!scope.mayMatch(slice.part().summary(), slice.range())) {
       return null;
     }
-    return new OpenSlice(slice, source, scope, keeps);
+    return history
+        ? new OpenSlice(slice, source, scope, keeps)
+        : new OpenSlice(slice, source, scope, keeps, existence.asOfCommit());
   }
 }

@@ -18,6 +18,7 @@ import org.mesohub.query.plan.OpenSlice;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.BlockPieces;
 import org.mesohub.segment.Fold;
+import org.mesohub.segment.Origin;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
@@ -157,9 +158,21 @@ final class SliceCursor implements VersionCursor {
         new ObservationBatch(station.length, stations, station, rows.timeMicros(picks), vectors);
     boolean areFew = !begun && station.length * FEWER < stations.size();
     begun = true;
-    return new VersionBatch(
-        areFew ? Batches.withOwnStations(batch) : batch,
-        slice.origins().list(),
-        rows.origin(picks));
+    return versions(areFew ? Batches.withOwnStations(batch) : batch, rows.origin(picks));
+  }
+
+  /** Few rows get their own origin table: the chunk's has an entry for each of its commits. */
+  private VersionBatch versions(ObservationBatch rows, int[] origin) {
+    List<Origin> all = slice.origins().list();
+    if (fold == null || rows.rows() * FEWER >= all.size()) {
+      return new VersionBatch(rows, all, origin);
+    }
+    var own = new ArrayList<Origin>(rows.rows());
+    var position = new int[rows.rows()];
+    for (int row = 0; row < position.length; row++) {
+      own.add(all.get(origin[row]));
+      position[row] = row;
+    }
+    return new VersionBatch(rows, own, position);
   }
 }
