@@ -20,7 +20,7 @@ import org.mesohub.cli.NodeConnection;
  */
 final class Chaos {
   /** Attempts that take longer than this get no answer any more. */
-  private static final Duration ATTEMPT_PATIENCE = Duration.ofSeconds(2);
+  private static final Duration ATTEMPT_PATIENCE = ReadLatency.DEADLINE;
 
   private static final long RECOVERY_MILLIS_MAX = 60_000;
   private static final long LAST_READ_MILLIS_MAX = 60_000;
@@ -81,12 +81,17 @@ final class Chaos {
       }
       watch.shared().forEach((t, ids) -> wrong.add("term " + t + " had the leaders " + ids));
       say("terms: " + term + " before, " + watch.term() + " after");
-      if (faults.isEmpty() && watch.term() != term && option("terms", "same").equals("same")) {
+      if (isUndisturbed() && watch.term() != term) {
         wrong.add("another term without any fault");
       }
     }
     Files.writeString(run.resolve("faults.tsv"), Fault.table(faults));
     return judge(HistoryFile.read(file), count);
+  }
+
+  /** Whether nothing was broken, by this run or by hand. */
+  private boolean isUndisturbed() {
+    return faults.isEmpty() && option("terms", "same").equals("same");
   }
 
   private Load.Plan plan() {
@@ -191,6 +196,11 @@ final class Chaos {
     System.out.print(Fault.report(faults, history));
     Verdict verdict = HistoryChecker.check(history);
     say(verdict.toString());
+    var latency = new ReadLatency(history);
+    say(latency.toString());
+    if (isUndisturbed()) {
+      wrong.addAll(latency.violations());
+    }
     wrong.addAll(Fault.tooLong(faults, history, processors));
     if (nodes >= 3) { // of fewer, no majority is left to take over
       wrong.addAll(Fault.slowFailovers(faults, history));

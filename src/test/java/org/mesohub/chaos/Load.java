@@ -23,6 +23,9 @@ import org.mesohub.proto.v1.QueryResponse;
  * with the same token.
  */
 final class Load {
+  /** The client of {@link #readAll}. */
+  static final String FINAL_READER = "last";
+
   private static final int KEYS = 240;
   private static final int KEYS_PER_PUT_MAX = 4;
   private static final int KEYS_PER_READ_MAX = 8;
@@ -144,10 +147,10 @@ final class Load {
         for (int i = from; i < Math.min(KEYS, from + FINAL_READ_KEYS); i++) {
           keys.add(Rows.key(i));
         }
-        boolean done = readOnce("last", node, keys, false);
+        boolean done = readOnce(FINAL_READER, node, keys, false);
         while (!done && System.nanoTime() < giveUp) {
           pause(PAUSE_MILLIS_MAX);
-          done = readOnce("last", node, keys, false);
+          done = readOnce(FINAL_READER, node, keys, false);
         }
         all &= done;
       }
