@@ -25,6 +25,9 @@ import org.mesohub.store.MongoVerticle;
 record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
   private static final Duration COMPACTION = Duration.ofSeconds(60);
 
+  /** Time without a write after which the embedded engine shrinks its file. */
+  private static final Duration IDLE = Duration.ofSeconds(5);
+
   static Future<NodeStore> start(Vertx vertx, NodeConfig config) {
     String uri = config.mongoUri();
     if (uri != null) {
@@ -35,6 +38,7 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
         .executeBlocking(() -> EmbeddedMongo.open(config.data().resolve("mongo"), 0))
         .compose(
             engine -> {
+              engine.compactWhenIdle(IDLE);
               var options = MongoOptions.of(engine.connectionString());
               var store =
                   new NodeStore(

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.h2.mvstore.MVMap;
 import org.h2.mvstore.MVStore;
@@ -18,6 +20,7 @@ import org.mesohub.store.engine.EngineBackend;
 import org.mesohub.store.engine.EngineFile;
 import org.mesohub.store.engine.EngineHandler;
 import org.mesohub.store.engine.EngineServer;
+import org.mesohub.store.engine.IdleCompactor;
 import org.mesohub.store.engine.SyncBatcher;
 import org.mesohub.store.mongo.EngineChunks;
 import org.slf4j.Logger;
@@ -48,8 +51,19 @@ public final class EmbeddedMongo implements AutoCloseable {
   /** Compaction on demand goes on while less of the file than this is live. */
   private static final int COMPACT_PERCENT = 90;
 
+  /** The same for an idle store. */
+  private static final int IDLE_COMPACT_PERCENT = 95;
+
+  private static final Duration IDLE_COMPACT_TIME_MAX = Duration.ofMinutes(1);
+
   /** Compaction holds up commits: it moves so much at once, then lets them pass. */
   private static final int COMPACT_SLICE_BYTES = 8 << 20;
+
+  /**
+   * Moved at once by an idle store after a slice without gain: MVStore moves only whole extents,
+   * and one commit of large puts can exceed a slice.
+   */
+  private static final int IDLE_MOVE_BYTES_MAX = 32 << 20;
 
   /** Pause after a slice; twice as long after each one without gain. */
   private static final int COMPACT_PAUSE_MS = 20;
@@ -75,6 +89,8 @@ public final class EmbeddedMongo implements AutoCloseable {
   private final SyncBatcher commits;
   private final AtomicReference<@Nullable Throwable> background;
   private final EngineFile file;
+  private final ReentrantLock compacting = new ReentrantLock();
+  private final AtomicReference<@Nullable IdleCompactor> idleCompactor = new AtomicReference<>();
 
   private EmbeddedMongo(
       DataFolder folder,
@@ -265,10 +281,13 @@ public final class EmbeddedMongo implements AutoCloseable {
     Thread thread =
         new Thread(
             () -> {
+              compacting.lock();
               try {
-                compactSlices(System.nanoTime() + atMost.toNanos());
+                compactSlices(COMPACT_PERCENT, COMPACT_SLICE_BYTES, atMost, file::canShrink);
               } catch (RuntimeException e) {
                 failure.set(e);
+              } finally {
+                compacting.unlock();
               }
             },
             "mesohub-store-compact");
@@ -285,24 +304,57 @@ public final class EmbeddedMongo implements AutoCloseable {
     }
   }
 
-  private synchronized void compactSlices(long deadlineNanos) {
-    if (!file.canShrink()) {
+  /**
+   * From now on shrinks the file whenever it is sparse and no client has written for a period. A
+   * write waits for one slice at most. A second call does nothing.
+   */
+  public void compactWhenIdle(Duration period) {
+    var compactor = new IdleCompactor(file, commits::rounds, this::compactIdle, period);
+    if (idleCompactor.compareAndSet(null, compactor)) {
+      compactor.start();
+    }
+  }
+
+  /** Gives way to {@link #compact}. */
+  private void compactIdle(BooleanSupplier isIdle) {
+    if (!compacting.tryLock()) {
       return;
     }
+    try {
+      compactSlices(
+          IDLE_COMPACT_PERCENT,
+          IDLE_MOVE_BYTES_MAX,
+          IDLE_COMPACT_TIME_MAX,
+          () -> isIdle.getAsBoolean() && !compacting.hasQueuedThreads());
+    } finally {
+      compacting.unlock();
+    }
+  }
+
+  /**
+   * @param moveBytesMax moved at once after a slice without gain
+   * @param mayContinue checked before each slice
+   */
+  private void compactSlices(
+      int percent, int moveBytesMax, Duration atMost, BooleanSupplier mayContinue) {
+    if (!mayContinue.getAsBoolean()) {
+      return;
+    }
+    long deadlineNanos = System.nanoTime() + atMost.toNanos();
     MVMap<String, Long> marks = store.openMap("compaction");
     try {
       store.setRetentionTime(0);
       long bytes = fileBytes();
       int livePercent = 0;
       int idle = 0;
-      while (idle < idleSlicesMax() && !store.isClosed() && file.canShrink()) {
+      while (idle < idleSlicesMax() && !store.isClosed() && mayContinue.getAsBoolean()) {
         outliveVersions(marks);
-        if (isTight()) {
+        if (livePercent() >= percent) {
           return;
         }
-        store.compact(COMPACT_PERCENT, COMPACT_SLICE_BYTES);
+        store.compact(percent, COMPACT_SLICE_BYTES);
         outliveVersions(marks);
-        file.compactMoveChunks(COMPACT_PERCENT, COMPACT_SLICE_BYTES, store);
+        file.compactMoveChunks(percent, idle == 0 ? COMPACT_SLICE_BYTES : moveBytesMax, store);
         int liveNow = store.getFileStore().getChunksFillRate();
         idle = liveNow > livePercent || fileBytes() < bytes ? 0 : idle + 1;
         livePercent = Math.max(livePercent, liveNow);
@@ -330,10 +382,6 @@ public final class EmbeddedMongo implements AutoCloseable {
     }
   }
 
-  private boolean isTight() {
-    return livePercent() >= COMPACT_PERCENT;
-  }
-
   private int idleSlicesMax() {
     return fileBytes() * (100 - livePercent()) / 100 < COMPACT_SLICE_BYTES
         ? IDLE_SLICES_MAX_FOR_LITTLE
@@ -355,6 +403,10 @@ public final class EmbeddedMongo implements AutoCloseable {
    */
   @Override
   public void close() {
+    @Nullable IdleCompactor compactor = idleCompactor.get();
+    if (compactor != null) {
+      compactor.close();
+    }
     server.close();
     commits.close();
     try {

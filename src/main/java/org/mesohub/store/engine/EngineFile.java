@@ -58,9 +58,19 @@ public final class EngineFile extends SingleFileStore {
     return freeSpace() >= EngineHandler.FREE_SPACE_MIN_TO_REMOVE;
   }
 
+  /** Whether its disk has room for compaction that nobody has asked for. */
+  public boolean canTidy() {
+    return freeSpace() >= TIDYING_FREE_SPACE_MIN;
+  }
+
+  /** The bytes of the file that are live, an estimate. */
+  long liveBytes() {
+    return size() * getFillRate() * getChunksFillRate() / (100 * 100);
+  }
+
   @Override
   protected void doHousekeeping(MVStore store) throws InterruptedException {
-    if (freeSpace() >= TIDYING_FREE_SPACE_MIN) {
+    if (canTidy()) {
       super.doHousekeeping(store);
     }
   }

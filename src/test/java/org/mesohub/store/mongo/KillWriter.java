@@ -25,6 +25,12 @@ final class KillWriter {
 
   @SuppressWarnings("SystemOut")
   public static void main(String[] args) throws Exception {
+    // A writer that fails ends at once, so that whoever reads its output does not wait for ever.
+    Thread.setDefaultUncaughtExceptionHandler(
+        (thread, failure) -> {
+          failure.printStackTrace();
+          Runtime.getRuntime().halt(1);
+        });
     Random random = new Random(Long.parseLong(args[1]));
     EmbeddedMongo mongo = EmbeddedMongo.open(Path.of(args[0]), 0);
     Vertx vertx = Vertx.vertx();
@@ -32,12 +38,6 @@ final class KillWriter {
         new MongoVerticle(
             MongoOptions.of(mongo.connectionString()), mongo, Future::succeededFuture);
     await(vertx.deployVerticle(verticle));
-    // A writer that fails ends at once, so that whoever reads its output does not wait for ever.
-    Thread.setDefaultUncaughtExceptionHandler(
-        (thread, failure) -> {
-          failure.printStackTrace();
-          Runtime.getRuntime().halt(1);
-        });
     Thread compactor =
         new Thread(
             () -> {
