@@ -75,6 +75,9 @@ import org.slf4j.LoggerFactory;
 public final class Node {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
+  /** One task reads a whole archive, so Vert.x must not report it as blocked after a minute. */
+  private static final int PUT_WARN_HOURS = 6;
+
   /** Longest time a worker may compute one piece of a query or put before Vert.x warns, seconds. */
   private static final long WORKER_WARN_SECONDS = 60;
 
@@ -333,7 +336,8 @@ public final class Node {
     return new Ingest(
         vertx,
         // A separate pool: behind queries a put waits twice, and its client retries meanwhile.
-        vertx.createSharedWorkerExecutor("mesohub-put", 2 * Ports.cores()),
+        vertx.createSharedWorkerExecutor(
+            "mesohub-put", 2 * Ports.cores(), PUT_WARN_HOURS, TimeUnit.HOURS),
         engine.catalogue,
         engine.queries,
         engine.stored,
