@@ -1,0 +1,101 @@
+// The systems that bench/archive.sh compares. The peers run in this process, on decimals sorted by station and time.
+import { readFileSync } from "node:fs";
+import { get } from "node:http";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+
+/**
+ * @typedef {object} System
+ * @property {string} version
+ * @property {(files: string) => Promise<void>} [load] stores the CSV files that match a pattern
+ * @property {(query: import("./queries.mjs").Query) => Promise<() => Buffer | string>} run computes all CSV; the result fetches it
+ * @property {() => void} close
+ */
+
+const VALUES = ["SLAT", "SLON", "SELV", "TMPF", "SKNT", "DRCT", "GUST", "PMSL", "ALTI", "DWPF", "RELH", "WTHR", "P24I"];
+
+/** A package that is missing, or does not load on this machine. */
+export class Unavailable extends Error {}
+
+/**
+ * @param {string} packages
+ * @param {string} name
+ */
+function installed(packages, name) {
+  try {
+    return createRequire(join(packages, name, "index.js"))(name);
+  } catch (error) {
+    throw new Unavailable(`${name} is not available`, { cause: error });
+  }
+}
+
+/** @type {Record<string, (folder: string, packages: string) => Promise<System>>} */
+export const SYSTEMS = {
+  async mesohub() {
+    return {
+      version: "",
+      run: (query) =>
+        new Promise((resolve, reject) => {
+          get(`http://${process.env.MESOHUB_NODE}${query.url}`, { headers: { "cache-control": "no-cache" } }, (response) => {
+            /** @type {Buffer[]} */
+            const parts = [];
+            response.on("data", (part) => parts.push(part)).on("error", reject);
+            response.on("end", () => {
+              // ERDDAP answers 404 where SQL has no rows.
+              if (response.statusCode === 200) resolve(() => Buffer.concat(parts));
+              else if (response.statusCode === 404) resolve(() => "");
+              else reject(new Error(`HTTP ${response.statusCode}`));
+            });
+          }).on("error", reject);
+        }),
+      close() {},
+    };
+  },
+
+  async duckdb(folder, packages) {
+    const api = installed(packages, "@duckdb/node-api");
+    const database = await api.DuckDBInstance.create(join(folder, "obs.duckdb"), { autoinstall_known_extensions: "false" });
+    const connection = await database.connect();
+    const answer = join(folder, "..", "results", "duckdb.csv");
+    return {
+      version: api.version().replace(/^v/, ""),
+      async load(files) {
+        const columns = VALUES.map((name) => `${name}: 'DECIMAL(9,2)'`).join(", ");
+        await connection.run(`CREATE TABLE obs AS SELECT * FROM read_csv('${files}', header = true, auto_detect = false,
+          columns = {station: 'VARCHAR', time: 'TIMESTAMP', network: 'VARCHAR', ${columns}}) ORDER BY station, time`);
+        await connection.run("CHECKPOINT");
+      },
+      async run(query) {
+        await connection.run(`COPY (${query.sql?.((unit) => `date_trunc('${unit}', time)`)}) TO '${answer}' (HEADER false)`);
+        return () => readFileSync(answer);
+      },
+      close() {
+        connection.closeSync();
+        database.closeSync();
+      },
+    };
+  },
+
+  async clickhouse(folder, packages) {
+    const session = new (installed(packages, "chdb").Session)(join(folder, "data"));
+    session.query("CREATE DATABASE IF NOT EXISTS bench");
+    session.query("USE bench");
+    return {
+      version: session.query("SELECT version()", "TSV").trim(),
+      async load(files) {
+        const columns = `station LowCardinality(String), time DateTime('UTC'), network LowCardinality(String),
+          ${VALUES.map((name) => `${name} Nullable(Decimal(9, 2))`).join(", ")}`;
+        session.query(`CREATE TABLE obs (${columns}) ENGINE = MergeTree ORDER BY (station, time) SETTINGS old_parts_lifetime = 0`);
+        session.query(`INSERT INTO obs SELECT * FROM file('${files}', CSVWithNames) SETTINGS date_time_input_format = 'best_effort'`);
+        session.query("OPTIMIZE TABLE obs FINAL");
+      },
+      async run(query) {
+        // The condition cache would remember which granules matched in the run before.
+        const sql = query.sql?.((unit) => `toDateTime(date_trunc('${unit}', time), 'UTC')`);
+        const text = session.query(`${sql} SETTINGS use_query_condition_cache = 0`, "CSV");
+        return () => text;
+      },
+      close: () => session.close(),
+    };
+  },
+};
