@@ -93,6 +93,7 @@ class ArchitectureTest {
       Set.of(
           "http.spool",
           "node.oom",
+          "query.aggregate",
           "recovery.offline",
           "upkeep.damage",
           "web.erddap",

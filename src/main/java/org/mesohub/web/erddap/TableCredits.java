@@ -1,10 +1,11 @@
 package org.mesohub.web.erddap;
 
-import java.util.ArrayList;
+import java.util.AbstractList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.mesohub.observation.ObservationBatch;
@@ -48,10 +49,23 @@ final class TableCredits {
     ObservationBatch rows = batch.rows();
     RowSources sources =
         Objects.requireNonNullElse(batch.sources(), new RowSources(List.of(List.of()), null));
-    var credits = new ArrayList<Set<Credit>>(rows.rows());
-    var ofNetwork = new HashMap<Integer, Set<Credit>>();
-    String network = "";
-    for (int row = 0; row < rows.rows(); row++) {
+    return new BatchCredits(rows, sources);
+  }
+
+  /** Computed on demand: a function such as a maximum asks for very few rows. */
+  private static final class BatchCredits extends AbstractList<Set<Credit>> {
+    private final ObservationBatch rows;
+    private final RowSources sources;
+    private final Map<Integer, Set<Credit>> ofNetwork = new HashMap<>();
+    private String network = "";
+
+    BatchCredits(ObservationBatch rows, RowSources sources) {
+      this.rows = rows;
+      this.sources = sources;
+    }
+
+    @Override
+    public Set<Credit> get(int row) {
       if (!rows.stationAt(row).network().equals(network)) {
         network = rows.stationAt(row).network();
         ofNetwork.clear();
@@ -61,9 +75,13 @@ final class TableCredits {
         own = Set.of(new Credit(network, sources.of(row)));
         ofNetwork.put(sources.indexOf(row), own);
       }
-      credits.add(own);
+      return own;
     }
-    return credits;
+
+    @Override
+    public int size() {
+      return rows.rows();
+    }
   }
 
   /**

@@ -47,13 +47,16 @@ public final class Aggregate implements RowFunction {
     keys.forEach(key -> isKey[key.index()] = true);
     this.isDirection = new boolean[columns.size()];
     for (int i = 0; i < isDirection.length; i++) {
-      Column quantity = columns.get(i).quantity();
-      isDirection[i] = kind == Kind.MEAN && quantity != null && isDirection(quantity);
+      isDirection[i] = isDirection(kind, columns.get(i));
     }
   }
 
-  private static boolean isDirection(Column quantity) {
-    return quantity.unit().equals("deg")
+  /** Whether a column is averaged as vectors. */
+  static boolean isDirection(Kind kind, TableColumn column) {
+    Column quantity = column.quantity();
+    return kind == Kind.MEAN
+        && quantity != null
+        && quantity.unit().equals("deg")
         && !POSITION.contains(quantity.variable())
         && !quantity.variable().endsWith(SPREAD);
   }
@@ -129,7 +132,9 @@ public final class Aggregate implements RowFunction {
   private double keyed(int place, int column) {
     Grouping.Key key = keys.stream().filter(one -> one.index() == column).findFirst().orElseThrow();
     double value = held.number(place, column);
-    return key.rounding() == null ? value : key.rounding().floor().applyAsDouble(value);
+    return key.rounding() == null || Double.isNaN(value)
+        ? value
+        : key.rounding().floor().applyAsDouble(value);
   }
 
   private double computed(double[] sum, int i) {

@@ -1,11 +1,13 @@
 package org.mesohub.web.table;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.query.InvalidQueryException;
@@ -119,7 +121,14 @@ final class Held {
 
   /** Puts a number into a cell; NaN for none. */
   void set(int at, int column, double value) {
-    java.math.BigDecimal rounded = Double.isNaN(value) ? null : Numbers.rounded(value);
+    setRounded(at, column, Double.isNaN(value) ? null : Numbers.rounded(value));
+  }
+
+  void set(int at, int column, BigDecimal value) {
+    setRounded(at, column, Numbers.rounded(value));
+  }
+
+  private void setRounded(int at, int column, @Nullable BigDecimal rounded) {
     states[column][at] = rounded == null ? CellState.MISSING : (byte) rounded.scale();
     longs[column][at] = rounded == null ? 0 : rounded.unscaledValue().longValue();
   }

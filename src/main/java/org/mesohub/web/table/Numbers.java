@@ -7,19 +7,23 @@ import org.mesohub.observation.CellState;
 /** Computed numbers as decimals. */
 final class Numbers {
   /** Digits kept, more than any sensor has. */
-  private static final MathContext DIGITS = new MathContext(9);
+  static final MathContext DIGITS = new MathContext(9);
 
   private Numbers() {}
 
   /** A finite number that a decimal of 18 digits can hold. */
   static BigDecimal rounded(double value) {
-    BigDecimal digits = new BigDecimal(value, DIGITS).stripTrailingZeros();
+    return rounded(new BigDecimal(value, DIGITS));
+  }
+
+  static BigDecimal rounded(BigDecimal value) {
+    BigDecimal digits = value.round(DIGITS).stripTrailingZeros();
     BigDecimal plain = digits.scale() < 0 ? digits.setScale(0) : digits;
     if (plain.scale() > CellState.SCALE_MAX) {
       return BigDecimal.ZERO;
     }
     return plain.precision() > CellState.SCALE_MAX
-        ? BigDecimal.valueOf(Math.signum(value) > 0 ? Long.MAX_VALUE / 10 : Long.MIN_VALUE / 10)
+        ? BigDecimal.valueOf(value.signum() > 0 ? Long.MAX_VALUE / 10 : Long.MIN_VALUE / 10)
         : plain;
   }
 }

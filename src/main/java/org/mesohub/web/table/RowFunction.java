@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.mesohub.query.aggregate.Extremes;
 import org.mesohub.web.table.Grouping.Group;
 
 /**
@@ -93,11 +94,18 @@ public interface RowFunction {
       boolean least,
       boolean greatest) {
     var wanted = new ArrayList<RowFunction>();
+    boolean byRuns = RunGrouping.supports(columns, keys);
     if (least) {
-      wanted.add(new Best(name, columns, keys, (rows, row) -> -order(rows, last, row), last));
+      wanted.add(
+          byRuns
+              ? new RunExtreme(name, columns, keys, Extremes.minimum(), last)
+              : new Best(name, columns, keys, (rows, row) -> -order(rows, last, row), last));
     }
     if (greatest) {
-      wanted.add(new Best(name, columns, keys, (rows, row) -> order(rows, last, row), last));
+      wanted.add(
+          byRuns
+              ? new RunExtreme(name, columns, keys, Extremes.maximum(), last)
+              : new Best(name, columns, keys, (rows, row) -> order(rows, last, row), last));
     }
     if (wanted.size() == 1) {
       return wanted.get(0);

@@ -76,19 +76,26 @@ public final class RowFunctions {
             name, columns, keys(name, columns, arguments.subList(0, last)), key.index(), rounding);
       }
       case "orderByMean" -> {
-        return new Aggregate(name, Aggregate.Kind.MEAN, columns, keys(name, columns, arguments));
+        return aggregate(name, Aggregate.Kind.MEAN, columns, keys(name, columns, arguments));
       }
       case "orderBySum" -> {
         List<Key> keys = keys(name, columns, arguments);
         demandNoTime(name, columns, keys);
-        return new Aggregate(name, Aggregate.Kind.SUM, columns, keys);
+        return aggregate(name, Aggregate.Kind.SUM, columns, keys);
       }
       case "orderByCount" -> {
         List<Key> keys = keys(name, columns, arguments);
-        return new Aggregate(name, Aggregate.Kind.COUNT, counted(columns, keys), keys);
+        return aggregate(name, Aggregate.Kind.COUNT, counted(columns, keys), keys);
       }
       default -> throw new InvalidQueryException(name + ": no such function");
     }
+  }
+
+  private static RowFunction aggregate(
+      String name, Aggregate.Kind kind, List<TableColumn> columns, List<Key> keys) {
+    return RunGrouping.supports(columns, keys)
+        ? new RunAggregate(name, kind, columns, keys)
+        : new Aggregate(name, kind, columns, keys);
   }
 
   /**

@@ -1,0 +1,143 @@
+package org.mesohub.query.aggregate;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.Decimal;
+
+/**
+ * The count and exact sum of each group's decimals. A sum is a long at the largest scale seen; what
+ * would overflow it is carried in a {@link BigDecimal}. Not thread-safe.
+ */
+public final class Sums {
+  private static final int GROUP_BYTES = 2 * Long.BYTES + 1;
+  private static final int CARRY_BYTES = 160;
+
+  private final Map<Integer, BigDecimal> carries = new HashMap<>();
+  private long[] counts = {};
+  private long[] sums = {};
+  private byte[] scales = {};
+
+  /**
+   * Adds the values of rows {@code from} to {@code to - 1}.
+   *
+   * @param states as {@link CellState}
+   */
+  public void add(int group, byte[] states, long[] unscaled, int from, int to) {
+    reserve(group);
+    int row = from;
+    while ((row = addAtScale(group, states, unscaled, row, to)) < to) {
+      counts[group]++;
+      add(group, unscaled[row], CellState.scale(states[row]));
+      row++;
+    }
+  }
+
+  /** Adds values up to the first that has another scale or overflows, and returns its row. */
+  private int addAtScale(int group, byte[] states, long[] unscaled, int from, int to) {
+    int scale = scales[group];
+    long sum = sums[group];
+    int count = 0;
+    int row = from;
+    for (; row < to; row++) {
+      if (states[row] == scale) {
+        long next = sum + unscaled[row];
+        if (overflows(sum, unscaled[row], next)) {
+          break;
+        }
+        sum = next;
+        count++;
+      } else if (states[row] >= 0) {
+        break;
+      }
+    }
+    sums[group] = sum;
+    counts[group] += count;
+    return row;
+  }
+
+  private void add(int group, long unscaled, int scale) {
+    if (scale > scales[group]) {
+      sums[group] = rescaled(group, sums[group], scales[group], scale);
+      scales[group] = (byte) scale;
+    }
+    long value = rescaled(group, unscaled, scale, scales[group]);
+    long next = sums[group] + value;
+    if (overflows(sums[group], value, next)) {
+      carry(group, BigDecimal.valueOf(sums[group], scales[group]));
+      next = value;
+    }
+    sums[group] = next;
+  }
+
+  /** A value at a larger scale; 0 if it does not fit and is carried instead. */
+  private long rescaled(int group, long unscaled, int scale, int larger) {
+    long factor = Decimal.pow10(larger - scale);
+    long product = unscaled * factor;
+    if (Math.multiplyHigh(unscaled, factor) == product >> (Long.SIZE - 1)) {
+      return product;
+    }
+    carry(group, BigDecimal.valueOf(unscaled, scale));
+    return 0;
+  }
+
+  private static boolean overflows(long a, long b, long sum) {
+    return ((a ^ sum) & (b ^ sum)) < 0;
+  }
+
+  private void carry(int group, BigDecimal value) {
+    carries.merge(group, value, BigDecimal::add);
+  }
+
+  private void reserve(int group) {
+    if (group >= counts.length) {
+      int size = Math.max(group + 1, 2 * counts.length);
+      counts = Arrays.copyOf(counts, size);
+      sums = Arrays.copyOf(sums, size);
+      scales = Arrays.copyOf(scales, size);
+    }
+  }
+
+  /**
+   * Adds a partial result of other rows.
+   *
+   * @param groups from {@link GroupBy#merge}
+   */
+  public void merge(Sums other, int[] groups) {
+    for (int from = 0; from < groups.length; from++) {
+      if (other.count(from) > 0) {
+        reserve(groups[from]);
+        counts[groups[from]] += other.counts[from];
+        add(groups[from], other.sums[from], other.scales[from]);
+      }
+    }
+    other.carries.forEach((from, value) -> carry(groups[from], value));
+  }
+
+  public long count(int group) {
+    return group < counts.length ? counts[group] : 0;
+  }
+
+  /** Zero for a group without values. */
+  public BigDecimal sum(int group) {
+    if (count(group) == 0) {
+      return BigDecimal.ZERO;
+    }
+    BigDecimal sum = BigDecimal.valueOf(sums[group], scales[group]);
+    BigDecimal carry = carries.isEmpty() ? null : carries.get(group);
+    return carry == null ? sum : sum.add(carry);
+  }
+
+  /** The mean of a group that has values, rounded once. */
+  public BigDecimal mean(int group, MathContext digits) {
+    return sum(group).divide(BigDecimal.valueOf(count(group)), digits);
+  }
+
+  /** Heap in use. */
+  public long bytes() {
+    return (long) GROUP_BYTES * counts.length + (long) CARRY_BYTES * carries.size();
+  }
+}

@@ -1,0 +1,89 @@
+package org.mesohub.query.aggregate;
+
+import java.util.Arrays;
+import java.util.function.LongUnaryOperator;
+
+/** Groups by a time bucket. */
+public final class TimeKey extends GroupKey {
+  private final LongUnaryOperator bucketOf;
+  private final LongIndex buckets = new LongIndex();
+  private long[] timeMicros = {};
+
+  /** All times from {@code first} to {@code last} are known to be in {@code bucket}. */
+  private long first = 1;
+
+  private long last;
+  private long bucket;
+
+  /**
+   * @param bucketOf the bucket of a time in microseconds, by which groups are also sorted; every
+   *     time between two of one bucket must be in that bucket
+   */
+  public TimeKey(LongUnaryOperator bucketOf) {
+    this.bucketOf = bucketOf;
+  }
+
+  /** Sets the column of the current batch; its times may be in any order. */
+  public void read(long[] timeMicros) {
+    this.timeMicros = timeMicros;
+  }
+
+  @Override
+  int runEnd(int from, int to) {
+    long[] times = timeMicros;
+    long own = bucket(times[from]);
+    for (int row = from + 1; row < to; row++) {
+      long time = times[row];
+      if ((time < first || time > last) && !extend(time, own)) {
+        return row;
+      }
+    }
+    return to;
+  }
+
+  private long bucket(long time) {
+    if ((time < first || time > last) && (first > last || !extend(time, bucket))) {
+      bucket = bucketOf.applyAsLong(time);
+      first = time;
+      last = time;
+    }
+    return bucket;
+  }
+
+  /** Widens the known interval to a time if that is in the same bucket. */
+  private boolean extend(long time, long own) {
+    if (bucketOf.applyAsLong(time) != own) {
+      return false;
+    }
+    first = Math.min(first, time);
+    last = Math.max(last, time);
+    return true;
+  }
+
+  @Override
+  int number(int row) {
+    return buckets.number(bucket(timeMicros[row]));
+  }
+
+  @Override
+  int number(GroupKey other, int number) {
+    return buckets.number(((TimeKey) other).buckets.key(number));
+  }
+
+  @Override
+  int[] ranks() {
+    var sorted = new long[buckets.size()];
+    Arrays.setAll(sorted, buckets::key);
+    Arrays.sort(sorted);
+    var ranks = new int[sorted.length];
+    for (int rank = 0; rank < ranks.length; rank++) {
+      ranks[buckets.number(sorted[rank])] = rank;
+    }
+    return ranks;
+  }
+
+  @Override
+  long bytes() {
+    return buckets.bytes();
+  }
+}

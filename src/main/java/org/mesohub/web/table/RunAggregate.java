@@ -1,0 +1,148 @@
+package org.mesohub.web.table;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import org.mesohub.query.aggregate.Directions;
+import org.mesohub.query.aggregate.GroupBy;
+import org.mesohub.query.aggregate.Sums;
+
+/** The rows of {@link Aggregate}, computed run by run and with exact sums. */
+final class RunAggregate implements RowFunction {
+  private record Summed(int column, Sums sums) {}
+
+  private record Directed(int column, Directions directions) {}
+
+  private final Aggregate.Kind kind;
+  private final List<TableColumn> columns;
+  private final List<Grouping.Key> keys;
+  private final Held held;
+  private final RunGrouping grouping;
+  private final List<Summed> summed = new ArrayList<>();
+  private final List<Directed> directed = new ArrayList<>();
+  private final List<Integer> texts = new ArrayList<>();
+
+  RunAggregate(
+      String name, Aggregate.Kind kind, List<TableColumn> columns, List<Grouping.Key> keys) {
+    this.kind = kind;
+    this.columns = columns;
+    this.keys = keys;
+    this.held = new Held(columns, name);
+    this.grouping = new RunGrouping(columns, keys);
+    List<Integer> keyColumns = keys.stream().map(Grouping.Key::index).toList();
+    for (int i = 0; i < columns.size(); i++) {
+      if (keyColumns.contains(i)) {
+        continue;
+      }
+      if (columns.get(i).type() == TableColumn.Type.TEXT) {
+        texts.add(i);
+      } else if (Aggregate.isDirection(kind, columns.get(i))) {
+        directed.add(new Directed(i, new Directions()));
+      } else {
+        summed.add(new Summed(i, new Sums()));
+      }
+    }
+  }
+
+  @Override
+  public void add(Rows rows) {
+    GroupBy groups = grouping.read(rows);
+    var values = new Cells.Numbers[summed.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = RunGrouping.numbers(rows.cells().get(summed.get(i).column), rows.count());
+    }
+    for (int from = 0, to; from < rows.count(); from = to) {
+      to = groups.runEnd(from, rows.count());
+      int group = groups.group(from);
+      if (group == held.rows()) {
+        held.add(rows, from);
+      }
+      for (int i = 0; i < values.length; i++) {
+        summed.get(i).sums.add(group, values[i].states(), values[i].unscaled(), from, to);
+      }
+      if (!directed.isEmpty() || !texts.isEmpty() || !rows.credits().isEmpty()) {
+        addOthers(group, rows, from, to);
+      }
+    }
+  }
+
+  private void addOthers(int group, Rows rows, int from, int to) {
+    for (Directed one : directed) {
+      var angles = (Cells.Numbers) rows.cells().get(one.column);
+      one.directions.add(group, angles.states(), angles.unscaled(), from, to);
+    }
+    for (int column : texts) {
+      var cells = (Cells.Texts) rows.cells().get(column);
+      for (int row = from; row < to; row++) {
+        if ((row == from || cells.codes[row] != cells.codes[row - 1])
+            && !held.text(group, column).equals(cells.text(row))) {
+          held.clear(group, column);
+        }
+      }
+    }
+    if (!rows.credits().isEmpty()) {
+      for (int row = from; row < to; row++) {
+        held.mergeCredits(group, rows, row);
+      }
+    }
+  }
+
+  @Override
+  public long cells() {
+    long bytes = grouping.bytes();
+    for (Summed one : summed) {
+      bytes += one.sums.bytes();
+    }
+    for (Directed one : directed) {
+      bytes += one.directions.bytes();
+    }
+    return held.cells() + bytes / CELL_BYTES;
+  }
+
+  @Override
+  public Rows finish() {
+    for (int group = 0; group < held.rows(); group++) {
+      for (Summed one : summed) {
+        finish(group, one.column, one.sums);
+      }
+      for (Directed one : directed) {
+        held.set(group, one.column, one.directions.mean(group));
+      }
+    }
+    keys.forEach(this::roundDown);
+    return grouping.sorted(held.rowsHeld());
+  }
+
+  private void finish(int group, int column, Sums sums) {
+    long count = sums.count(group);
+    if (columns.get(column).type() == TableColumn.Type.TIME) {
+      held.setMicros(group, column, count == 0 ? Cells.Times.MISSING : meanMicros(sums, group));
+    } else if (kind == Aggregate.Kind.COUNT) {
+      held.set(group, column, BigDecimal.valueOf(count));
+    } else if (count == 0) {
+      held.set(group, column, Double.NaN);
+    } else {
+      boolean isSum = kind == Aggregate.Kind.SUM;
+      held.set(group, column, isSum ? sums.sum(group) : sums.mean(group, Numbers.DIGITS));
+    }
+  }
+
+  private static long meanMicros(Sums sums, int group) {
+    return sums.sum(group)
+        .divide(BigDecimal.valueOf(sums.count(group)), 0, RoundingMode.HALF_UP)
+        .longValueExact();
+  }
+
+  /** Replaces the time of each group's first row by the start of its bucket. */
+  private void roundDown(Grouping.Key key) {
+    Rounding rounding = key.rounding();
+    for (int group = 0; rounding != null && group < held.rows(); group++) {
+      double seconds = held.number(group, key.index());
+      if (!Double.isNaN(seconds)) {
+        held.setMicros(
+            group, key.index(), Math.round(rounding.floor().applyAsDouble(seconds) * 1e6));
+      }
+    }
+  }
+}
