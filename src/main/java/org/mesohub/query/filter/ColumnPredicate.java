@@ -3,6 +3,7 @@ package org.mesohub.query.filter;
 import java.util.List;
 import java.util.Set;
 import java.util.function.DoublePredicate;
+import java.util.function.LongPredicate;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -67,6 +68,12 @@ sealed interface ColumnPredicate {
     /** Converted decimals are rounded to two digits after the point or more. */
     private static final double ROUNDING = 0.005;
 
+    /** Rows from which converting the bounds is cheaper than converting the values. */
+    private static final int MANY_ROWS = 128;
+
+    /** Stored digits within which the bounds are searched. */
+    private static final long DIGITS_MAX = 1 << 24;
+
     @Override
     public boolean mayMatch(double min, double max) {
       if (Double.isNaN(min) || Double.isNaN(max)) {
@@ -84,12 +91,7 @@ sealed interface ColumnPredicate {
     public void mark(ColumnVector cells, int rows, boolean[] hit) {
       byte[] states = cells.states();
       if (cells instanceof ColumnVector.Decimals decimals) {
-        long[] unscaled = decimals.unscaled();
-        for (int row = 0; row < rows; row++) {
-          if (states[row] >= 0 && !hit[row]) {
-            hit[row] = matches(unscaled[row], states[row]);
-          }
-        }
+        markDecimals(states, decimals.unscaled(), rows, hit);
         return;
       }
       float[] values = ((ColumnVector.Floats) cells).values();
@@ -98,6 +100,50 @@ sealed interface ColumnPredicate {
           hit[row] |= test.test(conversion.apply(values[row]));
         }
       }
+    }
+
+    /** An interval is converted to the stored unit, for the scale of the first value. */
+    private void markDecimals(byte[] states, long[] unscaled, int rows, boolean[] hit) {
+      int first = 0;
+      while (first < rows && states[first] < 0) {
+        first++;
+      }
+      int scale = rows - first >= MANY_ROWS ? CellState.scale(states[first]) : -1;
+      boolean converted =
+          scale >= 0
+              && comparison.isInterval()
+              && conversion.digits(-DIGITS_MAX, scale) != Units.Conversion.NO_DIGITS
+              && conversion.digits(DIGITS_MAX, scale) != Units.Conversion.NO_DIGITS;
+      long from = 0;
+      long end = 0;
+      if (converted) {
+        int shown = scale + conversion.extraDigits();
+        from = least(scale, digits -> digits >= comparison.from()[shown]);
+        end = least(scale, digits -> digits > comparison.to()[shown]);
+      }
+      for (int row = first; row < rows; row++) {
+        long value = unscaled[row];
+        if (converted && states[row] == scale && value >= -DIGITS_MAX && value <= DIGITS_MAX) {
+          hit[row] |= value >= from && value < end;
+        } else if (states[row] >= 0 && !hit[row]) {
+          hit[row] = matches(value, states[row]);
+        }
+      }
+    }
+
+    /** The least stored digits whose converted ones reach a bound; conversions ascend. */
+    private long least(int scale, LongPredicate reached) {
+      long low = -DIGITS_MAX;
+      long high = DIGITS_MAX + 1;
+      while (low < high) {
+        long middle = (low + high) >> 1;
+        if (reached.test(conversion.digits(middle, scale))) {
+          high = middle;
+        } else {
+          low = middle + 1;
+        }
+      }
+      return low;
     }
 
     private boolean matches(long unscaled, int state) {

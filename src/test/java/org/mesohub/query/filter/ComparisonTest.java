@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.Units;
 import org.mesohub.query.Condition;
 
@@ -48,6 +49,44 @@ class ComparisonTest {
         if (expected) {
           assertThat(comparison.mayMatch(value, value)).as(what).isTrue();
         }
+      }
+    }
+  }
+
+  @Test
+  void convertedBoundsSelectTheSameRowsAsConvertedValues() {
+    String[][] units = {{"[degF]", "Cel"}, {"K", "[degF]"}, {"[kn_i]", "m/s"}, {"[in_i]", "m"}};
+    for (long seed = 0; seed < 1_000; seed++) {
+      var random = new Random(seed * seed * 31);
+      String[] pair = units[random.nextInt(units.length)];
+      Column column = Column.decimal("x", 0, pair[0]);
+      Units.Conversion conversion = Units.conversion(pair[0], pair[1]);
+      int scale = random.nextInt(seed % 2 == 0 ? 3 : 19);
+      long centre = seed % 5 == 0 ? 1 << 24 : random.nextInt(20_000) - 10_000;
+      int rows = 300;
+      var states = new byte[rows];
+      var unscaled = new long[rows];
+      for (int row = 0; row < rows; row++) {
+        states[row] = (byte) (random.nextInt(9) == 0 ? random.nextInt(5) - 2 : scale);
+        unscaled[row] = centre + random.nextInt(21) - 10;
+      }
+      var bound = new BigDecimal(conversion.apply(new Decimal(centre, scale)).toString());
+      for (Condition.Op op : Condition.Op.values()) {
+        var comparison = new Comparison(op, List.of(bound));
+        var test = new ColumnPredicate.Converted(column, conversion, comparison::test, comparison);
+        var expected = new boolean[rows];
+        for (int row = 0; row < rows; row++) {
+          var one = new boolean[1];
+          test.mark(
+              new ColumnVector.Decimals(
+                  column, 1, new byte[] {states[row]}, new long[] {unscaled[row]}),
+              1,
+              one);
+          expected[row] = one[0];
+        }
+        var hit = new boolean[rows];
+        test.mark(new ColumnVector.Decimals(column, rows, states, unscaled), rows, hit);
+        assertThat(hit).as("seed %d, %s", seed, op).isEqualTo(expected);
       }
     }
   }
