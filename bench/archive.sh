@@ -65,7 +65,7 @@ load_files() {
     [ "$parts" = 1 ] || gzip -1 "$work/csv/$part.csv"
     rm -r "$work/files"
   done
-  mesohub compact >/dev/null
+  sleep 45 # background maintenance starts after 30 idle seconds
   stop_node
   echo "$millis" >"$work/mesohub/files.ms"
 }
