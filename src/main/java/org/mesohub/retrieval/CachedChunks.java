@@ -1,8 +1,10 @@
 package org.mesohub.retrieval;
 
 import com.github.benmanes.caffeine.cache.AsyncCache;
+import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Scheduler;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +25,9 @@ import org.mesohub.store.ChunkStore;
  * Chunks and manifests of the store, opened and kept on the heap for a while, chunks with what was
  * decoded of them. Content never changes under an id, so nothing is ever invalidated; entries leave
  * by size, after a minute without use, and when compaction has replaced them.
+ *
+ * <p>Chunks have two tiers, because an opened chunk weighs several times as much as its bytes and
+ * decoded columns. Those may take three quarters of the memory, and opened chunks get what is left.
  */
 public final class CachedChunks implements ChunkSource {
   /** Longest wait for one chunk, milliseconds. */
@@ -41,7 +46,13 @@ public final class CachedChunks implements ChunkSource {
   private static final int PLACES_BYTES_PER_ROW = 13;
 
   /** Decoded parts of a chunk are weighed anew when they have grown by this much, bytes. */
-  private static final int GROWTH_BYTES = 64 << 10;
+  private static final int GROWTH_BYTES = 2 << 10;
+
+  /** What an entry weighs beside its bytes, with growth that is not weighed yet. */
+  private static final int ENTRY_BYTES = 512 + GROWTH_BYTES;
+
+  /** Parts of a block beside its columns for which a {@link DecodedChunk} has a reference. */
+  private static final int KEY_PARTS = 4;
 
   /**
    * An entry.
@@ -56,11 +67,33 @@ public final class CachedChunks implements ChunkSource {
   }
 
   /** A chunk with what readers decoded of it. */
-  private record Kept(Chunk chunk, DecodedChunk decoded) {}
+  private static final class Kept {
+    final byte[] bytes;
+    final DecodedChunk decoded;
+
+    /** Saves opening it again while a reader still holds it, or just after it was fetched. */
+    private volatile WeakReference<Chunk> last;
+
+    Kept(byte[] bytes, Chunk chunk, DecodedChunk decoded) {
+      this.bytes = bytes;
+      this.decoded = decoded;
+      this.last = new WeakReference<>(chunk);
+    }
+
+    Chunk open() {
+      Chunk chunk = last.get();
+      if (chunk == null) {
+        chunk = Chunk.open(bytes);
+        last = new WeakReference<>(chunk);
+      }
+      return chunk;
+    }
+  }
 
   private final ChunkStore store;
   private final long heapBytesMax;
   private final AsyncCache<ChunkId, Opened<Kept>> chunks;
+  private final Cache<ChunkId, Opened<Chunk>> openChunks;
   private final AsyncCache<ChunkId, Opened<Manifest>> manifests;
   private final AsyncCache<ChunkId, Opened<byte[]>> pages;
 
@@ -71,21 +104,21 @@ public final class CachedChunks implements ChunkSource {
   public CachedChunks(ChunkStore store, long heapBytesMax) {
     this.store = store;
     this.heapBytesMax = heapBytesMax;
-    this.chunks = cache(heapBytesMax);
-    this.manifests = cache(heapBytesMax / 4);
-    this.pages = cache(heapBytesMax / 8);
+    this.chunks = cache(heapBytesMax - heapBytesMax / 4).buildAsync();
+    this.openChunks = cache(heapBytesMax).build();
+    this.manifests = cache(heapBytesMax / 4).buildAsync();
+    this.pages = cache(heapBytesMax / 8).buildAsync();
   }
 
-  private static <T> AsyncCache<ChunkId, Opened<T>> cache(long bytesMax) {
+  private static Caffeine<ChunkId, Opened<?>> cache(long bytesMax) {
     return Caffeine.newBuilder()
         .maximumWeight(Math.max(1, bytesMax))
-        .weigher((ChunkId id, Opened<T> opened) -> opened.weight)
+        .weigher((ChunkId id, Opened<?> opened) -> opened.weight)
         .expireAfterAccess(IDLE_MAX)
         // Its upkeep is short, and handing it to another thread costs more than it does.
         .executor(Runnable::run)
         // Without it entries would stay until somebody used the cache again.
-        .scheduler(Scheduler.systemScheduler())
-        .buildAsync();
+        .scheduler(Scheduler.systemScheduler());
   }
 
   @Override
@@ -100,15 +133,33 @@ public final class CachedChunks implements ChunkSource {
 
   @Override
   public Chunk chunk(ChunkId id) {
-    return await(chunkFuture(id), id).chunk;
+    return opened(id, await(chunkFuture(id), id));
+  }
+
+  private Chunk opened(ChunkId id, Kept kept) {
+    Opened<Chunk> known = openChunks.getIfPresent(id);
+    if (known != null) {
+      return known.value;
+    }
+    Chunk chunk = kept.open();
+    int weight = chunk.heapBytes() + HEADER_BYTES + PLACES_BYTES_PER_ROW * chunk.rows();
+    limitOpenChunks();
+    openChunks.put(id, new Opened<>(chunk, weight));
+    return chunk;
+  }
+
+  private void limitOpenChunks() {
+    long left = Math.max(1, heapBytesMax - weight(chunks.synchronous()));
+    openChunks.policy().eviction().ifPresent(eviction -> eviction.setMaximum(left));
   }
 
   @Override
   public Chunk inline(ChunkId id, byte[] bytes) {
-    return await(
+    return opened(
+        id,
+        await(
             chunks.get(id, (key, executor) -> CompletableFuture.completedFuture(open(key, bytes))),
-            id)
-        .chunk;
+            id));
   }
 
   @Override
@@ -121,15 +172,16 @@ public final class CachedChunks implements ChunkSource {
 
   @Override
   public long decodedBytesMax() {
-    return heapBytesMax;
+    return heapBytesMax - heapBytesMax / 4;
   }
 
   private Opened<Kept> open(ChunkId id, byte[] bytes) {
     Chunk chunk = Chunk.open(bytes);
-    int weight = chunk.heapBytes() + HEADER_BYTES + PLACES_BYTES_PER_ROW * chunk.rows();
+    int references = chunk.blocks() * (chunk.columns().size() + KEY_PARTS);
+    int weight = bytes.length + ENTRY_BYTES + Integer.BYTES * references;
     var grown = new AtomicInteger();
     var decoded = new DecodedChunk(chunk, more -> grow(id, grown.addAndGet(more), more));
-    return new Opened<>(new Kept(chunk, decoded), weight);
+    return new Opened<>(new Kept(bytes, chunk, decoded), weight);
   }
 
   /** Lets the cache know what decoded parts weigh, now and then. */
@@ -146,6 +198,7 @@ public final class CachedChunks implements ChunkSource {
               int opening = opened.weight - opened.grown;
               return new Opened<>(opened.value, opening + grown, grown);
             });
+    limitOpenChunks();
   }
 
   @Override
@@ -156,6 +209,7 @@ public final class CachedChunks implements ChunkSource {
   @Override
   public void forget(List<ChunkId> ids) {
     chunks.synchronous().invalidateAll(ids);
+    openChunks.invalidateAll(ids);
   }
 
   @Override
@@ -165,9 +219,11 @@ public final class CachedChunks implements ChunkSource {
 
   /** Bytes of chunks on the heap now, an estimate. */
   public long heapBytes() {
-    return chunks.synchronous().policy().eviction().stream()
-        .mapToLong(e -> e.weightedSize().orElse(0))
-        .sum();
+    return weight(chunks.synchronous()) + weight(openChunks);
+  }
+
+  private static long weight(Cache<ChunkId, ?> cache) {
+    return cache.policy().eviction().map(e -> e.weightedSize().orElse(0)).orElse(0L);
   }
 
   private CompletableFuture<Opened<Manifest>> manifestFuture(ChunkId id) {

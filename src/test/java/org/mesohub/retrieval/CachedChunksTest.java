@@ -135,8 +135,20 @@ class CachedChunksTest {
   }
 
   @Test
-  void what_is_held_stays_within_its_limit() {
+  void chunks_that_cannot_stay_open_are_not_fetched_again() {
     long limit = 2 << 20;
+    CachedChunks chunks = chunks(limit);
+    for (int round = 0; round < 3; round++) {
+      assertThat(query(chunks, 0, ROWS)).isEqualTo(CHUNKS * ROWS);
+      assertThat(chunks.heapBytes()).isBetween(1L, limit);
+      System.gc();
+    }
+    assertThat(read).containsExactlyInAnyOrderElementsOf(stored.keySet());
+  }
+
+  @Test
+  void what_is_held_stays_within_its_limit() {
+    long limit = 256 << 10;
     CachedChunks chunks = chunks(limit);
     for (int from = 0; from < ROWS; from += 8_000) {
       assertThat(query(chunks, from, ROWS)).isEqualTo(CHUNKS * (ROWS - from));
