@@ -10,6 +10,8 @@ import org.mesohub.query.InvalidQueryException;
 
 /** Converts the cells of one column to the unit of another. */
 public final class CellConversion {
+  private static final int TABLE_ROWS_MIN = 2_048;
+
   private CellConversion() {}
 
   /**
@@ -54,6 +56,7 @@ public final class CellConversion {
     long[] digits = cells.unscaled();
     var states = new byte[rows];
     var unscaled = new long[rows];
+    ConversionTable table = table(cells, rows, target);
     for (int row = 0; row < rows; row++) {
       byte state = from[row];
       if (state < 0) {
@@ -61,7 +64,7 @@ public final class CellConversion {
         continue;
       }
       int scale = CellState.scale(state);
-      long quick = conversion.digits(digits[row], scale);
+      long quick = table == null ? conversion.digits(digits[row], scale) : table.digits(digits[row], scale);
       if (quick == Units.Conversion.NO_DIGITS) {
         var value = new Decimal(digits[row], state);
         Decimal exact = exact(conversion, value);
@@ -77,6 +80,17 @@ public final class CellConversion {
       }
     }
     return new ColumnVector.Decimals(target, rows, states, unscaled);
+  }
+
+  /** For the scale of the first value; null if there are few. */
+  private static @Nullable ConversionTable table(ColumnVector cells, int rows, Column target) {
+    for (int row = 0; row <= rows - TABLE_ROWS_MIN; row++) {
+      if (cells.states()[row] >= 0) {
+        int scale = CellState.scale(cells.states()[row]);
+        return ConversionTable.of(cells.column().unit(), target.unit(), scale);
+      }
+    }
+    return null;
   }
 
   /** Null for a number that no decimal can hold then. */

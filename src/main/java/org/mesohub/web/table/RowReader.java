@@ -47,7 +47,12 @@ public final class RowReader {
 
   private static String[] texts(
       ObservationBatch batch, java.util.function.Function<StationKey, String> part) {
-    return batch.stations().stream().map(part).toArray(String[]::new);
+    var texts = new String[batch.stations().size()];
+    int at = 0;
+    for (StationKey station : batch.stations()) {
+      texts[at++] = part.apply(station);
+    }
+    return texts;
   }
 
   private static Cells cells(ColumnVector vector, int rows) {
