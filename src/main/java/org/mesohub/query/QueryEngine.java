@@ -7,16 +7,18 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
+import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.filter.BoundingBoxPredicate;
 import org.mesohub.query.filter.PredicateCompiler;
@@ -26,9 +28,11 @@ import org.mesohub.query.latest.LatestResultCursor;
 import org.mesohub.query.latest.LatestScan;
 import org.mesohub.query.plan.ChunkSlice;
 import org.mesohub.query.plan.DayHashCache;
+import org.mesohub.query.plan.DayWindows;
 import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.OpenSlice;
+import org.mesohub.query.plan.PlanColumns;
 import org.mesohub.query.plan.Planner;
 import org.mesohub.query.plan.QueryPlan;
 import org.mesohub.query.plan.ResultColumns;
@@ -66,8 +70,12 @@ public final class QueryEngine {
   /** What a decoded cell takes when it is kept, as a rule. */
   private static final int PACKED_CELL_BYTES = 2;
 
+  /** Most stations whose latest rows are searched for day by day; one of many is usually old. */
+  private static final int NAMED_MAX = 256;
+
   private final ChunkSource chunks;
   private final Planner planner;
+  private final PlanColumns planColumns;
   private final VersionRank rank;
   private final ListedStations listed;
   private final DayHashCache runNames = new DayHashCache();
@@ -101,6 +109,7 @@ public final class QueryEngine {
     this.listed = listed;
     this.chunks = chunks;
     this.planner = new Planner(chunks);
+    this.planColumns = new PlanColumns(planner, chunks);
     this.rank = rank;
     this.workers = workers;
     this.lookAhead = lookAhead;
@@ -133,8 +142,9 @@ public final class QueryEngine {
                     query.history(),
                     keeps(plan, scope, projection.stored().size()))
                 .returning(query);
-    return new ScanResultCursor(
-        shape.header(commit), answer(plan, scan, projection), query.limit());
+    // Rows within a limit must not wait for later chunks, or fail because one is lost.
+    List<ScanTask> tasks = query.limit() > 0 ? ScanTask.of(plan, scan) : JoinedTasks.of(plan, scan);
+    return new ScanResultCursor(shape.header(commit), answer(tasks, projection), query.limit());
   }
 
   /** Which rows and columns of a plan a query returns. */
@@ -215,20 +225,43 @@ public final class QueryEngine {
   public Answer latest(CatalogueState at, Query query) {
     Selection selection = query.selection();
     KeyScope scope = KeyScope.of(selection);
-    QueryPlan plan = planner.plan(at, scope);
+    long wanted = stationsWanted(selection);
+    // Named stations are searched for backwards, so only the columns are needed of all days.
+    List<Column> columns = wanted <= NAMED_MAX ? planColumns.of(at, scope) : null;
+    boolean backwards = columns != null && columns.size() <= CellLimits.RESULT_COLUMNS_MAX;
+    QueryPlan plan =
+        columns != null && backwards ? new QueryPlan(List.of(), columns) : planner.plan(at, scope);
     Shape shape = shape(at, query.of(selection, 0), plan, scope);
     RowPredicate predicate = shape.predicate;
     Projection projection = shape.projection;
     boolean keeps = keeps(plan, scope, projection.stored().size());
     ScanContext keys = scan(at, scope, plan, predicate, Set.of(), at.commit(), false, keeps);
 
+    Function<QueryPlan, NavigableMap<StationKey, Long>> search =
+        predicate.isTrue() ? new LatestKeyScan(keys)::find : new LatestScan(keys, wanted)::find;
     return new LatestResultCursor(
         shape.header(at.commit()),
-        () ->
-            predicate.isTrue()
-                ? new LatestKeyScan(keys).find(plan)
-                : new LatestScan(keys, stationsWanted(selection)).find(plan),
+        () -> backwards ? searchBackwards(at, scope, wanted, search) : search.apply(plan),
         page -> rows(at, page, projection, keeps, query));
+  }
+
+  /**
+   * Plans and searches ever older days until every station is found.
+   *
+   * @param search returns what it has found in all plans so far
+   */
+  private NavigableMap<StationKey, Long> searchBackwards(
+      CatalogueState at,
+      KeyScope scope,
+      long wanted,
+      Function<QueryPlan, NavigableMap<StationKey, Long>> search) {
+    NavigableMap<StationKey, Long> found = new TreeMap<>();
+    var windows = new DayWindows(at, scope);
+    DayWindows.Window window;
+    while (found.size() < wanted && (window = windows.next()) != null) {
+      found = search.apply(planner.plan(at, window.scope()));
+    }
+    return found;
   }
 
   /** The rows of some keys that are known to match. */
@@ -243,7 +276,7 @@ public final class QueryEngine {
     ScanContext scan =
         scan(at, scope, plan, RowPredicate.TRUE, projection.stored(), at.commit(), false, keeps)
             .returning(query);
-    return answer(plan, scan, projection);
+    return answer(ScanTask.of(plan, scan), projection);
   }
 
   /**
@@ -425,14 +458,9 @@ public final class QueryEngine {
     return cells * PACKED_CELL_BYTES <= chunks.decodedBytesMax();
   }
 
-  private ScanPipeline<AnswerBatch> answer(
-      QueryPlan plan, ScanContext scan, Projection projection) {
+  private ScanPipeline<AnswerBatch> answer(List<ScanTask> tasks, Projection projection) {
     return new ScanPipeline<>(
-        ScanTask.of(plan, scan),
-        chunks,
-        hits -> ResultBatches.of(hits, projection),
-        workers,
-        lookAhead);
+        tasks, chunks, hits -> ResultBatches.of(hits, projection), workers, lookAhead);
   }
 
   private static long commit(CatalogueState at, long asOfCommit) {
@@ -455,8 +483,6 @@ public final class QueryEngine {
     boolean open =
         selection.stations().isEmpty()
             || selection.stations().stream().anyMatch(s -> s.network().isEmpty());
-    return open
-        ? Long.MAX_VALUE
-        : selection.stations().stream().map(StationSelector::toString).distinct().count();
+    return open ? Long.MAX_VALUE : selection.stations().stream().distinct().count();
   }
 }

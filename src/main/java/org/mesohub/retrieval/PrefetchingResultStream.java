@@ -11,12 +11,16 @@ import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.query.BatchConsumer;
 
 /**
  * Streams a result by pulling its cursor on a worker, one batch ahead of the consumer: while the
  * consumer writes a batch the next is computed, and nothing beyond it.
  */
 final class PrefetchingResultStream implements AnswerStream {
+  /** How long batches without output may keep a worker before other queries get it. */
+  private static final long TURN_NANOS = 5_000_000;
+
   private final Answer answer;
   private final LongSupplier count;
   private final WorkerExecutor workers;
@@ -87,12 +91,19 @@ final class PrefetchingResultStream implements AnswerStream {
   }
 
   private <T> Future<@Nullable T> compute(Function<AnswerBatch, T> encode) {
-    return workers.executeBlocking(
-        () -> {
-          AnswerBatch batch = answer.next();
-          return batch == null ? null : encode.apply(batch);
-        },
-        false);
+    return workers.executeBlocking(() -> pull(encode), false);
+  }
+
+  private <T> @Nullable T pull(Function<AnswerBatch, T> encode) {
+    long start = System.nanoTime();
+    for (AnswerBatch batch; (batch = answer.next()) != null; ) {
+      T result = encode.apply(batch);
+      if (!(encode instanceof BatchConsumer<T> consumer && consumer.isEmpty(result))
+          || System.nanoTime() - start > TURN_NANOS) {
+        return result;
+      }
+    }
+    return null;
   }
 
   @Override

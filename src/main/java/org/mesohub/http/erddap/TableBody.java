@@ -19,6 +19,7 @@ import org.mesohub.http.body.RowMemory;
 import org.mesohub.observation.Column;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.query.BatchConsumer;
 import org.mesohub.web.erddap.ErrorText;
 import org.mesohub.web.erddap.TableAnswer;
 
@@ -70,7 +71,7 @@ public final class TableBody implements BodySource {
       return vertx.executeBlocking(() -> finish(begun, current), false);
     }
     return current
-        .next(batch -> rows(begun, batch))
+        .next(new RowEncoder(begun))
         .map(
             piece -> {
               if (piece == null) {
@@ -96,11 +97,25 @@ public final class TableBody implements BodySource {
             });
   }
 
-  /** On a worker. */
-  private Buffer rows(TableAnswer table, AnswerBatch batch) {
-    table.add(batch, text);
-    memory.hold(table.cells());
-    return packed(false);
+  /** Runs on a worker. */
+  private final class RowEncoder implements BatchConsumer<Buffer> {
+    private final TableAnswer target;
+
+    RowEncoder(TableAnswer target) {
+      this.target = target;
+    }
+
+    @Override
+    public Buffer apply(AnswerBatch batch) {
+      target.add(batch, text);
+      memory.hold(target.cells());
+      return packed(false);
+    }
+
+    @Override
+    public boolean isEmpty(Buffer piece) {
+      return piece.length() == 0;
+    }
   }
 
   /** On a worker. */

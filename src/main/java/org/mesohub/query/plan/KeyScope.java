@@ -53,6 +53,11 @@ public record KeyScope(
         keys);
   }
 
+  /** The same keys, as far as they lie in a range. */
+  KeyScope within(TimeRange other) {
+    return new KeyScope(range.intersect(other), stations, networks, except, keys);
+  }
+
   public KeyScope without(Set<StationKey> stationsDone) {
     return new KeyScope(range, stations, networks, stationsDone, keys);
   }

@@ -242,7 +242,7 @@ public final class Planner {
   }
 
   /** The columns of a plan, collected while its manifests are read. */
-  private static final class ColumnUnion {
+  static final class ColumnUnion {
     private final Set<Column> all = new HashSet<>();
     private final Set<List<Column>> seen = Collections.newSetFromMap(new IdentityHashMap<>());
 
@@ -255,6 +255,10 @@ public final class Planner {
                 all.size(),
                 COLUMNS_MAX));
       }
+    }
+
+    boolean containsAll(Set<Column> columns) {
+      return all.containsAll(columns);
     }
 
     /** MesoWest's columns in their order, then the others ascending. */
