@@ -64,7 +64,8 @@ public final class CellConversion {
         continue;
       }
       int scale = CellState.scale(state);
-      long quick = table == null ? conversion.digits(digits[row], scale) : table.digits(digits[row], scale);
+      long quick =
+          table == null ? conversion.digits(digits[row], scale) : table.digits(digits[row], scale);
       if (quick == Units.Conversion.NO_DIGITS) {
         var value = new Decimal(digits[row], state);
         Decimal exact = exact(conversion, value);

@@ -25,9 +25,11 @@ class CellConversionTest {
         states[row] = (byte) (random.nextInt(9) == 0 ? random.nextInt(5) - 2 : scale);
         unscaled[row] = 1_000L * (random.nextInt(60) - 15) + random.nextInt(3) - 1;
       }
-      var cells = new ColumnVector.Decimals(Column.decimal("x", 0, pair[0]), rows, states, unscaled);
+      var cells =
+          new ColumnVector.Decimals(Column.decimal("x", 0, pair[0]), rows, states, unscaled);
       var converted =
-          (ColumnVector.Decimals) CellConversion.apply(cells, rows, Column.decimal("x", 0, pair[1]));
+          (ColumnVector.Decimals)
+              CellConversion.apply(cells, rows, Column.decimal("x", 0, pair[1]));
       Units.Conversion conversion = Units.conversion(pair[0], pair[1]);
       for (int row = 0; row < rows; row++) {
         if (states[row] < 0) {
