@@ -7,7 +7,7 @@ import { queries } from "./queries.mjs";
 import { SYSTEMS, Unavailable } from "./systems.mjs";
 
 /** @typedef {{cold: number, warm: number} | {error: string}} Timing in milliseconds */
-/** @typedef {{version: string, load: number, timings: (Timing | null)[]} | {unavailable: string}} Result */
+/** @typedef {{version: string, bytes?: number, load: number, timings: (Timing | null)[]} | {unavailable: string}} Result */
 
 const [action, name, data, work, packages] = process.argv.slice(2);
 const folder = join(work, name);
@@ -70,7 +70,7 @@ try {
     for (const [index, query] of (await queries(data, work)).entries()) {
       timings.push(query.sql || name === "mesohub" ? await time(system, query, join(results, `${name}-${index}.csv`)) : null);
     }
-    save({ version: system.version, load: loadavg()[0], timings });
+    save({ version: system.version, bytes: system.bytes, load: loadavg()[0], timings });
   }
   system.close();
 } catch (error) {

@@ -15,7 +15,7 @@ const systems = Object.entries(NAMES).map(([id, name]) => {
   const result = JSON.parse(readFileSync(join(work, "results", `${id}.json`), "utf8"));
   return "unavailable" in result
     ? { id, title: `${name} (${result.unavailable})`, load: NaN, timings: [] }
-    : { id, title: `${name} ${result.version}`.trim(), load: result.load, timings: result.timings };
+    : { id, title: `${name} ${result.version}`.trim(), bytes: result.bytes, load: result.load, timings: result.timings };
 });
 
 const number = (/** @type {number} */ value) =>
@@ -94,7 +94,7 @@ for (const [index, query] of (await queries(data, work)).entries()) {
     print(query.name, ...cells, "", `≤ ${query.target} ms`, verdict(warm[0], query.target), "");
   }
 }
-const sizes = systems.map(({ id, timings }) => (timings.length > 0 ? bytes(join(work, id)) / 2 ** 20 : NaN));
+const sizes = systems.map((system) => (system.timings.length > 0 ? (system.bytes ?? bytes(join(work, system.id))) / 2 ** 20 : NaN));
 print("data folder, MiB", ...sizes.map(number), "", "≤ ClickHouse", verdict(sizes[0] / sizes[2], 1), "");
 const loads = systems.map(({ id }) => seconds(join(work, id, "load.ms")));
 print("load from CSV, s", ...loads.map(number), "", "≤ ClickHouse", verdict(loads[0] / loads[2], 1), "");

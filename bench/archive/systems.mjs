@@ -7,6 +7,7 @@ import { join } from "node:path";
 /**
  * @typedef {object} System
  * @property {string} version
+ * @property {number} [bytes] size of the table, where the folder also holds files that await removal
  * @property {(files: string) => Promise<void>} [load] stores the CSV files that match a pattern
  * @property {(query: import("./queries.mjs").Query) => Promise<() => Buffer | string>} run computes all CSV; the result fetches it
  * @property {() => void} close
@@ -82,10 +83,11 @@ export const SYSTEMS = {
     session.query("USE bench");
     return {
       version: session.query("SELECT version()", "TSV").trim(),
+      bytes: Number(session.query("SELECT sum(bytes_on_disk) FROM system.parts WHERE active AND table = 'obs'", "TSV")),
       async load(files) {
-        const columns = `station LowCardinality(String), time DateTime('UTC'), network LowCardinality(String),
-          ${VALUES.map((name) => `${name} Nullable(Decimal(9, 2))`).join(", ")}`;
-        session.query(`CREATE TABLE obs (${columns}) ENGINE = MergeTree ORDER BY (station, time) SETTINGS old_parts_lifetime = 0`);
+        const columns = `station LowCardinality(String), time DateTime('UTC') CODEC(DoubleDelta, ZSTD), network LowCardinality(String),
+          ${VALUES.map((name) => `${name} Nullable(Decimal(9, 2)) CODEC(ZSTD)`).join(", ")}`;
+        session.query(`CREATE TABLE obs (${columns}) ENGINE = MergeTree ORDER BY (station, time)`);
         session.query(`INSERT INTO obs SELECT * FROM file('${files}', CSVWithNames) SETTINGS date_time_input_format = 'best_effort'`);
         session.query("OPTIMIZE TABLE obs FINAL");
       },
