@@ -56,6 +56,7 @@ import org.mesohub.segment.Origin;
 
 /** Puts that take back stored cells: corrected reports, moved columns and replaced sources. */
 class WithdrawalTest {
+  private static final Object MISSING = new Object();
   private static final long DATE = Timestamps.parse("2024-01-15");
   private static final long HOUR = 60 * IngestWorld.MINUTE;
   private static final IngestLimits LIMITS =
@@ -209,6 +210,13 @@ class WithdrawalTest {
     assertThat(putMoved("daily", Map.of(MEAN, 15, MEAN_WIND, -1)).corrected()).isEqualTo(1);
     assertThat(onlyRow()).isEqualTo(Map.of(MEAN, "15", MEAN_WIND, "-1"));
     assertThat(putMoved("daily", Map.of(MEAN, 15, MEAN_WIND, -1)).unchanged()).isEqualTo(1);
+  }
+
+  @Test
+  void an_overflow_code_that_was_stored_as_a_number_is_withdrawn() throws Exception {
+    put("daily", false, row("A", DATE, Map.of(SAMPLE, 7999, WIND, 3)));
+    putMoved("daily", Map.of(MEAN, MISSING, MEAN_WIND, 3));
+    assertThat(onlyRow()).isEqualTo(Map.of(MEAN_WIND, "3"));
   }
 
   @Test
@@ -376,7 +384,9 @@ class WithdrawalTest {
     builder.addRow(builder.station(new StationKey("1", station)), time);
     cells.forEach(
         (column, value) -> {
-          if (column.kind() == ValueKind.TEXT) {
+          if (value == MISSING) {
+            builder.missing(builder.column(column));
+          } else if (column.kind() == ValueKind.TEXT) {
             builder.text(builder.column(column), value.toString());
           } else {
             builder.decimal(builder.column(column), (Integer) value, 0);
