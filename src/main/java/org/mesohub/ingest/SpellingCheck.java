@@ -17,7 +17,7 @@ import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.retrieval.NetworkSpellings;
 
 /**
- * Tells the sender of a put when its network differs only by letter case from that of other rows.
+ * Warns the sender of a put when its network differs only by letter case from that of other rows.
  * Rows keep their spelling, as deletions, owners and sharing policies name it exactly. Thread-safe.
  */
 final class SpellingCheck {

@@ -68,7 +68,7 @@ final class FileTracker {
   }
 
   /**
-   * @param unreadable told of each file that cannot be compared with its checkpoint
+   * @param unreadable called for each file that cannot be compared with its checkpoint
    * @throws IOException when a folder cannot be listed
    */
   void poll(long now, BiConsumer<FollowedFile, IOException> unreadable) throws IOException {

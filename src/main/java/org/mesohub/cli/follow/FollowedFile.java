@@ -25,7 +25,7 @@ final class FollowedFile {
   private long changedNanos;
   private long verifyNanos;
 
-  /** What was last tried in vain, or found to have nothing new. */
+  /** The state at the last attempt that failed or found nothing new. */
   private Stamp handled = Stamp.NONE;
 
   private boolean retries;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * The lines above a table's first row, by which a later heading is told from a stray line.
+ * The lines above a table's first row, which distinguish a later heading from a stray line.
  *
  * @param lines title, names and units; empty for text without a heading
  * @param names those of them that could name the columns

@@ -21,9 +21,9 @@ import org.mesohub.proto.v1.PutToken;
  * because the content may have changed.
  *
  * @param retries after a failure of the server, and likewise of the node
- * @param messages told of each retry
+ * @param messages receives a message for each retry
  * @param sleep waits before a retry
- * @param sent told the size of each piece that reaches the node
+ * @param sent receives the size of each piece that reaches the node
  */
 record UrlPut(
     NodeClient client,

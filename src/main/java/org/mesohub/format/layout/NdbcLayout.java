@@ -65,7 +65,7 @@ final class NdbcLayout extends ArchiveLayout {
     return table.hasAll("WVHT", "DPD") || table.hasAll("WSPD", "GST", "ATMP");
   }
 
-  /** Year, month, day, hour and, if there is one, minute; only their case tells MM from mm. */
+  /** Year, month, day, hour and, if there is one, minute; only their case separates MM from mm. */
   private static int[] times(Table table) {
     int month = table.indexOf("MM");
     IntStream minute =

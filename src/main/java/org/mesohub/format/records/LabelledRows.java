@@ -31,7 +31,7 @@ import org.mesohub.observation.VariableDictionary;
 
 /**
  * Stores the JSON objects that {@code mesohub get} writes, whose keys are column labels. Unlike a
- * CSV file they tell missing (null) from absent cells, and any string is a text.
+ * CSV file they distinguish missing (null) from absent cells, and any string is a text.
  */
 final class LabelledRows {
   private static final int SKIPPED = -1;

@@ -30,7 +30,7 @@ record Dialect(char separator, int width, boolean joinsClock) {
   /** In the order of preference: the later ones are more likely to occur inside cells. */
   private static final char[] SEPARATORS = {'\t', ';', '|', ','};
 
-  /** The line with which Excel is told the separator. */
+  /** The line that declares the separator to Excel. */
   private static final Pattern DECLARATION = Pattern.compile("(?i)\"?sep=([ -~\t])\"?\\s*");
 
   private static final Pattern CUT_ROW = Pattern.compile("[0-9][\\s;|]|[\\s;|]-?[0-9]");

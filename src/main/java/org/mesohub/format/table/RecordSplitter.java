@@ -17,7 +17,7 @@ import org.mesohub.format.text.LineSplitter;
 final class RecordSplitter {
   private static final int LINES_MAX = 50;
 
-  /** Narrower rows cannot be told from prose by their number of fields. */
+  /** Narrower rows cannot be distinguished from prose by their number of fields. */
   private static final int DISTINCT_WIDTH_MIN = 3;
 
   @SuppressWarnings("ArrayRecordComponent")
