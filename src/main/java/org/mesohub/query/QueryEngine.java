@@ -42,6 +42,7 @@ import org.mesohub.query.plan.StationMatcher;
 import org.mesohub.query.result.ColumnList;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.ResultBatches;
+import org.mesohub.query.scan.JoinedTasks;
 import org.mesohub.query.scan.PlanCursor;
 import org.mesohub.query.scan.RetainedVersionCursor;
 import org.mesohub.query.scan.RowCounter;

@@ -28,7 +28,8 @@ public final class FolderListing {
    * The files in the order of their paths.
    *
    * @param skipped names of subfolders, directly in the folder, that are left out
-   * @param unreadable called for each entry below the folder that is left out for lack of permission
+   * @param unreadable called for each entry below the folder that is left out for lack of
+   *     permission
    */
   public static SortedMap<Path, BasicFileAttributes> of(
       Path folder, Set<String> skipped, boolean followLinks, Consumer<Path> unreadable)

@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.scan;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -9,14 +9,12 @@ import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.QueryPlan;
 import org.mesohub.query.result.HitCursor;
 import org.mesohub.query.result.Hits;
-import org.mesohub.query.scan.ScanContext;
-import org.mesohub.query.scan.ScanTask;
 
 /**
  * Joins neighbouring scan tasks that read little, such as one station or one column of a small day.
  * Each task costs thread handoffs, and each result batch a fixed amount in every later stage.
  */
-final class JoinedTasks {
+public final class JoinedTasks {
   /** Stored rows of a joined task: as many as one task of a selective scan reads. */
   private static final int ROWS_MAX = 65_536;
 
@@ -32,7 +30,7 @@ final class JoinedTasks {
 
   private JoinedTasks() {}
 
-  static List<ScanTask> of(QueryPlan plan, ScanContext scan) {
+  public static List<ScanTask> of(QueryPlan plan, ScanContext scan) {
     var joined = new JoinedTasks();
     int width = scan.columns().size() + KEY_COLUMNS;
     for (MergeGroup unit : plan.units()) {
