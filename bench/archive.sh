@@ -2,15 +2,16 @@
 # Measures archive queries in Mesohub, DuckDB and ClickHouse on the same rows, checks that the answers agree, and writes
 # bench/out/archive-DATA-xSCALE.md. Exits with 1 if they differ. Needs Node.js and npm.
 # Environment: DATA (decade; or month), SCALE (1; or 10 times the rows), RUNS (7) of each query after the first and WARMUP (3) more,
-# HEAP (2g) of the node, JAR: another jar of the product, CSV_LOAD (1 at scale 1; 0 skips Mesohub's load from one CSV file).
+# HEAP (2g) of the node, JAR: another jar of the product, CSV_LOAD (1 at scale 1; 0 skips Mesohub's loads from CSV files),
+# PEERS (duckdb clickhouse; empty for Mesohub alone).
 # Rows, stores and load times are cached in bench/out/archive/DATA-xSCALE: remove a system's folder there to load it again.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 jar=${JAR:-$PWD/target/mesohub.jar}
-data=${DATA:-decade} scale=${SCALE:-1}
+data=${DATA:-decade} scale=${SCALE:-1} peers=${PEERS-duckdb clickhouse}
 packages=$PWD/bench/out/archive/packages
 work=$PWD/bench/out/archive/$data-x$scale
-export RUNS=${RUNS:-7} WARMUP=${WARMUP:-3}
+export RUNS=${RUNS:-7} WARMUP=${WARMUP:-3} SCALE=$scale
 
 # Larger data sets are generated in parts, which bounds the disk space of the text files.
 case $data-$scale in
@@ -61,8 +62,10 @@ load_files() {
     start=$(now)
     mesohub put -q "$work/files"/* >/dev/null
     millis=$((millis + $(now) - start))
-    find "$work/files" -type f -print0 | sort -z | xargs -0 cat | awk -f bench/archive/csv.awk >"$work/csv/$part.csv"
-    [ "$parts" = 1 ] || gzip -1 "$work/csv/$part.csv"
+    if [ -n "$peers" ] || [ "$part" = 0 ]; then
+      find "$work/files" -type f -print0 | sort -z | xargs -0 cat | awk -f bench/archive/csv.awk >"$work/csv/$part.csv"
+      [ "$parts" = 1 ] || gzip -1 "$work/csv/$part.csv"
+    fi
     rm -r "$work/files"
   done
   sleep 45 # background maintenance starts after 30 idle seconds
@@ -70,15 +73,32 @@ load_files() {
   echo "$millis" >"$work/mesohub/files.ms"
 }
 
-load_csv() {
-  local start
+time_put() { # name, files
+  local start name=$1
+  shift
   rm -rf "$work/scratch"
   start_node "$work/scratch"
   start=$(now)
-  mesohub put -q --strict --timeout 30m "$work/csv"/* >/dev/null
-  echo $(($(now) - start)) >"$work/mesohub/load.ms"
+  mesohub put -q --strict --timeout 30m "$@" >/dev/null
+  echo $(($(now) - start)) >"$work/mesohub/$name.ms"
   stop_node
   rm -r "$work/scratch"
+}
+
+load_csv() {
+  time_put load "$work/csv"/*
+  [ "$data-$scale" = decade-1 ] || return 0
+  mkdir -p "$work/stations"
+  awk -F, -v folder="$work/stations" 'NR == 1 { header = $0; next }
+    { file = folder "/" $1 ".csv"; if (!seen[$1]++) print header >file; print >file }' "$work/csv/0.csv"
+  time_put stations "$work/stations"/*
+  rm -r "$work/stations"
+}
+
+idle_heap_kib() {
+  sleep 75 # caches expire after a minute
+  jcmd "$server" GC.run >/dev/null
+  jcmd "$server" GC.heap_info | sed -n 's/.*heap .*used \([0-9]*\)K.*/\1/p'
 }
 
 [ -f "$jar" ] || mvn -q -Pfast package -DskipTests
@@ -89,12 +109,15 @@ if [ "${CSV_LOAD:-$((scale == 1))}" = 1 ] && [ ! -f "$work/mesohub/load.ms" ]; t
   load_csv
 fi
 
-rm -rf "$work/results"
-for system in duckdb clickhouse; do
+rm -rf "$work/results" "$work/mesohub/data/tiles"
+for system in $peers; do
   [ -f "$work/$system/load.ms" ] || node bench/archive/measure.mjs load "$system" "$data" "$work" "$packages"
   node bench/archive/measure.mjs query "$system" "$data" "$work" "$packages"
 done
+started=$(now)
 start_node "$work/mesohub"
+echo $(($(now) - started)) >"$work/mesohub/start.ms"
 node bench/archive/measure.mjs query mesohub "$data" "$work" "$packages"
+idle_heap_kib >"$work/mesohub/heap.kib"
 stop_node
 node bench/archive/report.mjs "$data" "$work" | tee "bench/out/archive-$data-x$scale.md"

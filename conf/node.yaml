@@ -117,6 +117,8 @@ cache:
   memory: 64 MiB
   # Largest cached response, at least 1 MiB. Responses above 900 KB are cached on their second request.
   answerMax: 64 MiB
+  # Disk space for station-major tiles, which speed up queries over many days; at most a quarter of the free space. 0 B disables them.
+  tiles: 16 GiB
 
 compaction:
   # Whether the sorted runs of a day are merged in the background (LSM compaction).

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { queries } from "./queries.mjs";
 import { SYSTEMS, Unavailable } from "./systems.mjs";
 
-/** @typedef {{cold: number, warm: number} | {error: string}} Timing in milliseconds */
+/** @typedef {{cold: number, settled: number, warm: number} | {error: string}} Timing in milliseconds */
 /** @typedef {{version: string, bytes?: number, load: number, timings: (Timing | null)[]} | {unavailable: string}} Result */
 
 const [action, name, data, work, packages] = process.argv.slice(2);
@@ -42,10 +42,14 @@ async function time(system, query, answerFile) {
     const start = performance.now();
     const answer = await system.run(query);
     const cold = performance.now() - start;
-    writeFileSync(answerFile, answer());
+    const first = Buffer.from(answer());
+    writeFileSync(answerFile, first);
+    await system.settle?.();
+    const settled = performance.now() - start;
+    if (system.settle && !first.equals(Buffer.from((await system.run(query))()))) throw new Error("chunks and tiles give different answers");
     await repeat(() => system.run(query), Number(process.env.WARMUP));
     const durations = await repeat(() => system.run(query), Number(process.env.RUNS));
-    return { cold, warm: durations[durations.length >> 1] };
+    return { cold, settled, warm: durations[durations.length >> 1] };
   } catch (error) {
     return { error: String(error instanceof Error ? error.message : error).split("\n")[0] };
   }

@@ -43,6 +43,8 @@ export async function queries(data, work) {
   const station = await firstStation(work);
   const period = data === "decade" ? "month" : "day";
   const day = data === "decade" ? "2015-06-15" : "2010-01-15";
+  // 30 days at five-minute intervals have as many rows as 360 hourly ones.
+  const end = data === "decade" && process.env.SCALE === "1" ? "2010-12-27" : "2010-01-31";
   return [
     {
       name: "one station, two variables, all time",
@@ -91,6 +93,14 @@ export async function queries(data, work) {
       keys: 2,
       values: [celsius, metresPerSecond],
       target: 0.5,
+    },
+    {
+      name: "one station, the same rows at both scales",
+      url: table(`time,air_temperature,wind_speed&station="${station}"&time<${end}T00:00:00Z`),
+      sql: () => `SELECT time, TMPF, SKNT FROM obs WHERE station = '${station}' AND time < '${end} 00:00:00' ORDER BY time`,
+      keys: 1,
+      values: [celsius, metresPerSecond],
+      target: 1.5,
     },
     { name: "`/v2/stations/latest`, one station", url: `/v2/stations/latest?stid=${station}`, keys: 0, values: [], target: 5 },
   ];

@@ -11,8 +11,9 @@ const NAMES = { mesohub: "Mesohub", duckdb: "DuckDB", clickhouse: "ClickHouse" }
 const TOLERANCE = 0.00006;
 
 const systems = Object.entries(NAMES).map(([id, name]) => {
+  const file = join(work, "results", `${id}.json`);
   /** @type {import("./measure.mjs").Result} */
-  const result = JSON.parse(readFileSync(join(work, "results", `${id}.json`), "utf8"));
+  const result = existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : { unavailable: "not run" };
   return "unavailable" in result
     ? { id, title: `${name} (${result.unavailable})`, load: NaN, timings: [] }
     : { id, title: `${name} ${result.version}`.trim(), bytes: result.bytes, load: result.load, timings: result.timings };
@@ -96,7 +97,17 @@ for (const [index, query] of (await queries(data, work)).entries()) {
 }
 const sizes = systems.map((system) => (system.timings.length > 0 ? (system.bytes ?? bytes(join(work, system.id))) / 2 ** 20 : NaN));
 print("data folder, MiB", ...sizes.map(number), "", "≤ ClickHouse", verdict(sizes[0] / sizes[2], 1), "");
+const own = (/** @type {string} */ name) => join(work, "mesohub", name);
+const printOwn = (/** @type {string} */ name, /** @type {number} */ value, target = NaN) =>
+  Number.isFinite(value) && print(name, number(value), "", "", "", ...(target ? [`≤ ${target}`, verdict(value, target)] : ["", ""]), "");
+printOwn("of it tiles, MiB", existsSync(own("data/tiles")) ? bytes(own("data/tiles")) / 2 ** 20 : 0);
+const first = systems[0].timings[0];
+printOwn("first query until its tiles are built, s", first && "settled" in first ? first.settled / 1000 : NaN);
+printOwn("start-up, s", seconds(own("start.ms")));
+printOwn("idle heap after the queries, MiB", Number.parseInt(readFileSync(own("heap.kib"), "utf8")) / 1024);
 const loads = systems.map(({ id }) => seconds(join(work, id, "load.ms")));
 print("load from CSV, s", ...loads.map(number), "", "≤ ClickHouse", verdict(loads[0] / loads[2], 1), "");
-print("load from daily files, s", number(seconds(join(work, "mesohub", "files.ms"))), "", "", "", "", "", "");
+const loadTarget = data === "decade" && process.env.SCALE === "1" ? 20 : NaN;
+printOwn("load from daily files, s", seconds(own("files.ms")), loadTarget);
+printOwn("load from one file per station, s", seconds(own("stations.ms")), loadTarget);
 console.log(`\nLoad average after each system's queries: ${systems.map(({ load }) => number(load) || "none").join("; ")}.`);

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { get } from "node:http";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 
 /**
  * @typedef {object} System
@@ -10,6 +11,7 @@ import { join } from "node:path";
  * @property {number} [bytes] size of the table, where the folder also holds files that await removal
  * @property {(files: string) => Promise<void>} [load] stores the CSV files that match a pattern
  * @property {(query: import("./queries.mjs").Query) => Promise<() => Buffer | string>} run computes all CSV; the result fetches it
+ * @property {() => Promise<void>} [settle] waits for the background work that a query has started
  * @property {() => void} close
  */
 
@@ -49,6 +51,10 @@ export const SYSTEMS = {
             });
           }).on("error", reject);
         }),
+      async settle() {
+        const metrics = async () => (await fetch(`http://${process.env.MESOHUB_NODE}/metrics`)).text();
+        while (/^mesohub_tiles_pending\S* [1-9]/m.test(await metrics())) await setTimeout(100);
+      },
       close() {},
     };
   },

@@ -279,15 +279,18 @@ public record NodeConfig(
    * @param memcached servers that keep them; none: this node's heap
    * @param memoryBytes heap that they may take there
    * @param answerBytesMax longest answer that is kept
+   * @param tileBytes disk space for station-major tiles; 0 disables them
    */
   public record Cache(
-      boolean enabled, List<HostPort> memcached, long memoryBytes, long answerBytesMax) {
+      boolean enabled, List<HostPort> memcached, long memoryBytes, long answerBytesMax, long tileBytes) {
     /** On this node's heap. */
     public static final Cache HEAP = new Cache(true, List.of(), 64L << 20, 64L << 20);
 
     public Cache {
-      memcached = List.copyOf(memcached);
-    }
+      memcached = List.copyOf(memcached); }
+
+ /** With the default space for tiles. */
+ public Cache(boolean enabled, List<HostPort> memcached, long memoryBytes, long answerBytesMax) { this(enabled, memcached, memoryBytes, answerBytesMax, 16L << 30); }
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.mesohub.node;
 
+import org.mesohub.query.TileSettings;
 import java.util.Objects;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.format.ReaderOptions;
@@ -36,6 +37,7 @@ final class ComponentSettings {
 
   /** What is configured, but no more than puts and compaction leave of the heap. */
   static long cacheBytes(NodeConfig.Limits limits) {
-    return Math.min(limits.cacheMemoryBytes(), Runtime.getRuntime().maxMemory() / 4);
-  }
+    return Math.min(limits.cacheMemoryBytes(), Runtime.getRuntime().maxMemory() / 4); }
+
+ static TileSettings tiles(NodeConfig.Limits limits) { return TileSettings.of(Version.TEXT, Runtime.getRuntime().maxMemory(), cacheBytes(limits) / 3); }
 }

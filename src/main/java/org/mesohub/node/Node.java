@@ -1,5 +1,6 @@
 package org.mesohub.node;
 
+import org.mesohub.retrieval.TileCache;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
@@ -105,6 +106,7 @@ public final class Node {
   private @Nullable ClusterModule side;
   private @Nullable Ingest ingest;
   private @Nullable Upkeep upkeep;
+  private @Nullable TileCache tiles;
   private @Nullable Scrub scrub;
   private @Nullable DamageMonitor damage;
   private @Nullable LocalNode api;
@@ -314,7 +316,9 @@ public final class Node {
     var chunks = new CachedChunks(stored, ComponentSettings.cacheBytes(config.limits()));
     var rank = new VersionRank(config.owned(), identity.clusterId());
     var listed = new StationRegister(stored, FederationModule.closedNetworks(config));
-    var queries = new QueryEngine(chunks, rank, listed, lookAhead, LOOK_AHEAD);
+    tiles = new TileCache(config.data().resolve("tiles"), config.cache().tileBytes(), room::freeBytes, () -> pins.pin(catalogue::rows), System::nanoTime);
+ QueryEngine queries = new QueryEngine(chunks, rank, listed, lookAhead, LOOK_AHEAD).withTiles(tiles, ComponentSettings.tiles(config.limits()));
+ tiles.start(queries::tilePeriods);
     WorkerExecutor workers = vertx.createSharedWorkerExecutor("mesohub-work", 2 * Ports.cores());
     return new Engine(
         catalogue,
@@ -400,6 +404,7 @@ public final class Node {
     Repairer repairer = repairer(engine);
     LocalBackups backups = backups(engine, repairer);
     metrics.node(started(raft).log(), room, started(upkeep), started(scrub), backups);
+    metrics.tiles(started(tiles));
     metrics.damage(started(damage));
     metrics.recovery(started(guard));
     return new LocalNode(
@@ -549,7 +554,7 @@ public final class Node {
     return Future.fromCompletionStage(done);
   }
 
-  private void closeInOrder() {
+  private void closeInOrder() { if (tiles != null) { step("tile builds", tiles::close); }
     if (upkeep != null) {
       step("background work", upkeep::close);
     }

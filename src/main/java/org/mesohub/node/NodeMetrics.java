@@ -1,5 +1,6 @@
 package org.mesohub.node;
 
+import org.mesohub.retrieval.TileCache;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -76,6 +77,8 @@ final class NodeMetrics {
     gauge("mesohub.checkpoint.lag.seconds", guard, LogGuard::checkpointLagSeconds);
     gauge("mesohub.set.aside.logs", guard, g -> g.setAside().size());
   }
+
+  void tiles(TileCache tiles) { gauge("mesohub.tiles.bytes", tiles, TileCache::bytes); gauge("mesohub.tiles.pending", tiles, TileCache::pending); counter("mesohub.tiles.built", tiles, TileCache::built); }
 
   private void log(RatisLog log) {
     gauge("mesohub.raft.term", log, l -> l.status().term());

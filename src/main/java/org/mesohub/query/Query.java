@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     from several clusters can be ranked
  * @param quality what becomes of values that fail a check
  * @param versions set to return versions for a merge with other clusters
+ * @param hint what the consumer does not need; every derived query drops it
  */
 public record Query(
     Selection selection,
@@ -26,9 +27,13 @@ public record Query(
     long limit,
     boolean stamped,
     Quality quality,
-    @Nullable VersionRead versions) {
+    @Nullable VersionRead versions, ScanHint hint) {
   /** Variables of a query that needs only keys: an empty list would return all columns. */
   public static final List<String> KEYS_ONLY = List.of("air_temperature");
+
+  /** All rows in key order. */
+ public Query(Selection selection, List<String> variables, String units, long asOfCommit, boolean history, long limit, boolean stamped, Quality quality, @Nullable VersionRead versions) {
+ this(selection, variables, units, asOfCommit, history, limit, stamped, quality, versions, ScanHint.NONE); }
 
   /** Folded rows, or their history. */
   public Query(
@@ -65,6 +70,9 @@ public record Query(
     return new Query(
         selection, variables, units, asOfCommit, history, limit, stamped, other, versions);
   }
+
+  /** The same with another hint. */
+ public Query hinting(ScanHint other) { return new Query(selection, variables, units, asOfCommit, history, limit, stamped, quality, versions, other); }
 
   /** The same for other rows. */
   public Query of(Selection other, long otherLimit) {

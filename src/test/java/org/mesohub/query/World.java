@@ -56,6 +56,9 @@ public final class World implements ChunkSource {
   final List<Tombstone> tombstones = new ArrayList<>();
   public long commit;
 
+  /** The time of the state, if it is later than that of the last commit. */
+  long nowMicros;
+
   /** Whether what is decoded is kept, as a node does. */
   boolean keepsDecoded;
 
@@ -212,8 +215,7 @@ public final class World implements ChunkSource {
     return new CatalogueState(
         empty.clusterId(),
         commit,
-        commitTime(commit),
-        entries,
+        Math.max(commitTime(commit), nowMicros), entries,
         TreePVector.from(tombstones),
         empty.tokens(),
         empty.condemned(),

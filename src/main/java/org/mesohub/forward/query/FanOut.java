@@ -1,5 +1,6 @@
 package org.mesohub.forward.query;
 
+import org.mesohub.query.ScanHint;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -119,7 +120,8 @@ public final class FanOut {
    */
   private Future<PreparedRead> prepare(Ask ask, FanOutPlan asking, Query part) {
     String name = "%s %d %b".formatted(asking.name(), ask.query().limit(), ask.query().stamped());
-    return ask.here(part)
+    // The merge needs key order.
+ return ask.here(part.hinting(ScanHint.NONE))
         .map(
             read ->
                 new FederatedRead(

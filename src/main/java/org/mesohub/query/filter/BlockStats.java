@@ -8,9 +8,9 @@ import org.mesohub.query.VersionRead;
 import org.mesohub.segment.Chunk;
 
 /** Min/max statistics (a zone map) of some blocks of a chunk, from their headers. */
-public record BlockStats(Chunk chunk, ToIntFunction<Column> indexOf, int fromBlock, int toBlock) {
-  /** Whether every cell of a column is absent. */
-  boolean isAbsent(Column column) {
+public record BlockStats(Chunk chunk, ToIntFunction<Column> indexOf, int fromBlock, int toBlock) implements ZoneMap {
+  @Override
+  public boolean isAbsent(Column column) {
     int index = indexOf.applyAsInt(column);
     for (int b = fromBlock; b < toBlock && index >= 0; b++) {
       if (!chunk.block(b).isAbsent(index)) {
@@ -20,14 +20,14 @@ public record BlockStats(Chunk chunk, ToIntFunction<Column> indexOf, int fromBlo
     return true;
   }
 
-  /** Whether every row surely has a value. */
-  boolean isFull(Column column) {
+  @Override
+  public boolean isFull(Column column) {
     int index = indexOf.applyAsInt(column);
     return index >= 0 && chunk.isFull(index);
   }
 
-  /** Lower bound of the numbers; NaN when there is none. */
-  double min(Column column) {
+  @Override
+  public double min(Column column) {
     double min = Double.NaN;
     int index = indexOf.applyAsInt(column);
     for (int b = fromBlock; b < toBlock && index >= 0; b++) {
@@ -38,8 +38,8 @@ public record BlockStats(Chunk chunk, ToIntFunction<Column> indexOf, int fromBlo
     return min;
   }
 
-  /** Upper bound of the numbers; NaN when there is none. */
-  double max(Column column) {
+  @Override
+  public double max(Column column) {
     double max = Double.NaN;
     int index = indexOf.applyAsInt(column);
     for (int b = fromBlock; b < toBlock && index >= 0; b++) {

@@ -47,7 +47,7 @@ public record BoundingBoxPredicate(
         .toList();
   }
 
-  boolean mayMatch(BlockStats stats) {
+  boolean mayMatch(ZoneMap stats) {
     boolean placed =
         (listed.isEmpty() && !keepsUnplaced)
             || (latitudes.stream().anyMatch(stats::isFull)
@@ -55,7 +55,7 @@ public record BoundingBoxPredicate(
     return !placed || mayBeInside(stats);
   }
 
-  private boolean mayBeInside(BlockStats stats) {
+  private boolean mayBeInside(ZoneMap stats) {
     boolean latitude = false;
     for (Column column : latitudes) {
       latitude |= stats.min(column) <= box.north() && stats.max(column) >= box.south();

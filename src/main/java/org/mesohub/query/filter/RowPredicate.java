@@ -78,9 +78,10 @@ public record RowPredicate(
    * some version.
    */
   public boolean mayMatch(BlockStats stats) {
-    if (exempt != null && stats.overlaps(exempt)) {
-      return true;
-    }
+    return (exempt != null && stats.overlaps(exempt)) || valuesMayMatch(stats); }
+
+ /** The same without the exemptions of a version read. */
+ public boolean valuesMayMatch(ZoneMap stats) {
     for (List<ColumnPredicate> tests : clauses) {
       boolean may = false;
       for (ColumnPredicate test : tests) {

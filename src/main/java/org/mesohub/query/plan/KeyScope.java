@@ -54,9 +54,15 @@ public record KeyScope(
   }
 
   /** The same keys, as far as they lie in a range. */
-  KeyScope within(TimeRange other) {
+  public KeyScope within(TimeRange other) {
     return new KeyScope(range.intersect(other), stations, networks, except, keys);
   }
+
+  /** The same keys, as far as their station ids lie in a closed range. */
+ public KeyScope withIds(String first, String last) { return new KeyScope(range, new StationMatcher.IdRange(stations, first, last), networks, except, keys); }
+
+ /** Whether a station is asked for. */
+ public boolean has(StationKey station) { return stations.matches(station) && (networks.isEmpty() || networks.contains(station.network())) && !except.contains(station); }
 
   public KeyScope without(Set<StationKey> stationsDone) {
     return new KeyScope(range, stations, networks, stationsDone, keys);

@@ -12,7 +12,7 @@ import org.mesohub.segment.Origin;
 
 /** Rows that matched: positions among the rows of a block or a merged batch. At least one. */
 public interface Hits extends ColumnarRows {
-  /** Positions of the rows that matched, ascending; null when all did. */
+  /** Positions of the rows that matched, in result order; null when all did. */
   int @Nullable [] picks();
 
   /** Number of rows that matched. */

@@ -67,31 +67,12 @@ public final class JoinedTasks {
       List<ScanTask> parts = List.copyOf(pending);
       result.add(
           new ScanTask(
-              () -> new Chain(parts.iterator()),
+              () -> ScanTask.chain(parts),
               true,
               parts.stream().flatMap(part -> part.chunks().stream()).toList()));
     }
     pending.clear();
     rows = 0;
     cells = 0;
-  }
-
-  private static final class Chain implements HitCursor {
-    private final Iterator<ScanTask> parts;
-    private HitCursor current;
-
-    Chain(Iterator<ScanTask> parts) {
-      this.parts = parts;
-      this.current = parts.next().cursor().get();
-    }
-
-    @Override
-    public @Nullable Hits next() {
-      Hits hits;
-      while ((hits = current.next()) == null && parts.hasNext()) {
-        current = parts.next().cursor().get();
-      }
-      return hits;
-    }
   }
 }

@@ -42,6 +42,8 @@ public record ScanContext(
         keeps);
   }
 
+  public ScanContext keeping(boolean decoded) { return new ScanContext(source, scope, predicate, existence, fold, trim, columns, history, stamped, unfolded, decoded); }
+
   /** Returns rows in the form that a query asks for. */
   public ScanContext returning(Query query) {
     return new ScanContext(

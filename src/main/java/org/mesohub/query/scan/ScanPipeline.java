@@ -26,13 +26,16 @@ public final class ScanPipeline<T> implements AutoCloseable {
   /** Chunks announced to the source ahead of the work that reads them. */
   private static final int PREFETCH_CHUNKS = 8;
 
+  /** What a task computed ahead, and its cursor if it has not ended. */
+ private record Output<T>(List<T> results, @Nullable HitCursor rest) {}
+
   private final List<ScanTask> works;
   private final ChunkSource source;
   private final Function<List<Hits>, List<T>> output;
   private final @Nullable Executor workers;
   private final int lookAhead;
   private final ReentrantLock pulling = new ReentrantLock();
-  private final Deque<FutureTask<List<T>>> ahead = new ArrayDeque<>();
+  private final Deque<FutureTask<Output<T>>> ahead = new ArrayDeque<>();
   private final Deque<T> ready = new ArrayDeque<>();
   private @Nullable HitCursor current;
   private int next;
@@ -92,14 +95,14 @@ public final class ScanPipeline<T> implements AutoCloseable {
       return;
     }
     startAhead();
-    FutureTask<List<T>> task = ahead.poll();
+    FutureTask<Output<T>> task = ahead.poll();
     if (task != null) {
-      ready.addAll(result(task));
+      accept(result(task));
       return;
     }
     ScanTask work = take();
     if (work.independent()) {
-      ready.addAll(run(work));
+      accept(run(work));
     } else {
       current = work.cursor().get();
     }
@@ -142,17 +145,15 @@ public final class ScanPipeline<T> implements AutoCloseable {
     }
   }
 
-  private List<T> run(ScanTask work) {
+  private Output<T> run(ScanTask work) {
     var hits = new ArrayList<Hits>();
     HitCursor cursor = work.cursor().get();
-    Hits some;
-    while (!closed && (some = cursor.next()) != null) {
-      hits.add(some);
-    }
-    return closed ? List.of() : output.apply(hits);
-  }
+    long rows = 0; Hits some; while (!closed && rows <= work.rowsAhead() && (some = cursor.next()) != null) { hits.add(some); rows += some.count(); }
+ return new Output<>(closed ? List.of() : output.apply(hits), rows > work.rowsAhead() ? cursor : null); }
 
-  private static <T> List<T> result(FutureTask<List<T>> task) {
+ private void accept(Output<T> done) { ready.addAll(done.results); current = done.rest; }
+
+  private static <T> Output<T> result(FutureTask<Output<T>> task) {
     // Does nothing when a worker has started it; else no answer waits for a busy pool, even its
     // own.
     task.run();

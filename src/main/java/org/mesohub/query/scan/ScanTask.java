@@ -1,5 +1,8 @@
 package org.mesohub.query.scan;
 
+import org.mesohub.query.result.Hits;
+import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -19,8 +22,9 @@ import org.mesohub.segment.ChunkLimits;
  * @param independent whether it is small and may be computed ahead by another thread; else it is
  *     pulled bit by bit
  * @param chunks stored chunks that it reads first
+ * @param rowsAhead rows after which the rest of an independent task waits to be pulled
  */
-public record ScanTask(Supplier<HitCursor> cursor, boolean independent, List<ChunkId> chunks) {
+public record ScanTask(Supplier<HitCursor> cursor, boolean independent, List<ChunkId> chunks, int rowsAhead) {
   /**
    * Blocks in an independent piece of work: at most 8,192 rows, about 1 MB with the 13 columns of
    * MesoWest.
@@ -29,6 +33,16 @@ public record ScanTask(Supplier<HitCursor> cursor, boolean independent, List<Chu
 
   /** Blocks where few rows of each can be asked for, so that these come together. */
   private static final int BLOCKS_MAX = 16;
+
+  /** A task whose input bounds its output. */
+ public ScanTask(Supplier<HitCursor> cursor, boolean independent, List<ChunkId> chunks) { this(cursor, independent, chunks, Integer.MAX_VALUE); }
+
+ /** Runs tasks one after the other. */
+ public static HitCursor chain(List<ScanTask> tasks) {
+ Iterator<ScanTask> rest = tasks.iterator();
+ return new HitCursor() { private HitCursor current = () -> null;
+
+ @Override public @Nullable Hits next() { Hits hits; while ((hits = current.next()) == null && rest.hasNext()) { current = rest.next().cursor().get(); } return hits; } }; }
 
   /** The work of a plan. */
   public static List<ScanTask> of(QueryPlan plan, ScanContext scan) {

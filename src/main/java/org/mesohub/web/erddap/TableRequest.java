@@ -200,7 +200,7 @@ public record TableRequest(
         }
       }
     }
-    return new Query(selection, asked(variables), "source", 0, false, 0).with(quality);
+    return new Query(selection, asked(variables), "source", 0, false, 0).with(quality).hinting(ScanHints.of(this));
   }
 
   /** The same rows with whatever variables they have. */

@@ -1,0 +1,16 @@
+package org.mesohub.query.series;
+
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Column;
+import java.util.List;
+import org.mesohub.query.scan.ScanTask;
+import java.util.Set;
+import org.mesohub.observation.TimeRange;
+/** What tiles need of the query engine: the rows in chunks, and a hash that identifies them. */
+public interface ChunkScans {
+  /** Changes whenever a current row of the range may have changed. */
+  String fingerprint(CatalogueState at, TimeRange range);
+
+  /** All current rows of a range, in key order, with at least the given columns. */
+  List<ScanTask> currentRows(CatalogueState at, TimeRange range, Set<Column> columns);
+}

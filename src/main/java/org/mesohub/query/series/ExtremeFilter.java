@@ -1,0 +1,142 @@
+package org.mesohub.query.series;
+
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import org.mesohub.query.result.Projection;
+import org.mesohub.query.Quality;
+import org.mesohub.query.Query;
+import org.mesohub.query.scan.ScanContext;
+import org.mesohub.query.ScanHint;
+import java.util.Set;
+import org.mesohub.observation.StationKey;
+import org.mesohub.query.tile.Tile;
+import org.mesohub.query.tile.TileIndex;
+import org.mesohub.query.tile.TileReader;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueKind;
+/**
+ * Drops rows that cannot have their station's extreme. The bounds of blocks that lie wholly in the
+ * query's range give each station a value that it surely reaches; only rows near or beyond it pass.
+ * The consumer still compares those, so ties and rounding are as without the filter. Thread-safe.
+ */
+final class ExtremeFilter {
+  /** Converted values have at least two decimals, so rounding reorders only closer ones. */
+  private static final double ROUNDING = 0.011;
+
+  /** Above the relative error of a bound, which is a float. */
+  private static final double FLOAT_ERROR = 1e-6;
+
+  /** A larger value may not survive conversion, and so proves nothing. */
+  private static final double MAGNITUDE_MAX = 1e9;
+
+  /** Rows strictly between the two are dropped. */
+  private static final class Limits {
+    double low = Double.POSITIVE_INFINITY;
+    double high = Double.NEGATIVE_INFINITY;
+  }
+
+  private static final Limits UNKNOWN = new Limits();
+
+  private final ScanHint.Extreme wanted;
+  private final Column column;
+  private final double margin;
+  private final List<PeriodRead> reads;
+  private volatile @Nullable Map<StationKey, Limits> limits;
+
+  private ExtremeFilter(ScanHint.Extreme wanted, Column column, List<PeriodRead> reads) {
+    Units.Conversion conversion = Units.conversion(column.unit(), wanted.quantity().unit());
+    this.wanted = wanted;
+    this.column = column;
+    this.margin = ROUNDING / (conversion.apply(1) - conversion.apply(0));
+    this.reads = reads;
+  }
+
+  /** Null unless the compared values are exactly those of one stored decimal column. */
+  static @Nullable ExtremeFilter of(Query query, ScanContext scan, List<PeriodRead> reads) {
+    if (!(query.hint() instanceof ScanHint.Extreme wanted)
+        || !scan.predicate().isTrue()
+        || query.quality() != Quality.KEEP
+        || !query.units().equals("source")) {
+      return null;
+    }
+    Set<Column> stored = Projection.named(List.of(wanted.quantity().variable()), scan.columns());
+    Column only = stored.size() == 1 ? stored.iterator().next() : null;
+    return only != null && only.kind() == ValueKind.DECIMAL && only.supersedes(wanted.quantity())
+        ? new ExtremeFilter(wanted, only, reads)
+        : null;
+  }
+
+  boolean mayMatch(SeriesBlock block) {
+    return passes(limitsOf(block), block.min(column), block.max(column));
+  }
+
+  /** Clears {@code keep} for the dropped rows of a block that {@link #mayMatch}. */
+  void narrow(SeriesBlock block, boolean[] keep) {
+    Limits own = limitsOf(block);
+    var cells = (ColumnVector.Decimals) Objects.requireNonNull(block.column(column));
+    byte[] states = cells.states();
+    long[] digits = cells.unscaled();
+    for (int row = 0; row < keep.length; row++) {
+      double value = states[row] < 0 ? Double.NaN : Decimal.toDouble(digits[row], states[row]);
+      keep[row] &= passes(own, value, value);
+    }
+  }
+
+  private boolean passes(Limits own, double min, double max) {
+    return (wanted.maximum() && max >= own.high) || (wanted.minimum() && min <= own.low);
+  }
+
+  private Limits limitsOf(SeriesBlock block) {
+    Map<StationKey, Limits> known = limits;
+    return (known == null ? load() : known).getOrDefault(block.station(), UNKNOWN);
+  }
+
+  private synchronized Map<StationKey, Limits> load() {
+    Map<StationKey, Limits> found = limits;
+    if (found == null) {
+      found = new HashMap<>();
+      for (PeriodRead read : reads) {
+        tighten(read, found);
+      }
+      limits = found;
+    }
+    return found;
+  }
+
+  private void tighten(PeriodRead read, Map<StationKey, Limits> found) {
+    TileReader reader = read.reader();
+    try {
+      TileIndex keys = reader.index(read.keyFile());
+      TileIndex cells = reader.index(read.files().get(read.scan().columns().indexOf(column)));
+      for (int tile : read.tiles()) {
+        tighten(read, reader.tile(keys, tile), reader.tile(cells, tile), found);
+      }
+    } catch (IOException discarded) {
+      // Looser limits only let more rows pass.
+    }
+  }
+
+  private void tighten(PeriodRead read, Tile keys, Tile cells, Map<StationKey, Limits> found) {
+    TimeRange range = read.range();
+    for (int block = 0; block < keys.blocks(); block++) {
+      double min = cells.min(block);
+      double max = cells.max(block);
+      if (min > -MAGNITUDE_MAX
+          && max < MAGNITUDE_MAX
+          && range.contains(keys.firstMicros(block))
+          && range.contains(keys.lastMicros(block))) {
+        Limits own = found.computeIfAbsent(keys.station(block), station -> new Limits());
+        own.low = Math.min(own.low, min + margin + FLOAT_ERROR * Math.abs(min));
+        own.high = Math.max(own.high, max - margin - FLOAT_ERROR * Math.abs(max));
+      }
+    }
+  }
+}

@@ -1,0 +1,122 @@
+package org.mesohub.query.series;
+
+import java.util.Arrays;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.query.result.ColumnarRows;
+import java.util.LinkedHashMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import org.mesohub.observation.StationKey;
+import org.mesohub.query.tile.Tile;
+import org.mesohub.query.tile.TileBlock;
+import org.mesohub.query.filter.ZoneMap;
+/** Consecutive rows of one station, whose columns are decoded on first use. Not thread-safe. */
+final class SeriesBlock implements ColumnarRows, ZoneMap {
+  final OpenTile tile;
+  private final int number;
+  private final @Nullable TileBlock[] decoded;
+  private @Nullable TileBlock keys;
+
+  SeriesBlock(OpenTile tile, int number) {
+    this.tile = tile;
+    this.number = number;
+    this.decoded = new TileBlock[tile.cells.length];
+  }
+
+  StationKey station() {
+    return tile.keys.station(number);
+  }
+
+  TileBlock keys() {
+    if (keys == null) {
+      keys = Objects.requireNonNull(tile.keys.decode(number));
+    }
+    return keys;
+  }
+
+  /** Null if all cells are absent. */
+  @Nullable TileBlock cells(int column) {
+    if (decoded[column] == null) {
+      decoded[column] = tile.cells[column].decode(number);
+    }
+    return decoded[column];
+  }
+
+  /** The first row at or after a time. */
+  int rowAt(long micros) {
+    int found = Arrays.binarySearch(timeMicros(), micros);
+    return found < 0 ? -found - 1 : found;
+  }
+
+  @Override
+  public long[] timeMicros() {
+    return keys().values();
+  }
+
+  @Override
+  public StationKey stationAt(int row) {
+    return station();
+  }
+
+  @Override
+  public @Nullable ColumnVector column(Column column) {
+    int position = tile.columns.indexOf(column);
+    TileBlock cells = position < 0 ? null : cells(position);
+    if (cells == null) {
+      return null;
+    }
+    var states = new byte[cells.values().length];
+    cells.states(0, states.length, states, 0);
+    return vector(column, states.length, states, cells.values(), tile.indexes[position].texts());
+  }
+
+  /** Interprets the numbers of tile blocks. */
+  static ColumnVector vector(Column column, int rows, byte[] states, long[] numbers, List<String> texts) {
+    return switch (column.kind()) {
+      case DECIMAL -> new ColumnVector.Decimals(column, rows, states, numbers);
+      case FLOAT32 -> {
+        var values = new float[rows];
+        for (int row = 0; row < rows; row++) {
+          values[row] = Float.intBitsToFloat((int) numbers[row]);
+        }
+        yield new ColumnVector.Floats(column, rows, states, values);
+      }
+      case TEXT -> {
+        var used = new LinkedHashMap<String, Integer>();
+        var codes = new int[rows];
+        for (int row = 0; row < rows; row++) {
+          if (states[row] >= 0) {
+            codes[row] = used.computeIfAbsent(texts.get((int) numbers[row]), text -> used.size());
+          }
+        }
+        yield new ColumnVector.Texts(column, rows, states, codes, used.keySet().toArray(String[]::new));
+      }
+    };
+  }
+
+  @Override
+  public boolean isAbsent(Column column) {
+    return tileOf(column).isAbsent(number);
+  }
+
+  @Override
+  public boolean isFull(Column column) {
+    return false;
+  }
+
+  @Override
+  public double min(Column column) {
+    return Math.nextDown(tileOf(column).min(number));
+  }
+
+  @Override
+  public double max(Column column) {
+    return Math.nextUp(tileOf(column).max(number));
+  }
+
+  private Tile tileOf(Column column) {
+    return tile.cells[tile.columns.indexOf(column)];
+  }
+}

@@ -1,0 +1,201 @@
+package org.mesohub.query.series;
+
+import java.util.ArrayList;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.query.ChunkSource;
+import java.util.stream.Collectors;
+import org.mesohub.observation.Column;
+import java.util.function.Function;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import org.mesohub.query.scan.JoinedTasks;
+import org.mesohub.query.plan.KeyScope;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.io.OutputStream;
+import org.mesohub.query.plan.Planner;
+import org.mesohub.query.Query;
+import org.mesohub.query.scan.ScanContext;
+import org.mesohub.query.ScanHint;
+import org.mesohub.query.scan.ScanTask;
+import org.mesohub.query.Selection;
+import java.util.Set;
+import org.mesohub.query.tile.TileIndex;
+import org.mesohub.query.tile.TileReader;
+import org.mesohub.query.TileSettings;
+import org.mesohub.query.TileStore;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.ValueKind;
+/**
+ * Decides which periods of a query are read from tiles, and requests the files that are missing. No
+ * query waits for a build. Thread-safe.
+ */
+public final class SeriesPlanner {
+  /** Each column is a file per period. */
+  private static final int COLUMNS_MAX = 64;
+
+  /** Most named stations whose rows are worth restoring to key order without a condition. */
+  private static final int STATIONS_MAX = 256;
+
+  /** A scan of all stations reads every tile, and so needs this share of a period to gain. */
+  private static final int PERIOD_SHARE = 8;
+
+  private final TileStore store;
+  private final TileSettings settings;
+  private final ChunkSource chunks;
+  private final ChunkScans scans;
+  private final TileReader reader;
+  private final Periods periods;
+
+  public SeriesPlanner(TileStore store, TileSettings settings, ChunkSource chunks, ChunkScans scans) {
+    this.store = store;
+    this.settings = settings;
+    this.chunks = chunks;
+    this.scans = scans;
+    this.reader = new TileReader(store, settings.cacheBytes());
+    this.periods = new Periods(settings, scans::fingerprint);
+  }
+
+  /** Whether tiles can answer some of a query, and faster than chunks. */
+  public boolean suits(CatalogueState at, Query query, KeyScope scope) {
+    boolean current =
+        !query.history() && query.asOfCommit() == 0 && !query.stamped() && query.versions() == null;
+    boolean gains =
+        isNarrow(scope) || !query.hint().equals(ScanHint.NONE) || !query.selection().where().isEmpty();
+    if (!current || !gains || query.limit() != 0 || Period.days(scope.range()) < settings.queryDaysMin()) {
+      return false;
+    }
+    return periods(at, scope).stream().mapToInt(period -> days(period, scope)).sum() >= settings.queryDaysMin();
+  }
+
+  private static boolean isNarrow(KeyScope scope) {
+    return scope.stations().count() <= STATIONS_MAX;
+  }
+
+  private static int days(Period period, KeyScope scope) {
+    return Period.days(period.range().intersect(scope.range()));
+  }
+
+  private List<Period> periods(CatalogueState at, KeyScope scope) {
+    return periods.of(at, scope.range()).stream()
+        .filter(period -> isNarrow(scope) || days(period, scope) * PERIOD_SHARE >= Period.days(period.range()))
+        .toList();
+  }
+
+  /** The names of the periods of a state. Files of other periods are obsolete. */
+  public Set<String> periodNames(CatalogueState at) {
+    return periods.of(at, TimeRange.ALL).stream().map(Period::name).collect(Collectors.toSet());
+  }
+
+  /** The tasks of a query that {@link #suits}: tiles where they exist, and chunks between them. */
+  public List<ScanTask> tasks(CatalogueState at, Query query, ScanContext scan, Set<Column> returned, Function<KeyScope, List<ScanTask>> fromChunks) {
+    List<List<PeriodRead>> parts = new ArrayList<>();
+    List<PeriodRead> reads = new ArrayList<>();
+    boolean byStation = !query.hint().equals(ScanHint.NONE);
+    if (scan.columns().size() <= COLUMNS_MAX) {
+      List<String> names = scan.columns().stream().map(Period::nameOf).toList();
+      for (Period period : periods(at, scan.scope())) {
+        List<String> files = names.stream().map(period::file).toList();
+        TileIndex index = index(period, scan.columns(), files);
+        if (index != null) {
+          var read =
+              new PeriodRead(reader, within(scan, period.range()), period.keyFile(), files, tiles(index, query.selection()));
+          reads.add(read);
+          parts.add(split(read, index, byStation));
+        }
+      }
+    }
+    var shared =
+        new SeriesScan.Shared(
+            returned.stream().mapToInt(scan.columns()::indexOf).toArray(),
+            byStation,
+            ExtremeFilter.of(query, scan, reads),
+            settings,
+            fromChunks);
+    var tasks = new ArrayList<ScanTask>();
+    long done = TimeRange.TIME_MIN_MICROS;
+    for (int i = 0; i < reads.size(); i++) {
+      TimeRange range = reads.get(i).range();
+      tasks.addAll(fromChunks.apply(scan.scope().within(new TimeRange(done, range.fromMicros()))));
+      for (PeriodRead part : parts.get(i)) {
+        tasks.add(new ScanTask(() -> new SeriesScan(part, shared), true, List.of(), shared.rowsMax()));
+      }
+      done = range.toMicros();
+    }
+    tasks.addAll(fromChunks.apply(scan.scope().within(new TimeRange(done, TimeRange.TIME_END_MICROS))));
+    return tasks;
+  }
+
+  private static ScanContext within(ScanContext scan, TimeRange range) {
+    return scan.withScope(scan.scope().within(range));
+  }
+
+  private static List<PeriodRead> split(PeriodRead read, TileIndex index, boolean byStation) {
+    return byStation || read.tiles().isEmpty()
+        ? read.tiles().stream().map(tile -> read.only(tile, index.tiles().get(tile))).toList()
+        : List.of(read);
+  }
+
+  private static List<Integer> tiles(TileIndex index, Selection selection) {
+    IntStream tiles =
+        selection.stations().isEmpty()
+            ? IntStream.range(0, index.tiles().size())
+            : selection.stations().stream().mapToInt(selector -> index.tileOf(selector.station()));
+    return tiles.filter(tile -> tile >= 0).distinct().sorted().boxed().toList();
+  }
+
+  /** The index of a period's key file; null unless all files are there. */
+  private @Nullable TileIndex index(Period period, List<Column> columns, List<String> files) {
+    var missing = new ArrayList<TileStore.Build>();
+    for (int i = 0; i < files.size(); i++) {
+      if (store.size(files.get(i)) < 0) {
+        // Texts first: if one is too large, the other files would be of no use.
+        int position = columns.get(i).kind() == ValueKind.TEXT ? 0 : missing.size();
+        missing.add(position, new FileBuild(period, files.get(i), columns.get(i)));
+      }
+    }
+    if (store.size(period.keyFile()) < 0) {
+      missing.add(new FileBuild(period, period.keyFile(), null));
+    }
+    if (!missing.isEmpty()) {
+      store.request(missing);
+      return null;
+    }
+    try {
+      return reader.index(period.keyFile());
+    } catch (IOException discarded) {
+      return null;
+    }
+  }
+
+  private final class FileBuild implements TileStore.Build {
+    private final Period period;
+    private final String file;
+    private final @Nullable Column column;
+
+    FileBuild(Period period, String file, @Nullable Column column) {
+      this.period = period;
+      this.file = file;
+      this.column = column;
+    }
+
+    @Override
+    public String file() {
+      return file;
+    }
+
+    @Override
+    public TimeRange period() {
+      return period.range();
+    }
+
+    @Override
+    public TileStore.Outcome write(CatalogueState at, OutputStream out) throws IOException {
+      if (!periods.of(at, period.range()).contains(period)) {
+        return TileStore.Outcome.OBSOLETE;
+      }
+      List<ScanTask> tasks = scans.currentRows(at, period.range(), column == null ? Set.of() : Set.of(column));
+      return new TileBuilder(column, settings).build(tasks, chunks, file, out);
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package org.mesohub.query.tile;
+
+import java.util.Arrays;
+/**
+ * Encodes integer sequences: the first number, the common divisor of the deltas, and the quotients
+ * bit-packed in frames with their own minimum and width. Numbers are below 2^61 in magnitude.
+ */
+final class SequenceWriter {
+  static final int FRAME = 64;
+
+  /** The most bits that one unaligned 8-byte load yields. Wider frames are stored as varints. */
+  static final int PACKED_BITS_MAX = 56;
+
+  private final long[] frame = new long[FRAME];
+  private byte[] bytes = new byte[1_024];
+  private int size;
+
+  int size() {
+    return size;
+  }
+
+  /** A zig-zag varint. */
+  void number(long value) {
+    long rest = (value << 1) ^ (value >> 63);
+    for (; (rest & ~0x7fL) != 0; rest >>>= 7) {
+      put(rest | 0x80);
+    }
+    put(rest);
+  }
+
+  void text(String text) {
+    number(text.length());
+    text.chars().forEach(unit -> number(unit - SequenceReader.TEXT_BIAS));
+  }
+
+  /** At least one number; the reader must know their count. */
+  void sequence(long[] values, int count) {
+    long divisor = divisor(values, count);
+    number(values[0]);
+    number(divisor);
+    for (int from = 1; divisor != 0 && from < count; from += FRAME) {
+      int length = Math.min(FRAME, count - from);
+      long min = Long.MAX_VALUE;
+      long max = Long.MIN_VALUE;
+      for (int i = 0; i < length; i++) {
+        long delta = values[from + i] - values[from + i - 1];
+        frame[i] = divisor == 1 ? delta : delta == divisor ? 1 : delta / divisor;
+        min = Math.min(min, frame[i]);
+        max = Math.max(max, frame[i]);
+      }
+      pack(length, min, Long.SIZE - Long.numberOfLeadingZeros(max - min));
+    }
+  }
+
+  private static long divisor(long[] values, int count) {
+    long divisor = 0;
+    for (int i = 1; i < count && divisor != 1; i++) {
+      long other = Math.abs(values[i] - values[i - 1]);
+      while (divisor != 0 && divisor != other) {
+        long rest = other % divisor;
+        other = divisor;
+        divisor = rest;
+      }
+      divisor = other;
+    }
+    return divisor;
+  }
+
+  private void pack(int length, long min, int width) {
+    number(min);
+    number(width);
+    long pending = 0;
+    int bits = 0;
+    for (int i = 0; i < length; i++) {
+      if (width > PACKED_BITS_MAX) {
+        number(frame[i] - min);
+        continue;
+      }
+      pending |= (frame[i] - min) << bits;
+      for (bits += width; bits >= Byte.SIZE; bits -= Byte.SIZE, pending >>>= Byte.SIZE) {
+        put(pending);
+      }
+    }
+    if (bits > 0) {
+      put(pending);
+    }
+  }
+
+  void append(SequenceWriter other) {
+    bytes = Arrays.copyOf(bytes, size + other.size);
+    System.arraycopy(other.bytes, 0, bytes, size, other.size);
+    size += other.size;
+  }
+
+  private void put(long lowByte) {
+    if (size == bytes.length) {
+      bytes = Arrays.copyOf(bytes, 2 * size + 1);
+    }
+    bytes[size++] = (byte) lowByte;
+  }
+
+  /** Padded, so that the reader's 8-byte loads stay in bounds. */
+  byte[] toBytes() {
+    return Arrays.copyOf(bytes, size + Long.BYTES);
+  }
+}

@@ -1,0 +1,162 @@
+package org.mesohub.retrieval;
+
+import java.io.BufferedOutputStream;
+import org.mesohub.catalog.CatalogueState;
+import java.util.Comparator;
+import java.util.concurrent.ConcurrentHashMap;
+import java.nio.file.DirectoryStream;
+import java.time.Duration;
+import java.io.EOFException;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.Iterator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.function.LongSupplier;
+import java.util.Map;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.io.RandomAccessFile;
+import java.util.Set;
+import java.nio.file.StandardCopyOption;
+import org.mesohub.query.TileStore;
+/**
+ * The tile files of a node. They are not synced, because every read verifies a checksum and a lost
+ * file is rebuilt. Thread-safe.
+ */
+final class TileFolder {
+  private static final Logger LOG = LoggerFactory.getLogger(TileFolder.class);
+  private static final Pattern NAME = Pattern.compile("[0-9a-f]{32}\\.([0-9a-f]{32}|keys)");
+  private static final String PARTIAL = "building.tmp";
+
+  private static final class Entry {
+    final long size;
+    volatile long usedNanos;
+
+    Entry(long size, long usedNanos) {
+      this.size = size;
+      this.usedNanos = usedNanos;
+    }
+  }
+
+  private final Path folder;
+  private final LongSupplier nanos;
+  private final Map<String, Entry> files = new ConcurrentHashMap<>();
+
+  TileFolder(Path folder, LongSupplier nanos) {
+    this.folder = folder;
+    this.nanos = nanos;
+  }
+
+  /** Finds the files of an earlier process. */
+  void load() throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return;
+    }
+    Files.deleteIfExists(folder.resolve(PARTIAL));
+    try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder)) {
+      for (Path path : paths) {
+        String name = path.getFileName().toString();
+        if (NAME.matcher(name).matches()) {
+          files.put(name, new Entry(Files.size(path), nanos.getAsLong()));
+        }
+      }
+    }
+  }
+
+  /** As {@link TileStore#size}. */
+  long size(String file) {
+    Entry entry = files.get(file);
+    if (entry == null) {
+      return -1;
+    }
+    entry.usedNanos = nanos.getAsLong();
+    return entry.size;
+  }
+
+  long bytes() {
+    return files.values().stream().mapToLong(entry -> entry.size).sum();
+  }
+
+  byte[] read(String file, long position, int length) throws IOException {
+    if (position + length > size(file)) {
+      throw new EOFException("it is missing or truncated");
+    }
+    try (var in = new RandomAccessFile(folder.resolve(file).toFile(), "r")) {
+      var bytes = new byte[length];
+      in.seek(position);
+      in.readFully(bytes);
+      return bytes;
+    }
+  }
+
+  /** For one thread at a time. */
+  TileStore.Outcome write(TileStore.Build build, CatalogueState at) throws IOException {
+    create();
+    Path partial = folder.resolve(PARTIAL);
+    try {
+      TileStore.Outcome outcome;
+      try (var out = new BufferedOutputStream(Files.newOutputStream(partial))) {
+        outcome = build.write(at, out);
+      }
+      if (outcome == TileStore.Outcome.WRITTEN) {
+        long size = Files.size(partial);
+        Files.move(partial, folder.resolve(build.file()), StandardCopyOption.ATOMIC_MOVE);
+        files.put(build.file(), new Entry(size, nanos.getAsLong()));
+      }
+      return outcome;
+    } finally {
+      Files.deleteIfExists(partial);
+    }
+  }
+
+  private void create() throws IOException {
+    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      Files.createDirectories(
+          folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    } else {
+      Files.createDirectories(folder);
+    }
+  }
+
+  /** Removes the files of all other periods, unless a running query may still be reading them. */
+  void retain(Set<String> periods, Duration unused) {
+    long now = nanos.getAsLong();
+    files.forEach(
+        (file, entry) -> {
+          if (!periods.contains(file.substring(0, file.indexOf('.'))) && now - entry.usedNanos >= unused.toNanos()) {
+            remove(file);
+          }
+        });
+  }
+
+  /** Removes the least recently used files. */
+  void shrinkTo(long bytesMax) {
+    record Use(String file, long size, long nanos) {}
+    long excess = bytes() - bytesMax;
+    Iterator<Use> oldest =
+        files.entrySet().stream()
+            .map(file -> new Use(file.getKey(), file.getValue().size, file.getValue().usedNanos))
+            .sorted(Comparator.comparingLong(Use::nanos))
+            .iterator();
+    while (excess > 0 && oldest.hasNext()) {
+      Use use = oldest.next();
+      remove(use.file);
+      excess -= use.size;
+    }
+  }
+
+  /** Returns whether the file was known. */
+  boolean remove(String file) {
+    if (files.remove(file) == null) {
+      return false;
+    }
+    try {
+      Files.deleteIfExists(folder.resolve(file));
+    } catch (IOException e) {
+      LOG.warn("cannot delete the unused tile file {} ({}); delete it by hand", folder.resolve(file), e.toString());
+    }
+    return true;
+  }
+}
