@@ -32,6 +32,9 @@ public final class TileCache implements TileStore, AutoCloseable {
   private static final int CLOSE_SECONDS = 20;
   private static final int PENDING_MAX = 4_096;
 
+  /** A period that is being written changes within this time, and is then not built. */
+ private static final int START_DELAY_MS = 250;
+
   /** A column is rebuilt only after this many times its last build time, however often it changes. */
   private static final int COOL_DOWN = 10;
 
@@ -137,14 +140,7 @@ public final class TileCache implements TileStore, AutoCloseable {
       return;
     }
     try {
-      thread.execute(
-          () -> {
-            try {
-              buildAll(files);
-            } finally {
-              pending.remove(names);
-            }
-          });
+      var unused = thread.schedule(() -> { try { buildAll(files); } finally { pending.remove(names); } }, START_DELAY_MS, TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException closed) {
       pending.remove(names);
     }

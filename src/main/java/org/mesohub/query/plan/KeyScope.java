@@ -1,5 +1,7 @@
 package org.mesohub.query.plan;
 
+import java.util.stream.Collectors;
+import org.mesohub.observation.StationSelector;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
@@ -38,10 +40,13 @@ public record KeyScope(
     return new KeyScope(
         selection.range().intersect(TimeRange.ALL),
         StationMatcher.selected(selection.stations()),
-        selection.networks(),
-        Set.of(),
-        null);
-  }
+        networks(selection), Set.of(), null); }
+
+ /** Stations that are all named with their network rule out the days and chunks of other networks. */
+ private static Set<String> networks(Selection selection) {
+ if (!selection.networks().isEmpty()) { return selection.networks(); }
+ Set<String> implied = selection.stations().stream().map(StationSelector::network).collect(Collectors.toSet());
+ return implied.contains("") ? Set.of() : implied; }
 
   /** Some keys one by one. */
   public static KeyScope of(SortedKeys keys) {

@@ -1,5 +1,6 @@
 package org.mesohub.query.series;
 
+import java.util.Set;
 import org.mesohub.observation.Column;
 import java.util.HexFormat;
 import org.mesohub.hash.Sha256;
@@ -11,7 +12,7 @@ import org.mesohub.observation.TimeRange;
  * @param range from the first to the last day with rows
  * @param name a hash of everything that the files' content depends on
  */
-record Period(TimeRange range, String name) {
+record Period(TimeRange range, String name, Set<String> networks) {
   String keyFile() {
     return name + ".keys";
   }

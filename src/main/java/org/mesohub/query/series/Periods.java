@@ -1,5 +1,6 @@
 package org.mesohub.query.series;
 
+import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.function.BiFunction;
 import com.github.benmanes.caffeine.cache.Cache;
@@ -64,6 +65,6 @@ final class Periods {
     String name =
         Period.hash(
             TileWriter.FORMAT, settings.release(), settings.tileRows(), settings.blockRows(), fingerprint.apply(at, range));
-    return List.of(new Period(range, name));
+    var networks = new HashSet<String>(); days.forEach(day -> networks.addAll(day.getValue().networks())); return List.of(new Period(range, name, networks));
   }
 }

@@ -78,7 +78,7 @@ public final class SeriesPlanner {
 
   private List<Period> periods(CatalogueState at, KeyScope scope) {
     return periods.of(at, scope.range()).stream()
-        .filter(period -> isNarrow(scope) || days(period, scope) * PERIOD_SHARE >= Period.days(period.range()))
+        .filter(period -> scope.mayMatchNetworks(period.networks())).filter(period -> isNarrow(scope) || days(period, scope) * PERIOD_SHARE >= Period.days(period.range()))
         .toList();
   }
 

@@ -61,6 +61,10 @@ final class SequenceReader {
     return values;
   }
 
+  long[] values(int count) { int distinct = integer(); if (distinct == 0) { return sequence(count); }
+ long[] dictionary = sequence(distinct); long[] values = sequence(count);
+ for (int i = 0; i < count; i++) { values[i] = dictionary[(int) values[i]]; } return values; }
+
   private void frame(long[] values, int from, int to, long divisor) {
     long step = number() * divisor;
     int width = integer();

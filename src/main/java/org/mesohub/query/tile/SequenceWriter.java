@@ -1,5 +1,6 @@
 package org.mesohub.query.tile;
 
+import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 /**
  * Encodes integer sequences: the first number, the common divisor of the deltas, and the quotients
@@ -10,6 +11,9 @@ final class SequenceWriter {
 
   /** The most bits that one unaligned 8-byte load yields. Wider frames are stored as varints. */
   static final int PACKED_BITS_MAX = 56;
+
+  /** Bits per value up to which a dictionary is not tried. */
+ private static final int SHORT_BITS = 5;
 
   private final long[] frame = new long[FRAME];
   private byte[] bytes = new byte[1_024];
@@ -52,6 +56,41 @@ final class SequenceWriter {
     }
   }
 
+  /**
+   * As {@link #sequence}, or as a dictionary and ranks if that is shorter. Values that were converted
+   * from another unit, such as knots, have few distinct numbers but no common divisor.
+   */
+  void values(long[] values, int count) {
+    int start = size;
+    number(0);
+    sequence(values, count);
+    if ((size - start) * Byte.SIZE <= SHORT_BITS * count) { return; }
+    SequenceWriter ranked = ranked(values, count);
+    if (ranked != null && ranked.size < size - start) { size = start; append(ranked); }
+  }
+
+  /** Null if the values are spread too widely for a bitmap. */
+  private static @Nullable SequenceWriter ranked(long[] values, int count) {
+    long min = values[0]; long max = values[0];
+    for (int i = 1; i < count; i++) { min = Math.min(min, values[i]); max = Math.max(max, values[i]); }
+    if (max - min >= (long) Long.SIZE * count) { return null; }
+    var bitmap = new long[(int) ((max - min) / Long.SIZE) + 1];
+    for (int i = 0; i < count; i++) { int bit = (int) (values[i] - min); bitmap[bit / Long.SIZE] |= 1L << bit; }
+    var before = new int[bitmap.length];
+    int distinct = 0;
+    for (int word = 0; word < bitmap.length; word++) { before[word] = distinct; distinct += Long.bitCount(bitmap[word]); }
+    var dictionary = new long[distinct];
+    var ranks = new long[count];
+    for (int i = 0; i < count; i++) {
+      int bit = (int) (values[i] - min);
+      int rank = before[bit / Long.SIZE] + Long.bitCount(bitmap[bit / Long.SIZE] & ((1L << bit) - 1));
+      ranks[i] = rank; dictionary[rank] = values[i];
+    }
+    var out = new SequenceWriter();
+    out.number(distinct); out.sequence(dictionary, distinct); out.sequence(ranks, count);
+    return out;
+  }
+
   private static long divisor(long[] values, int count) {
     long divisor = 0;
     for (int i = 1; i < count && divisor != 1; i++) {
@@ -87,7 +126,7 @@ final class SequenceWriter {
   }
 
   void append(SequenceWriter other) {
-    bytes = Arrays.copyOf(bytes, size + other.size);
+    if (size + other.size > bytes.length) { bytes = Arrays.copyOf(bytes, size + other.size); }
     System.arraycopy(other.bytes, 0, bytes, size, other.size);
     size += other.size;
   }

@@ -21,7 +21,7 @@ public final class TileBlock {
     int runs = in.integer();
     ends = in.sequence(runs);
     tags = in.sequence(runs);
-    values = in.sequence((int) ends[runs - 1]);
+    values = in.values((int) ends[runs - 1]);
     for (int run = 0; run < runs; run++) {
       if ((byte) tags[run] < 0) {
         Arrays.fill(values, start(run), (int) ends[run], 0);
@@ -54,7 +54,7 @@ public final class TileBlock {
     out.number(runs);
     out.sequence(ends, runs);
     out.sequence(runTags, runs);
-    out.sequence(values, rows);
+    out.values(values, rows);
   }
 
   private int start(int run) {

@@ -4,6 +4,13 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 class SequenceTest {
+ @Test void convertedValuesAreRanked() {
+ long[] knots = new Random(1).longs(1_000, -8, 8).map(speed -> Math.round(speed * 194.384)).toArray();
+ var out = new SequenceWriter(); out.values(knots, knots.length);
+
+ assertThat(out.size()).isLessThan(750);
+ assertThat(new SequenceReader(out.toBytes(), 0).values(knots.length)).isEqualTo(knots); }
+
   @Test
   void sequencesOfEveryWidthAndLengthRoundTrip() {
     for (int seed = 0; seed < 3_000; seed++) {
@@ -13,12 +20,12 @@ class SequenceTest {
       long[] values =
           random.longs(1 + random.nextInt(200), 1 - bound, bound).map(value -> value * divisor + 7).toArray();
       var out = new SequenceWriter();
-      out.sequence(values, values.length);
+      out.values(values, values.length);
       out.text("Zürich 東京 🌧");
 
       var in = new SequenceReader(out.toBytes(), 0);
 
-      assertThat(in.sequence(values.length)).as("seed %d", seed).isEqualTo(values);
+      assertThat(in.values(values.length)).as("seed %d", seed).isEqualTo(values);
       assertThat(in.text()).isEqualTo("Zürich 東京 🌧");
     }
   }
