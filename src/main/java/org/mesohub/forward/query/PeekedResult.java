@@ -13,14 +13,9 @@ import org.mesohub.query.AnswerSources;
 
 /** A result stream whose first batch was read to learn whether it has rows. */
 final class PeekedResult implements AnswerStream {
-  /** A batch that was read before the consumer named its encoder. */
-  private record Raw(AnswerBatch batch) {}
-
   private final AnswerStream answer;
   private final WorkerExecutor workers;
-  private volatile Function<AnswerBatch, ?> encoder = Raw::new;
-  private final Function<AnswerBatch, Object> step = batch -> encoder.apply(batch);
-  private @Nullable Object first;
+  private @Nullable AnswerBatch first;
   private boolean empty;
 
   private PeekedResult(AnswerStream answer, WorkerExecutor workers) {
@@ -31,7 +26,7 @@ final class PeekedResult implements AnswerStream {
   static Future<PeekedResult> of(AnswerStream answer, WorkerExecutor workers) {
     var peeked = new PeekedResult(answer, workers);
     return answer
-        .next(peeked.step)
+        .next(Function.identity())
         .onFailure(e -> answer.close())
         .map(
             batch -> {
@@ -45,20 +40,15 @@ final class PeekedResult implements AnswerStream {
     return empty;
   }
 
+  /**
+   * Encodes every batch here. Given the encoder, the underlying stream's read-ahead would run it on
+   * the second batch before, or while, it runs on the first.
+   */
   @Override
-  @SuppressWarnings("unchecked") // next is always given the same function
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-    encoder = encode;
-    Future<@Nullable Object> next =
-        first != null || empty ? Future.succeededFuture(first) : answer.next(step);
+    Future<@Nullable AnswerBatch> next = first != null || empty ? Future.succeededFuture(first) : answer.next(Function.identity());
     first = null;
-    return next.compose(
-        value ->
-            value instanceof Raw raw
-                ? workers
-                    .executeBlocking(() -> encode.apply(raw.batch), false)
-                    .onFailure(e -> close())
-                : Future.succeededFuture((T) value));
+    return next.compose(batch -> batch == null ? Future.succeededFuture() : workers.executeBlocking(() -> encode.apply(batch), false).onFailure(e -> close()));
   }
 
   @Override
