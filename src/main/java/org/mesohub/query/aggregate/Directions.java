@@ -8,7 +8,7 @@ public final class Directions {
   private static final int FULL_CIRCLE = 360;
 
   /** Per group: count, sum of cosines, sum of sines. */
-  private static final int PARTS = 3;
+  public static final int PARTS = 3;
 
   /** Of whole degrees, which most sources report. */
   private static final double[] COSINES = new double[FULL_CIRCLE + 1];
@@ -56,6 +56,17 @@ public final class Directions {
         sums[at + part] += other.sums[PARTS * from + part];
       }
     }
+  }
+
+  /** Adds one {@link #part} of a partial result. */
+  public void merge(int group, int part, double value) {
+    int at = reserve(group);
+    sums[at + part] += value;
+  }
+
+  /** One of the {@link #PARTS} of an added group's state. */
+  public double part(int group, int part) {
+    return sums[PARTS * group + part];
   }
 
   /** Degrees from 0 to 360; NaN for a group without values. */

@@ -5,6 +5,7 @@ import java.math.MathContext;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 
@@ -117,6 +118,34 @@ public final class Sums {
     other.carries.forEach((from, value) -> carry(groups[from], value));
   }
 
+  /**
+   * Adds a partial result of other rows, given as {@link #unscaled}, {@link #scale} and {@link
+   * #carried}.
+   */
+  public void merge(int group, long count, long unscaled, int scale, @Nullable BigDecimal carried) {
+    reserve(group);
+    counts[group] += count;
+    add(group, unscaled, scale);
+    if (carried != null) {
+      carry(group, carried);
+    }
+  }
+
+  /** The digits of an added group's sum, without what is {@link #carried}. */
+  public long unscaled(int group) {
+    return sums[group];
+  }
+
+  /** The scale of {@link #unscaled}. */
+  public byte scale(int group) {
+    return scales[group];
+  }
+
+  /** The part of a sum that overflowed; null for none. */
+  public @Nullable BigDecimal carried(int group) {
+    return carries.isEmpty() ? null : carries.get(group);
+  }
+
   public long count(int group) {
     return group < counts.length ? counts[group] : 0;
   }
@@ -127,7 +156,7 @@ public final class Sums {
       return BigDecimal.ZERO;
     }
     BigDecimal sum = BigDecimal.valueOf(sums[group], scales[group]);
-    BigDecimal carry = carries.isEmpty() ? null : carries.get(group);
+    BigDecimal carry = carried(group);
     return carry == null ? sum : sum.add(carry);
   }
 

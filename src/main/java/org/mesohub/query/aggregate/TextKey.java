@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Groups by a dictionary-encoded text, such as the station. A missing text is the empty one. */
 public final class TextKey extends GroupKey {
@@ -16,6 +17,14 @@ public final class TextKey extends GroupKey {
   private int[] codes = {};
   private String[] dictionary = {};
 
+  /** Rows known to have one code: a station's run is asked for once per time bucket in it. */
+  private int runFrom;
+
+  private int runTo;
+
+  private @Nullable String lastText;
+  private int lastNumber;
+
   /**
    * Sets the column of the current batch.
    *
@@ -24,22 +33,30 @@ public final class TextKey extends GroupKey {
   public void read(int[] codes, String[] dictionary) {
     this.codes = codes;
     this.dictionary = dictionary;
+    runTo = 0;
   }
 
   @Override
   int runEnd(int from, int to) {
     int[] column = codes;
     int code = column[from];
-    int row = from + 1;
+    int row = from >= runFrom && from < runTo ? Math.min(runTo, to) : from + 1;
     while (row < to && column[row] == code) {
       row++;
     }
+    runFrom = from;
+    runTo = row;
     return row;
   }
 
   @Override
   int number(int row) {
-    return numberOf(codes[row] < 0 ? "" : dictionary[codes[row]]);
+    String text = codes[row] < 0 ? "" : dictionary[codes[row]];
+    if (!text.equals(lastText)) {
+      lastNumber = numberOf(text);
+      lastText = text;
+    }
+    return lastNumber;
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.function.LongUnaryOperator;
 /** Groups by a time bucket. */
 public final class TimeKey extends GroupKey {
   private final LongUnaryOperator bucketOf;
+  private final LongUnaryOperator lastOf;
   private final LongIndex buckets = new LongIndex();
   private long[] timeMicros = {};
 
@@ -20,7 +21,16 @@ public final class TimeKey extends GroupKey {
    *     time between two of one bucket must be in that bucket
    */
   public TimeKey(LongUnaryOperator bucketOf) {
+    this(bucketOf, LongUnaryOperator.identity());
+  }
+
+  /**
+   * @param lastOf estimates the last time in the bucket of a time, which saves computing the bucket
+   *     of every row; a wrong estimate costs only time
+   */
+  public TimeKey(LongUnaryOperator bucketOf, LongUnaryOperator lastOf) {
     this.bucketOf = bucketOf;
+    this.lastOf = lastOf;
   }
 
   /** Sets the column of the current batch; its times may be in any order. */
@@ -42,12 +52,25 @@ public final class TimeKey extends GroupKey {
   }
 
   private long bucket(long time) {
-    if ((time < first || time > last) && (first > last || !extend(time, bucket))) {
-      bucket = bucketOf.applyAsLong(time);
-      first = time;
-      last = time;
+    if (time < first || time > last) {
+      seek(time);
     }
     return bucket;
+  }
+
+  private void seek(long time) {
+    long own = bucketOf.applyAsLong(time);
+    if (own == bucket && first <= last) {
+      widen(time);
+      return;
+    }
+    bucket = own;
+    first = time;
+    last = time;
+    long estimate = lastOf.applyAsLong(time);
+    if (estimate > time) {
+      extend(estimate, own);
+    }
   }
 
   /** Widens the known interval to a time if that is in the same bucket. */
@@ -55,9 +78,13 @@ public final class TimeKey extends GroupKey {
     if (bucketOf.applyAsLong(time) != own) {
       return false;
     }
+    widen(time);
+    return true;
+  }
+
+  private void widen(long time) {
     first = Math.min(first, time);
     last = Math.max(last, time);
-    return true;
   }
 
   @Override
