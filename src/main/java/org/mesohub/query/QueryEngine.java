@@ -228,7 +228,7 @@ public final class QueryEngine {
     KeyScope scope = KeyScope.of(selection);
     long wanted = stationsWanted(selection);
     // Named stations are searched for backwards, so only the columns are needed of all days.
-    List<Column> columns = wanted <= NAMED_MAX ? planColumns.of(at, scope) : null;
+    List<Column> columns = wanted <= NAMED_MAX ? planColumns.of(at, selection) : null;
     boolean backwards = columns != null && columns.size() <= CellLimits.RESULT_COLUMNS_MAX;
     QueryPlan plan =
         columns != null && backwards ? new QueryPlan(List.of(), columns) : planner.plan(at, scope);

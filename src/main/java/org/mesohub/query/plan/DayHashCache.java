@@ -3,9 +3,14 @@ package org.mesohub.query.plan;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.util.List;
+import java.util.Map;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
+import org.mesohub.hash.Sha256;
+import org.mesohub.observation.Day;
 import org.mesohub.segment.ChunkId;
 
 /**
@@ -15,11 +20,36 @@ import org.mesohub.segment.ChunkId;
 public final class DayHashCache {
   private static final int RUN_BYTES = 2 * Long.BYTES + ChunkId.BYTES;
 
+  private static final int RANGES_MAX = 256;
+
+  private final DaysMemo<List<Day>, byte[]> ranges = new DaysMemo<>(RANGES_MAX);
   private final Cache<List<RunRef>, byte[]> names = Caffeine.newBuilder().weakKeys().build();
 
   /** SHA-256 of the runs of a day: their commits with the hashes of their content. */
   byte[] of(DayEntry day) {
     return names.get(day.runs(), DayHashCache::hash);
+  }
+
+  /** SHA-256 of the days of a closed range with their runs. */
+  byte[] of(CatalogueState at, Day first, Day last) {
+    return ranges
+        .of(at)
+        .computeIfAbsent(
+            List.of(first, last),
+            absent -> {
+              MessageDigest digest = Sha256.newDigest();
+              addDays(at, first, last, digest);
+              return digest.digest();
+            });
+  }
+
+  /** Adds the number and the hash of each day of a closed range to a digest. */
+  void addDays(CatalogueState at, Day first, Day last, MessageDigest digest) {
+    ByteBuffer number = ByteBuffer.allocate(Long.BYTES);
+    for (Map.Entry<Day, DayEntry> day : at.daysBetween(first, last)) {
+      digest.update(number.putLong(0, day.getKey().epochDay()).array());
+      digest.update(of(day.getValue()));
+    }
   }
 
   private static byte[] hash(List<RunRef> runs) {

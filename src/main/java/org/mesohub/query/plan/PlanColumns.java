@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.mesohub.catalog.CatalogueState;
@@ -14,6 +15,7 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Column;
 import org.mesohub.query.ChunkSource;
+import org.mesohub.query.Selection;
 import org.mesohub.segment.ChunkId;
 
 /**
@@ -25,6 +27,12 @@ public final class PlanColumns {
   /** Columns of all remembered sets together; each takes some 300 bytes. */
   private static final int COLUMNS_MAX = 8_192;
 
+  private static final int SELECTIONS_MAX = 64;
+
+  /** Wider results are not memoized. */
+  private static final int MEMO_COLUMNS_MAX = 256;
+
+  private final DaysMemo<Selection, List<Column>> results = new DaysMemo<>(SELECTIONS_MAX);
   private final Planner planner;
   private final ChunkSource source;
   private final Cache<RunRef, ChunkId> hashes = Caffeine.newBuilder().weakKeys().build();
@@ -38,6 +46,20 @@ public final class PlanColumns {
   public PlanColumns(Planner planner, ChunkSource source) {
     this.planner = planner;
     this.source = source;
+  }
+
+  /** The columns of a selection's scope, memoized: latest values take one query per variable. */
+  public List<Column> of(CatalogueState at, Selection selection) {
+    Selection keys = selection.filteredBy(null, List.of());
+    Map<Selection, List<Column>> known = results.of(at);
+    List<Column> columns = known.get(keys);
+    if (columns == null) {
+      columns = of(at, KeyScope.of(keys));
+      if (columns.size() <= MEMO_COLUMNS_MAX) {
+        known.put(keys, columns);
+      }
+    }
+    return columns;
   }
 
   /** The same as {@code planner.plan(at, scope).columns()}. */

@@ -6,13 +6,11 @@ import java.security.MessageDigest;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.hash.Sha256;
-import org.mesohub.observation.Day;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
@@ -29,6 +27,9 @@ import org.mesohub.segment.Tombstone;
 public final class ResultFingerprint {
   /** Each is about 50 bytes to hash. */
   private static final int QUICK_RUNS_MAX = 200;
+
+  /** Longer ranges have a memoized hash. Exports store the fingerprints of single days. */
+  private static final int SHORT_DAYS = 64;
 
   private final MessageDigest digest = Sha256.newDigest();
 
@@ -53,9 +54,10 @@ public final class ResultFingerprint {
     name.add(past ? at.floor() : -1);
     TimeRange range = query.selection().range().intersect(TimeRange.ALL);
     if (!range.isEmpty()) {
-      for (Map.Entry<Day, DayEntry> day : at.daysBetween(range.firstDay(), range.lastDay())) {
-        name.add(day.getKey().epochDay());
-        name.digest.update(runs.of(day.getValue()));
+      if (range.lastDay().epochDay() - range.firstDay().epochDay() < SHORT_DAYS) {
+        runs.addDays(at, range.firstDay(), range.lastDay(), name.digest);
+      } else {
+        name.digest.update(runs.of(at, range.firstDay(), range.lastDay()));
       }
       at.tombstones().stream()
           .filter(tombstone -> !tombstone.range().intersect(range).isEmpty())
