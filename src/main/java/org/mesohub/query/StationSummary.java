@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
@@ -57,6 +58,7 @@ public record StationSummary(
     Arrays.fill(last, Long.MIN_VALUE);
     var position = new Position[POSITION.size()];
     Arrays.setAll(position, i -> new Position(stations + 1, POSITION.get(i)));
+    var facts = new StationSummaryCollector(chunk);
     int before = 0;
     for (int b = 0; b < chunk.blocks(); b++) {
       Chunk.Block block = chunk.block(b);
@@ -65,21 +67,27 @@ public record StationSummary(
         continue;
       }
       long[] time = block.timeMicros();
-      for (int row = 0; row < station.length; row++) {
-        int s = station[row];
-        first[s] = Math.min(first[s], time[row]);
-        last[s] = Math.max(last[s], time[row]);
-        rows[s]++;
+      int[] runs = runs(station);
+      for (int run = 1; run < runs.length; run++) {
+        int s = station[runs[run - 1]];
+        first[s] = Math.min(first[s], time[runs[run - 1]]);
+        last[s] = Math.max(last[s], time[runs[run] - 1]);
+        rows[s] += runs[run] - runs[run - 1];
       }
+      var coordinates = new ArrayList<ColumnVector>();
       for (int c = 0; c < chunk.columns().size(); c++) {
         int i = POSITION.indexOf(chunk.columns().get(c).variable());
         if (i >= 0 && !block.isAbsent(c)) {
-          position[i].take(block.column(c), station, before);
+          ColumnVector cells = block.column(c);
+          position[i].take(cells, station, runs, before);
+          coordinates.add(cells);
         }
       }
+      facts.addVariables(block, station, runs);
+      facts.addPlaces(coordinates, station, time);
       before += station.length;
     }
-    var facts = new StationSummaryCollector(chunk, counting);
+
     List<StationSummary> summaries = new ArrayList<>();
     for (int s = 0; s < stations; s++) {
       if (rows[s] > 0) {
@@ -97,6 +105,17 @@ public record StationSummary(
       }
     }
     return summaries;
+  }
+
+  /** The first row of each run of one station, whose times ascend, and then the number of rows. */
+  private static int[] runs(int[] station) {
+    IntStream.Builder starts = IntStream.builder().add(0);
+    for (int row = 1; row < station.length; row++) {
+      if (station[row] != station[row - 1]) {
+        starts.add(row);
+      }
+    }
+    return starts.add(station.length).build().toArray();
   }
 
   /**
@@ -120,12 +139,20 @@ public record StationSummary(
   }
 
   private static List<String> union(List<String> a, List<String> b) {
-    if (a.equals(b)) {
+    if (a.equals(b) || isSubsequence(b, a)) {
       return a;
     }
     var all = new TreeSet<String>(a);
     all.addAll(b);
     return List.copyOf(all);
+  }
+
+  private static boolean isSubsequence(List<String> some, List<String> all) {
+    int found = 0;
+    for (int i = 0; i < all.size() && found < some.size(); i++) {
+      found += all.get(i).equals(some.get(found)) ? 1 : 0;
+    }
+    return found == some.size();
   }
 
   /** The latest value of one coordinate by station. */
@@ -148,13 +175,17 @@ public record StationSummary(
     /**
      * @param before rows of the blocks before
      */
-    void take(ColumnVector cells, int[] station, int before) {
+    void take(ColumnVector cells, int[] station, int[] runs, int before) {
       String stored = cells.column().unit();
       if (cells instanceof ColumnVector.Texts || !Units.convertible(stored, unit)) {
         return;
       }
       Units.Conversion conversion = Units.conversion(stored, unit);
-      for (int row = station.length - 1; row >= 0; row--) {
+      for (int run = runs.length - 1; run > 0; run--) {
+        int row = runs[run] - 1;
+        while (row > runs[run - 1] && !cells.isPresent(row)) {
+          row--;
+        }
         int s = station[row];
         if (before + row > from[s] && cells.isPresent(row)) {
           from[s] = before + row;

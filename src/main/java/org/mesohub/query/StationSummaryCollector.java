@@ -1,7 +1,6 @@
 package org.mesohub.query;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,34 +28,52 @@ final class StationSummaryCollector {
   /** Lists of variables, which many stations have in common. */
   private final Map<BitSet, List<String>> lists = new HashMap<>();
 
-  /**
-   * @param counting rows that count, as in {@link StationSummary#of(Chunk, int[][])}
-   */
-  StationSummaryCollector(Chunk chunk, int[][] counting) {
+  StationSummaryCollector(Chunk chunk) {
     this.chunk = chunk;
     this.columns = new BitSet[chunk.stations().size() + 1];
     for (int s = 0; s < columns.length; s++) {
       columns[s] = new BitSet();
       places.add(new ArrayList<>());
     }
-    for (int b = 0; b < chunk.blocks(); b++) {
-      Chunk.Block block = chunk.block(b);
-      int[] station = counting[b];
-      if (station.length == 0) {
-        continue;
+  }
+
+  /**
+   * Decodes only the columns that have gaps, and that some station is not yet known to have.
+   *
+   * @param station per row, as in {@link StationSummary#of(Chunk, int[][])}
+   * @param runs the first row of each run of one station, and then the number of rows
+   */
+  void addVariables(Chunk.Block block, int[] station, int[] runs) {
+    for (int c = 0; c < chunk.columns().size(); c++) {
+      if (isVariable(chunk.columns().get(c)) && !block.isAbsent(c)) {
+        addVariable(block, c, station, runs);
       }
-      for (int c = 0; c < chunk.columns().size(); c++) {
-        if (isVariable(chunk.columns().get(c)) && !block.isAbsent(c)) {
-          ColumnVector cells = block.column(c);
-          for (int row = 0; row < station.length && row < cells.size(); row++) {
-            if (cells.isPresent(row)) {
-              columns[station[row]].set(c);
-            }
-          }
+    }
+  }
+
+  private void addVariable(Chunk.Block block, int column, int[] station, int[] runs) {
+    boolean full = chunk.isFull(column);
+    byte[] states = null;
+    for (int run = 1; run < runs.length; run++) {
+      BitSet own = columns[station[runs[run - 1]]];
+      if (full) {
+        own.set(column);
+      } else if (!own.get(column)) {
+        states = states == null ? block.column(column).states() : states;
+        if (hasValue(states, runs[run - 1], runs[run])) {
+          own.set(column);
         }
       }
-      places(block, station);
     }
+  }
+
+  private static boolean hasValue(byte[] states, int from, int to) {
+    for (int row = from; row < to; row++) {
+      if (states[row] >= 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static boolean isVariable(Column column) {
@@ -64,36 +81,56 @@ final class StationSummaryCollector {
         && !column.variable().endsWith(VariableDictionary.FLAGS);
   }
 
-  private void places(Chunk.Block block, int[] station) {
-    long[] time = block.timeMicros();
-    double[] latitude = degrees(block, POSITION.get(0));
-    double[] longitude = degrees(block, POSITION.get(1));
-    for (int row = 0; row < latitude.length; row++) {
-      if (!Double.isNaN(latitude[row]) && !Double.isNaN(longitude[row])) {
-        new StationPlace(time[row], latitude[row], longitude[row]).addTo(places.get(station[row]));
+  /**
+   * @param coordinates the position columns of a block
+   */
+  void addPlaces(List<ColumnVector> coordinates, int[] station, long[] time) {
+    ColumnVector.Decimals[] latitudes = inDegrees(coordinates, POSITION.get(0));
+    ColumnVector.Decimals[] longitudes = inDegrees(coordinates, POSITION.get(1));
+    for (int row = 0; row < station.length; row++) {
+      if (row == 0
+          || station[row] != station[row - 1]
+          || changes(latitudes, row)
+          || changes(longitudes, row)) {
+        double latitude = degrees(latitudes, row);
+        double longitude = degrees(longitudes, row);
+        if (!Double.isNaN(latitude) && !Double.isNaN(longitude)) {
+          new StationPlace(time[row], latitude, longitude).addTo(places.get(station[row]));
+        }
       }
     }
   }
 
-  private double[] degrees(Chunk.Block block, String variable) {
-    var values = new double[block.rows()];
-    Arrays.fill(values, Double.NaN);
-    for (int c = 0; c < chunk.columns().size(); c++) {
-      Column column = chunk.columns().get(c);
-      boolean wanted =
-          column.variable().equals(variable)
-              && column.unit().equals("deg")
-              && column.kind() == ValueKind.DECIMAL;
-      if (wanted && !block.isAbsent(c)) {
-        var cells = (ColumnVector.Decimals) block.column(c);
-        for (int row = 0; row < values.length; row++) {
-          if (cells.isPresent(row)) {
-            values[row] = Decimal.toDouble(cells.unscaled()[row], cells.states()[row]);
-          }
-        }
+  private static ColumnVector.Decimals[] inDegrees(
+      List<ColumnVector> coordinates, String variable) {
+    return coordinates.stream()
+        .filter(
+            cells ->
+                cells.column().variable().equals(variable)
+                    && cells.column().unit().equals("deg")
+                    && cells.column().kind() == ValueKind.DECIMAL)
+        .map(ColumnVector.Decimals.class::cast)
+        .toArray(ColumnVector.Decimals[]::new);
+  }
+
+  private static boolean changes(ColumnVector.Decimals[] columns, int row) {
+    for (ColumnVector.Decimals cells : columns) {
+      if (cells.unscaled()[row] != cells.unscaled()[row - 1]
+          || cells.states()[row] != cells.states()[row - 1]) {
+        return true;
       }
     }
-    return values;
+    return false;
+  }
+
+  /** The value of the last column that has one; NaN if none has. */
+  private static double degrees(ColumnVector.Decimals[] columns, int row) {
+    for (int i = columns.length - 1; i >= 0; i--) {
+      if (columns[i].isPresent(row)) {
+        return Decimal.toDouble(columns[i].unscaled()[row], columns[i].states()[row]);
+      }
+    }
+    return Double.NaN;
   }
 
   /** Dictionary ids of the variables that a station has values of, ascending. */

@@ -80,7 +80,11 @@ public final class StationDirectory {
             .expireAfterAccess(IDLE_MAX)
             .scheduler(Scheduler.systemScheduler())
             .build();
-    this.stored = new StoredStations(chunks, summaries.asMap());
+    this.stored =
+        new StoredStations(
+            chunks,
+            summaries.asMap(),
+            IdleThreads.pool(Runtime.getRuntime().availableProcessors(), "mesohub-stations"));
   }
 
   /**

@@ -88,7 +88,7 @@ class StationDirectoryTest {
     assertThat(stations).isGreaterThan(1_000);
   }
 
-  private static boolean exists(Version version, RunRef run, List<Tombstone> tombstones) {
+  static boolean exists(Version version, RunRef run, List<Tombstone> tombstones) {
     long commit = version.origin().resolve(run.commit(), run.commitTimeMicros()).commit();
     return tombstones.stream()
         .noneMatch(

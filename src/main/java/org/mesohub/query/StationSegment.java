@@ -1,0 +1,62 @@
+package org.mesohub.query;
+
+import com.github.benmanes.caffeine.cache.Interner;
+import java.util.Collection;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The summed stations of consecutive {@link ListedChunks}, in 28 bytes each. Immutable. */
+final class StationSegment {
+  private static final Interner<StationSummary> TEMPLATES = Interner.newWeakInterner();
+
+  private final List<ListedChunks.Content> contents;
+
+  /** Summaries without rows and moved to time 0, which segments share unless a station changes. */
+  private final StationSummary[] templates;
+
+  private final long[] firstMicros;
+  private final long[] lastMicros;
+  private final long[] rows;
+
+  StationSegment(List<ListedChunks.Content> contents, Collection<StationSummary> stations) {
+    this.contents = contents;
+    this.templates =
+        stations.stream()
+            .map(one -> TEMPLATES.intern(moved(one, 0, 0, 0)))
+            .toArray(StationSummary[]::new);
+    this.firstMicros = stations.stream().mapToLong(StationSummary::firstMicros).toArray();
+    this.lastMicros = stations.stream().mapToLong(StationSummary::lastMicros).toArray();
+    this.rows = stations.stream().mapToLong(StationSummary::rows).toArray();
+  }
+
+  /** What it was summed from; it is valid while these follow each other in the catalogue. */
+  List<ListedChunks.Content> contents() {
+    return contents;
+  }
+
+  void forEach(Consumer<StationSummary> action) {
+    for (int i = 0; i < templates.length; i++) {
+      action.accept(moved(templates[i], firstMicros[i], lastMicros[i], rows[i]));
+    }
+  }
+
+  private static StationSummary moved(StationSummary one, long first, long last, long rows) {
+    var places = new StationPlace[one.places().size()];
+    for (int i = 0; i < places.length; i++) {
+      StationPlace place = one.places().get(i);
+      places[i] =
+          new StationPlace(
+              place.sinceMicros() - one.firstMicros() + first, place.latitude(), place.longitude());
+    }
+    return new StationSummary(
+        one.key(),
+        first,
+        last,
+        rows,
+        one.latitude(),
+        one.longitude(),
+        one.elevation(),
+        one.variables(),
+        List.of(places));
+  }
+}
