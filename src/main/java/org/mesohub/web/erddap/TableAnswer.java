@@ -13,6 +13,8 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.web.table.RowFunction;
 import org.mesohub.web.table.Rows;
+import org.mesohub.web.table.SpillSpace;
+import org.mesohub.web.table.SpillingFunction;
 import org.mesohub.web.table.TableWriter;
 
 /**
@@ -20,22 +22,34 @@ import org.mesohub.web.table.TableWriter;
  * by one thread at a time.
  */
 public final class TableAnswer {
-  /** Rows that are written in one go when functions have held them. */
-  private static final int PIECE_ROWS = 8_192;
 
   private final TableWriter writer;
   private final Matching matching;
-  private final Deque<RowFunction> functions;
+  private final Deque<SpillingFunction> functions = new ArrayDeque<>();
   private final TableCredits credits;
-  private @Nullable Rows held;
-  private long heldCells;
-  private int next;
+
   private long written;
 
+  /** A table whose functions keep their rows in memory. */
   public TableAnswer(TableRequest request, TableWriter writer) {
+    this(request, writer, null, Long.MAX_VALUE);
+  }
+
+  /**
+   * @param space where functions spill; null for nowhere
+   * @param cellsMax the most memory that the response can get
+   */
+  public TableAnswer(
+      TableRequest request, TableWriter writer, @Nullable SpillSpace space, long cellsMax) {
     this.writer = writer;
     this.matching = new Matching(request);
-    this.functions = new ArrayDeque<>(request.functionsLeft());
+    int count = request.functionsLeft().size();
+    // At most two functions hold rows at a time. One more part is for merging and for the writer.
+    long cellsEach = cellsMax / (Math.min(count, 2) + 1);
+    for (int i = request.calls().size() - count; i < request.calls().size(); i++) {
+      int call = i;
+      functions.add(new SpillingFunction(() -> request.functions().get(call), space, cellsEach));
+    }
     this.credits = new TableCredits(request, functions.size(), writer);
   }
 
@@ -94,21 +108,10 @@ public final class TableAnswer {
 
   /** As {@link #finish}, with notes that are made once the {@link #sources} are complete. */
   public boolean finishWith(ByteBuilder out, Supplier<Map<String, String>> notes) {
-    Rows left = held;
-    if (left == null) {
-      left = functions.isEmpty() ? new Rows(0, List.of()) : computed();
-      held = left;
+    if (!functions.isEmpty()) {
+      drain(out);
     }
-    int count = Math.min(PIECE_ROWS, left.count() - next);
-    if (count > 0) {
-      var picks = new int[count];
-      for (int i = 0; i < count; i++) {
-        picks[i] = next + i;
-      }
-      next += count;
-      write(left.gather(picks, count), out);
-    }
-    if (next < left.count()) {
+    if (!functions.isEmpty()) {
       return false;
     }
     if (written > 0) {
@@ -117,17 +120,18 @@ public final class TableAnswer {
     return true;
   }
 
-  /** Each function goes before the next one computes: it has the rows that it was given. */
-  private Rows computed() {
-    RowFunction function = functions.remove();
-    Rows rows = credits.after(functions.size() + 1, function.finish());
-    while (!functions.isEmpty()) {
-      function = functions.remove();
-      function.add(rows);
-      rows = credits.after(functions.size() + 1, function.finish());
+  /** Moves a piece of the first function's result to the next function, or to the writer. */
+  private void drain(ByteBuilder out) {
+    SpillingFunction first = functions.remove();
+    add(first.next(), out);
+    if (!first.isDone()) {
+      functions.addFirst(first);
     }
-    heldCells = function.cells();
-    return rows;
+  }
+
+  /** Frees memory by spilling, where that is possible. */
+  public void shrink() {
+    functions.forEach(SpillingFunction::shrink);
   }
 
   /**
@@ -146,7 +150,7 @@ public final class TableAnswer {
 
   /** How much is held, as {@link RowFunction#cells}. */
   public long cells() {
-    return writer.cells() + heldCells + functions.stream().mapToLong(RowFunction::cells).sum();
+    return writer.cells() + functions.stream().mapToLong(SpillingFunction::cells).sum();
   }
 
   /** Whether no row was written. */

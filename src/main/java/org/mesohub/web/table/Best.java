@@ -8,7 +8,7 @@ import java.util.Map;
 import org.mesohub.web.table.Grouping.Group;
 
 /** Of each group the row that scores highest, the later of equal ones; rows without score drop. */
-final class Best implements RowFunction {
+final class Best implements Spillable {
   private final Held held;
   private final Grouping grouping;
   private final Score score;
@@ -63,5 +63,10 @@ final class Best implements RowFunction {
   @Override
   public Rows finish() {
     return RowOrder.sort(held.rowsHeld(), order, false);
+  }
+
+  @Override
+  public List<Grouping.Key> keys() {
+    return order.subList(0, order.size() - 1);
   }
 }

@@ -17,11 +17,11 @@ final class Held {
   /** About 80 MB of numbers. */
   static final long CELLS_MAX = 8_000_000;
 
-  private static final int ROW_CELLS_MIN = 8;
+  static final int ROW_CELLS_MIN = 8;
 
   private static final int ROWS_FIRST = 64;
 
-  private final List<TableColumn> columns;
+  private final TableColumn.Type[] types;
   private final byte[][] states;
   private final long[][] longs;
   private final List<HeldTexts> texts = new ArrayList<>();
@@ -38,11 +38,20 @@ final class Held {
    * @param function what needs the rows, for the message when they are too many
    */
   Held(List<TableColumn> columns, String function) {
-    this.columns = columns;
+    this(columns.stream().map(TableColumn::type).toArray(TableColumn.Type[]::new), function);
+  }
+
+  /** An empty buffer for rows with the columns of some. */
+  static Held like(Rows rows) {
+    return new Held(rows.types(), "a function");
+  }
+
+  private Held(TableColumn.Type[] types, String function) {
+    this.types = types;
     this.function = function;
-    this.states = new byte[columns.size()][ROWS_FIRST];
-    this.longs = new long[columns.size()][ROWS_FIRST];
-    for (int i = 0; i < columns.size(); i++) {
+    this.states = new byte[types.length][ROWS_FIRST];
+    this.longs = new long[types.length][ROWS_FIRST];
+    for (int i = 0; i < types.length; i++) {
       texts.add(new HeldTexts());
     }
   }
@@ -72,7 +81,7 @@ final class Held {
 
   /** What groups and numbers of rows take beside their cells counts as well. */
   private int perRow() {
-    return Math.max(ROW_CELLS_MIN, columns.size());
+    return Math.max(ROW_CELLS_MIN, types.length);
   }
 
   private void grow() {
@@ -128,6 +137,11 @@ final class Held {
     setRounded(at, column, Numbers.rounded(value));
   }
 
+  void set(int at, int column, Decimal value) {
+    states[column][at] = (byte) value.state();
+    longs[column][at] = value.unscaled();
+  }
+
   private void setRounded(int at, int column, @Nullable BigDecimal rounded) {
     states[column][at] = rounded == null ? CellState.MISSING : (byte) rounded.scale();
     longs[column][at] = rounded == null ? 0 : rounded.unscaledValue().longValue();
@@ -142,8 +156,15 @@ final class Held {
     longs[column][at] = -1;
   }
 
+  /**
+   * Cells that are missing where a text was {@linkplain #clear cleared}, not merely never given.
+   */
+  Cells uncleared(int column) {
+    return new Cells.Numbers(states[column], new long[rows]);
+  }
+
   double number(int at, int column) {
-    return columns.get(column).type() == TableColumn.Type.TIME
+    return types[column] == TableColumn.Type.TIME
         ? new Cells.Times(longs[column]).number(at)
         : states[column][at] < 0
             ? Double.NaN
@@ -157,9 +178,9 @@ final class Held {
   /** All rows, in the order in which they came. */
   Rows rowsHeld() {
     var cells = new ArrayList<Cells>();
-    for (int i = 0; i < columns.size(); i++) {
+    for (int i = 0; i < types.length; i++) {
       cells.add(
-          switch (columns.get(i).type()) {
+          switch (types[i]) {
             case NUMBER -> new Cells.Numbers(states[i], longs[i]);
             case TIME -> new Cells.Times(longs[i]);
             case TEXT ->

@@ -114,10 +114,15 @@ public record Rounding(DoubleUnaryOperator floor, double step) {
     return Math.abs(steps - nearest) <= error ? nearest : Math.floor(steps);
   }
 
+  /** The start of the group after that of a value. */
+  double next(double value) {
+    return floor.applyAsDouble(floor.applyAsDouble(value) + 1.5 * step);
+  }
+
   /** The start of a group that is nearest to a value, which may be that of the next one. */
   double nearest(double value) {
     double before = floor.applyAsDouble(value);
-    double after = floor.applyAsDouble(before + 1.5 * step);
+    double after = next(value);
     return value - before < after - value ? before : after;
   }
 

@@ -31,7 +31,10 @@ public interface RowFunction {
   static RowFunction sorted(
       String name, List<TableColumn> columns, List<Grouping.Key> keys, boolean descending) {
     var held = new Held(columns, name);
-    return of(
+    return new SelectingFunction(
+        keys,
+        descending,
+        Spillable.Combining.NONE,
         held::cells,
         rows -> {
           for (int row = 0; row < rows.count(); row++) {
@@ -49,6 +52,7 @@ public interface RowFunction {
     var grouping = new Grouping(all);
     Map<Group, Integer> seen = new HashMap<>();
     return of(
+        all,
         held::cells,
         rows -> {
           for (int row = 0; row < rows.count(); row++) {
@@ -70,6 +74,7 @@ public interface RowFunction {
     var grouping = new Grouping(keys);
     Map<Group, Integer> counts = new HashMap<>();
     return of(
+        keys,
         held::cells,
         rows -> {
           for (int row = 0; row < rows.count(); row++) {
@@ -114,6 +119,7 @@ public interface RowFunction {
     var sorted = new ArrayList<>(keys);
     sorted.add(new Grouping.Key(last, null));
     return of(
+        keys,
         () -> both.cells() + wanted.stream().mapToLong(RowFunction::cells).sum(),
         rows -> wanted.forEach(one -> one.add(rows)),
         () -> {
@@ -152,22 +158,8 @@ public interface RowFunction {
         last);
   }
 
-  private static RowFunction of(LongSupplier cells, Consumer<Rows> add, Supplier<Rows> finish) {
-    return new RowFunction() {
-      @Override
-      public long cells() {
-        return cells.getAsLong();
-      }
-
-      @Override
-      public void add(Rows rows) {
-        add.accept(rows);
-      }
-
-      @Override
-      public Rows finish() {
-        return finish.get();
-      }
-    };
+  private static RowFunction of(
+      List<Grouping.Key> keys, LongSupplier cells, Consumer<Rows> add, Supplier<Rows> finish) {
+    return new SelectingFunction(keys, false, Spillable.Combining.MERGE, cells, add, finish);
   }
 }

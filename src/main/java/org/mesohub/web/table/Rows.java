@@ -3,6 +3,8 @@ package org.mesohub.web.table;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Some rows of a table.
@@ -12,6 +14,8 @@ import java.util.Set;
  * @param credits per row, the stored rows that it is made of; empty when they are not tracked
  */
 public record Rows(int count, List<Cells> cells, List<Set<Credit>> credits) {
+  static final Rows NONE = new Rows(0, List.of());
+
   /** Rows without credits. */
   public Rows(int count, List<Cells> cells) {
     this(count, cells, List.of());
@@ -25,5 +29,26 @@ public record Rows(int count, List<Cells> cells, List<Set<Credit>> credits) {
         credits.isEmpty()
             ? credits
             : Arrays.stream(rows, 0, picked).mapToObj(credits::get).toList());
+  }
+
+  /** Rows {@code from} to {@code to - 1}. */
+  Rows slice(int from, int to) {
+    return gather(IntStream.range(from, to).toArray(), to - from);
+  }
+
+  /** The same rows with further columns. */
+  Rows with(List<Cells> more) {
+    return new Rows(count, Stream.concat(cells.stream(), more.stream()).toList(), credits);
+  }
+
+  TableColumn.Type[] types() {
+    return cells.stream().map(Rows::type).toArray(TableColumn.Type[]::new);
+  }
+
+  private static TableColumn.Type type(Cells column) {
+    if (column instanceof Cells.Texts) {
+      return TableColumn.Type.TEXT;
+    }
+    return column instanceof Cells.Times ? TableColumn.Type.TIME : TableColumn.Type.NUMBER;
   }
 }

@@ -3,13 +3,15 @@ package org.mesohub.web.table;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.mesohub.query.aggregate.Directions;
 import org.mesohub.query.aggregate.GroupBy;
 import org.mesohub.query.aggregate.Sums;
 
 /** The rows of {@link Aggregate}, computed run by run and with exact sums. */
-final class RunAggregate implements RowFunction {
+final class RunAggregate implements Spillable {
   private record Summed(int column, Sums sums) {}
 
   private record Directed(int column, Directions directions) {}
@@ -119,9 +121,12 @@ final class RunAggregate implements RowFunction {
     if (columns.get(column).type() == TableColumn.Type.TIME) {
       held.setMicros(group, column, count == 0 ? Cells.Times.MISSING : meanMicros(sums, group));
     } else if (kind == Aggregate.Kind.COUNT) {
-      held.set(group, column, BigDecimal.valueOf(count));
+      held.set(group, column, Numbers.quotient(count, 0, 1));
     } else if (count == 0) {
       held.set(group, column, Double.NaN);
+    } else if (sums.carried(group) == null) {
+      long divisor = kind == Aggregate.Kind.SUM ? 1 : count;
+      held.set(group, column, Numbers.quotient(sums.unscaled(group), sums.scale(group), divisor));
     } else {
       boolean isSum = kind == Aggregate.Kind.SUM;
       held.set(group, column, isSum ? sums.sum(group) : sums.mean(group, Numbers.DIGITS));
@@ -143,6 +148,56 @@ final class RunAggregate implements RowFunction {
         held.setMicros(
             group, key.index(), Math.round(rounding.floor().applyAsDouble(seconds) * 1e6));
       }
+    }
+  }
+
+  @Override
+  public List<Grouping.Key> keys() {
+    return keys;
+  }
+
+  @Override
+  public Combining combining() {
+    return directed.isEmpty() ? Combining.MERGE : Combining.REPLAY;
+  }
+
+  @Override
+  public Rows state() {
+    var more = new ArrayList<Cells>();
+    summed.forEach(one -> more.addAll(StateCells.ofSums(held.rows(), one.sums)));
+    for (Directed one : directed) {
+      IntStream.range(0, Directions.PARTS)
+          .mapToObj(
+              part -> StateCells.ofDoubles(held.rows(), group -> one.directions.part(group, part)))
+          .forEach(more::add);
+    }
+    texts.forEach(column -> more.add(held.uncleared(column)));
+    return grouping.sorted(held.rowsHeld().with(more));
+  }
+
+  @Override
+  public void merge(Rows state) {
+    GroupBy index = grouping.read(state);
+    var groups = new int[state.count()];
+    for (int row = 0; row < groups.length; row++) {
+      groups[row] = index.group(row);
+      if (groups[row] == held.rows()) {
+        held.add(state, row);
+      }
+      held.mergeCredits(groups[row], state, row);
+    }
+    Iterator<Cells> more = state.cells().listIterator(columns.size());
+    summed.forEach(one -> StateCells.mergeSums(more, groups, one.sums));
+    for (Directed one : directed) {
+      for (int part = 0; part < Directions.PARTS; part++) {
+        Cells values = more.next();
+        for (int row = 0; row < groups.length; row++) {
+          one.directions.merge(groups[row], part, StateCells.doubleAt(values, row));
+        }
+      }
+    }
+    for (int column : texts) {
+      StateCells.mergeTexts(state.cells().get(column), more.next(), groups, held, column);
     }
   }
 }

@@ -5,7 +5,7 @@ import org.mesohub.query.aggregate.Extremes;
 import org.mesohub.query.aggregate.GroupBy;
 
 /** The row of each group with the extreme value, as {@link Best} finds it, but run by run. */
-final class RunExtreme implements RowFunction {
+final class RunExtreme implements Spillable {
   private final Held held;
   private final RunGrouping grouping;
   private final Extremes extremes;
@@ -59,5 +59,10 @@ final class RunExtreme implements RowFunction {
   @Override
   public Rows finish() {
     return grouping.sorted(held.rowsHeld());
+  }
+
+  @Override
+  public List<Grouping.Key> keys() {
+    return grouping.keys();
   }
 }

@@ -22,7 +22,7 @@ final class RunGrouping {
       parts.add(
           columns.get(key.index()).type() == TableColumn.Type.TEXT
               ? new TextKey()
-              : new TimeKey(buckets(key.rounding())));
+              : new TimeKey(buckets(key.rounding()), ends(key.rounding())));
     }
     this.groups = new GroupBy(parts);
   }
@@ -47,6 +47,14 @@ final class RunGrouping {
     };
   }
 
+  /** The last microsecond of each bucket. */
+  private static LongUnaryOperator ends(@Nullable Rounding rounding) {
+    return micros ->
+        rounding == null || micros == Cells.Times.MISSING
+            ? micros
+            : (long) (rounding.next(micros / 1e6) * 1e6 - 1);
+  }
+
   /** Makes some rows the current batch of the result. */
   GroupBy read(Rows rows) {
     for (int i = 0; i < parts.size(); i++) {
@@ -63,6 +71,10 @@ final class RunGrouping {
   /** The rows of all groups, by group number, in the order of their keys. */
   Rows sorted(Rows rows) {
     return rows.gather(groups.sorted(), rows.count());
+  }
+
+  List<Grouping.Key> keys() {
+    return keys;
   }
 
   long bytes() {

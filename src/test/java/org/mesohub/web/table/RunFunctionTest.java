@@ -23,7 +23,7 @@ class RunFunctionTest {
   private static final long HOUR = 3_600_000_000L;
   private static final int TIME = 2;
   private static final int TEMPERATURE = 4;
-  private static final List<TableColumn> COLUMNS =
+  static final List<TableColumn> COLUMNS =
       List.of(
           new TableColumn("network", Source.NETWORK, null, ""),
           new TableColumn("station", Source.STATION, null, ""),
@@ -33,7 +33,7 @@ class RunFunctionTest {
   private static final List<String> INTERVALS =
       List.of("1hour", "1day", "1day:21600", "1week", "1month", "2years", "7min", "0.5s");
 
-  private static Rows batch(Random random) {
+  static Rows batch(Random random) {
     int count = 1 + random.nextInt(200);
     var codes = new int[count];
     var times = new long[count];

@@ -1,0 +1,119 @@
+package org.mesohub.web.table;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A stable k-way merge of spilled runs, which finishes their function one key range at a time. */
+final class RunMerge {
+  private final Supplier<Spillable> functions;
+  private final List<Grouping.Key> keys;
+  private final int sign;
+  private final int stepCells;
+  private final PriorityQueue<Cursor> queue = new PriorityQueue<>(this::compare);
+  private Spillable function;
+
+  /** A position in one block of a run. */
+  private final class Cursor {
+    final SpilledRuns.Run run;
+    final int number;
+    final Rows block;
+    final RowOrder order;
+    int row;
+
+    Cursor(SpilledRuns.Run run, int number, Rows block) {
+      this.run = run;
+      this.number = number;
+      this.block = block;
+      this.order = new RowOrder(block, keys);
+    }
+  }
+
+  /**
+   * @param stepCells about how much {@link #next} reads
+   */
+  RunMerge(List<SpilledRuns.Run> runs, Supplier<Spillable> functions, int stepCells) {
+    this.functions = functions;
+    this.function = functions.get();
+    this.keys = function.keys();
+    this.sign = function.descending() ? -1 : 1;
+    this.stepCells = stepCells;
+    for (int number = 0; number < runs.size(); number++) {
+      readBlock(runs.get(number), number);
+    }
+  }
+
+  private void readBlock(SpilledRuns.Run run, int number) {
+    Rows block = run.next();
+    if (block != null) {
+      queue.add(new Cursor(run, number, block));
+    }
+  }
+
+  private int compare(Cursor a, Cursor b) {
+    int order = sign * a.order.compare(a.row, b.order, b.row);
+    return order != 0 ? order : Integer.compare(a.number, b.number);
+  }
+
+  boolean isDone() {
+    return queue.isEmpty();
+  }
+
+  /** The next rows of the result; none in the middle of a long group. */
+  Rows next() {
+    int rowsMin = Math.max(1, stepCells / queue.element().block.cells().size());
+    boolean combines = function.combining() != Spillable.Combining.NONE;
+    Held states = null;
+    Held input = null;
+    boolean complete = false;
+    for (int rows = 1; rows <= 2 * rowsMin && !complete; rows++) {
+      Cursor least = queue.remove();
+      int row = least.row++;
+      if (least.run.isState()) {
+        states = append(states, least.block, row);
+      } else {
+        input = append(input, least.block, row);
+      }
+      if (least.row < least.block.count()) {
+        queue.add(least);
+      } else {
+        readBlock(least.run, least.number);
+      }
+      Cursor next = queue.peek();
+      complete =
+          next == null
+              || (rows >= rowsMin
+                  && (!combines || least.order.compare(row, next.order, next.row) != 0));
+    }
+    return combines ? combine(states, input, complete) : Objects.requireNonNull(states).rowsHeld();
+  }
+
+  private static Held append(@Nullable Held buffer, Rows rows, int row) {
+    Held to = buffer == null ? Held.like(rows) : buffer;
+    to.add(rows, row);
+    return to;
+  }
+
+  /** A key's state precedes its input rows, so all states can go first. */
+  private Rows combine(@Nullable Held states, @Nullable Held input, boolean complete) {
+    if (states != null) {
+      function.merge(states.rowsHeld());
+    }
+    if (input != null) {
+      function.add(input.rowsHeld());
+    }
+    if (!complete) {
+      return Rows.NONE;
+    }
+    Rows result = function.finish();
+    function = functions.get();
+    return result;
+  }
+
+  /** As {@link RowFunction#cells}, without the blocks of the runs. */
+  long cells() {
+    return function.cells() + 2L * stepCells;
+  }
+}
