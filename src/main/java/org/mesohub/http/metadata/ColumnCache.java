@@ -30,6 +30,7 @@ public final class ColumnCache {
   private final NodeApi node;
   private final Cache<Set<String>, VersionedMemo<Header>> local = cache();
   private final Cache<Set<String>, Merged> merged = cache();
+  private final Cache<Set<String>, PeriodColumns> periods = cache();
 
   private record Header(List<Column> columns, List<PeerOutcome> peers) {
     Header and(Header other) {
@@ -59,7 +60,7 @@ public final class ColumnCache {
    */
   public Future<List<Column>> columns(Set<String> networks) {
     return node.version()
-        .compose(now -> kept(networks).get(now.epoch(), () -> read(node, networks, TimeRange.ALL)))
+        .compose(now -> kept(networks).get(now.epoch(), () -> readLocal(networks)))
         .map(Header::columns);
   }
 
@@ -78,8 +79,7 @@ public final class ColumnCache {
     Set<String> networks = dataset.networks();
     if (known.peers().isEmpty()) {
       return node.version()
-          .compose(
-              now -> kept(networks).current(now.epoch(), () -> read(node, networks, TimeRange.ALL)))
+          .compose(now -> kept(networks).current(now.epoch(), () -> readLocal(networks)))
           .map(Header::columns);
     }
     Merged seen = merged.getIfPresent(networks);
@@ -102,16 +102,32 @@ public final class ColumnCache {
     return local.get(networks, any -> new VersionedMemo<>());
   }
 
+  private Future<Header> readLocal(Set<String> networks) {
+    PeriodColumns known = periods.get(networks, any -> new PeriodColumns());
+    return node.days(TimeRange.ALL)
+        .compose(days -> known.of(days, range -> plan(node, networks, range).map(Header::columns)))
+        .map(columns -> new Header(columns, List.of()))
+        .recover(
+            failure ->
+                ApiException.isCorrupt(failure)
+                    ? halves(node, networks, TimeRange.ALL)
+                    : Future.failedFuture(failure));
+  }
+
   /** Skips days whose manifest is lost, found by bisection; a query of those fails by itself. */
   private static Future<Header> read(NodeApi from, Set<String> networks, TimeRange range) {
-    var selection = new Selection(range, List.of(), networks, null, List.of());
-    return from.query(new Query(selection, List.of(), "source", 0, false, 1))
-        .map(ColumnCache::header)
+    return plan(from, networks, range)
         .recover(
             failure ->
                 ApiException.isCorrupt(failure)
                     ? halves(from, networks, range)
                     : Future.failedFuture(failure));
+  }
+
+  private static Future<Header> plan(NodeApi from, Set<String> networks, TimeRange range) {
+    var selection = new Selection(range, List.of(), networks, null, List.of());
+    return from.query(new Query(selection, List.of(), "source", 0, false, 1))
+        .map(ColumnCache::header);
   }
 
   private static Future<Header> halves(NodeApi from, Set<String> networks, TimeRange range) {
