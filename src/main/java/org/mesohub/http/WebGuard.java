@@ -5,6 +5,7 @@ import org.mesohub.Internal;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.Shares;
 import org.mesohub.admission.Turns;
+import org.mesohub.http.body.DayVersions;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.spool.Spool;
 
@@ -22,6 +23,7 @@ public final class WebGuard {
 
   private final RowMemory memory;
   private final Spool spool;
+  private final DayVersions dayVersions = new DayVersions();
   private final SendBudget sendBudget;
   private final Shares listeners = new Shares(LISTENERS_MAX);
   private final Turns pictures = new Turns(PICTURES_MAX, "plots are being rendered");
@@ -54,6 +56,11 @@ public final class WebGuard {
   @Internal
   public SendBudget sendBudget() {
     return sendBudget;
+  }
+
+  @Internal
+  public DayVersions dayVersions() {
+    return dayVersions;
   }
 
   @Internal

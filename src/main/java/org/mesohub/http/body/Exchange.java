@@ -34,7 +34,6 @@ import org.mesohub.api.Refusal;
 import org.mesohub.api.Right;
 import org.mesohub.cache.Pages;
 import org.mesohub.cache.ResultCache;
-import org.mesohub.catalog.DayEntry;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.Completeness;
 import org.mesohub.http.Credentials;
@@ -43,7 +42,7 @@ import org.mesohub.http.PublicUrl;
 import org.mesohub.http.Responses;
 import org.mesohub.http.StallWatch;
 import org.mesohub.http.Web;
-import org.mesohub.observation.Day;
+import org.mesohub.http.spool.Spool;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.routing.Scope;
 
@@ -199,6 +198,11 @@ public final class Exchange {
   /** Who takes turns with others: a principal, or, where nobody has to prove who it is, a host. */
   public Caller caller() {
     return caller;
+  }
+
+  /** Disk space for temporary files. */
+  public Spool spool() {
+    return web.guard().spool();
   }
 
   /** Memory for one answer, out of the caller's share. */
@@ -482,10 +486,8 @@ public final class Exchange {
       return;
     }
     then(
-        node.days(range),
-        days -> {
-          unlessKnown(tag(days, range, parts), next);
-        });
+        web.guard().dayVersions().of(node, range),
+        versions -> unlessKnown(tag(versions, tagSeed + rc.request().uri() + range + parts), next));
   }
 
   /** The same for an answer that depends on nothing but its URL and what has a name. */
@@ -511,15 +513,6 @@ public final class Exchange {
   /** Differs when tags given before are no good any more. */
   public static UUID tagSeed() {
     return tagSeed;
-  }
-
-  private String tag(List<Map.Entry<Day, DayEntry>> days, TimeRange range, List<Object> parts) {
-    long versions = 17;
-    for (Map.Entry<Day, DayEntry> day : days) {
-      versions = versions * 31 + day.getKey().epochDay();
-      versions = versions * 1_000_003 + day.getValue().version();
-    }
-    return tag(versions, tagSeed + rc.request().uri() + range + parts);
   }
 
   private static String tag(long number, String text) {

@@ -54,15 +54,31 @@ public final class RowMemory {
             "this response must buffer all its rows, and this node has memory for %,d cells; request fewer days, stations or variables"
                 .formatted(held.mostOfOne()));
       }
-      if (cells < own) {
-        held.give(caller, own - cells);
-      } else if (cells > own && !held.tryTake(caller, cells - own)) {
+      if (!tryHold(cells)) {
         throw new ApiException(
             Reason.OVERLOADED,
             "the memory for buffered rows is held by responses that this or other clients have"
                 + " not read yet; try again later");
       }
+    }
+
+    /** As {@link #hold(long)}, but returns false when it is too much. */
+    public synchronized boolean tryHold(long cells) {
+      if (closed) {
+        return true;
+      }
+      if (cells < own) {
+        held.give(caller, own - cells);
+      } else if (cells > own && (cells > cellsMax() || !held.tryTake(caller, cells - own))) {
+        return false;
+      }
       own = cells;
+      return true;
+    }
+
+    /** The most that it can hold. */
+    public long cellsMax() {
+      return held.mostOfOne();
     }
 
     /** The same with an estimate of further cells, which never makes a response too large. */

@@ -108,7 +108,7 @@ public final class TableBody implements BodySource {
     @Override
     public Buffer apply(AnswerBatch batch) {
       target.add(batch, text);
-      memory.hold(target.cells());
+      account(target);
       return packed(false);
     }
 
@@ -128,11 +128,18 @@ public final class TableBody implements BodySource {
               trailers.putAll(ResponseMetadata.trailers(sources, answer.peers()));
               return ResponseMetadata.attributes(sources, answer.peers());
             });
-    memory.hold(table.cells());
+    account(table);
     if (ended && table.isEmpty()) {
       throw new ApiException(ApiException.Reason.NOT_FOUND, ErrorText.nothingFound());
     }
     return packed(ended);
+  }
+
+  private void account(TableAnswer target) {
+    if (!memory.tryHold(target.cells())) {
+      target.shrink();
+      memory.hold(target.cells());
+    }
   }
 
   private Buffer packed(boolean last) {

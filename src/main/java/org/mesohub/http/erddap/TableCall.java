@@ -8,9 +8,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.ReadableStations;
+import org.mesohub.api.PreparedRead;
 import org.mesohub.format.FormulaGuard;
+import org.mesohub.http.body.BodyEncoder;
+import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.PreparedReads;
+import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.metadata.ColumnCache;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.http.metadata.StationCache.Known;
@@ -29,6 +33,7 @@ import org.mesohub.web.erddap.TableAnswer;
 import org.mesohub.web.erddap.TableRequest;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumns;
+import org.mesohub.web.table.TableWriter;
 import org.mesohub.web.table.UnknownColumn;
 
 /**
@@ -37,6 +42,12 @@ import org.mesohub.web.table.UnknownColumn;
  * bounds and every "not found" rest on confirmed ones.
  */
 final class TableCall {
+  /** With less memory than this, merging runs would take more than spilling them frees. */
+  private static final long SPILL_CELLS_MIN = 200_000;
+
+  /** The columns that every dataset has, with names and units that its rows cannot change. */
+  private static final List<TableColumn> STANDARD = TableColumns.of(List.of());
+
   private final Exchange exchange;
   private final StationCache stations;
   private final ColumnCache columns;
@@ -44,10 +55,14 @@ final class TableCall {
   private final @Nullable String query;
   private final Scope scope;
 
-  /** A dataset with its stored columns, and the station list that it comes from. */
-  record Schema(Dataset dataset, List<Column> stored, Known known) {
+  /**
+   * A dataset with its stored columns.
+   *
+   * @param known the station list that it comes from; null when the request needs none
+   */
+  record Schema(Dataset dataset, List<Column> stored, @Nullable Known known) {
     List<TableColumn> columns() {
-      return dataset.columns(stored);
+      return stored.isEmpty() ? STANDARD : dataset.columns(stored);
     }
   }
 
@@ -100,6 +115,31 @@ final class TableCall {
                     .orElseGet(this::confirmed));
   }
 
+  /** Enough for rows without a description: no station list, and stored columns only if needed. */
+  private Future<Schema> minimal() {
+    if (id.equals(Dataset.ALL)) {
+      return minimal(Dataset.ANY);
+    }
+    Dataset dataset = Dataset.ofNetworkId(id).orElseThrow(this::unknown);
+    return exchange
+        .local()
+        .days(TimeRange.ALL)
+        .compose(
+            days ->
+                days.stream().anyMatch(day -> day.getValue().present().contains(dataset.network()))
+                    ? minimal(dataset)
+                    : cached());
+  }
+
+  private Future<Schema> minimal(Dataset dataset) {
+    var standard = new Schema(dataset, List.of(), null);
+    return TableRequest.namesColumns(query) && suffices(standard)
+        ? Future.succeededFuture(standard)
+        : columns
+            .cached(dataset.networks(), scope)
+            .map(stored -> new Schema(dataset, stored, null));
+  }
+
   private Optional<Dataset> find(Known known) {
     return known.datasets().stream().filter(one -> one.id().equals(id)).findFirst();
   }
@@ -116,7 +156,7 @@ final class TableCall {
     Future<Schema> schema =
         describes || mentions("min(time)") || mentions("max(time)")
             ? confirmed()
-            : cached()
+            : (format.isHeader() || format.isDescribing() ? cached() : minimal())
                 .compose(known -> suffices(known) ? Future.succeededFuture(known) : confirmed());
     exchange.then(schema, known -> serve(known, format, guard));
   }
@@ -160,6 +200,9 @@ final class TableCall {
 
   /** {@code min(time)} and {@code max(time)} are unknown when lost rows may lie beyond them. */
   private void requireTimeBounds(Schema schema) {
+    if (schema.known == null) {
+      return;
+    }
     ReadableStations readable = schema.known.readable();
     if (mentions("min(time)")) {
       readable.requireComplete(
@@ -172,11 +215,15 @@ final class TableCall {
   }
 
   private Future<Places> places(Schema schema, TableRequest request) {
-    return request.needsPlaces() && exchange.asksOthers(scope)
-        ? stations
-            .known(exchange, scope, request.query().selection(), any -> true)
-            .map(Known::places)
-        : Future.succeededFuture(schema.known.places());
+    if (!request.needsPlaces()) {
+      return Future.succeededFuture(Places.NONE);
+    }
+    if (exchange.asksOthers(scope)) {
+      return stations
+          .known(exchange, scope, request.query().selection(), any -> true)
+          .map(Known::places);
+    }
+    return schema.known == null ? stations.places() : Future.succeededFuture(schema.known.places());
   }
 
   /**
@@ -209,19 +256,17 @@ final class TableCall {
     Query rows = named ? request.query() : request.queryOfAllVariables();
     Dataset dataset = schema.dataset;
     // "All columns" includes those that only the read itself reveals.
-    Function<List<Column>, TableAnswer> tables =
-        read -> {
-          TableRequest full =
-              named
-                  ? request
-                  : TableRequest.parse(
-                          dataset,
-                          dataset.columns(TableColumns.union(schema.stored, read)),
-                          query,
-                          nowMicros)
-                      .at(request.places());
-          return new TableAnswer(full, format.writer(dataset, full.written(), guard));
-        };
+    Function<List<Column>, TableRequest> requests =
+        read ->
+            named
+                ? request
+                : TableRequest.parse(
+                        dataset,
+                        dataset.columns(TableColumns.union(schema.stored, read)),
+                        query,
+                        nowMicros)
+                    .at(request.places());
+
     String mediaType = format.writer(dataset, request.written()).mediaType();
     String key = cacheKey(request, format);
     exchange.unlessUnchanged(
@@ -234,8 +279,25 @@ final class TableCall {
                 PreparedReads.prepare(exchange.node(scope), List.of(rows), request.isLatest()),
                 key,
                 (reads, packer) ->
-                    new TableBody(
-                        exchange.vertx(), reads.get(0), tables, packer, exchange.memory())));
+                    body(
+                        reads.get(0),
+                        requests,
+                        full -> format.writer(dataset, full.written(), guard),
+                        packer)));
+  }
+
+  private BodySource body(
+      PreparedRead read,
+      Function<List<Column>, TableRequest> requests,
+      Function<TableRequest, TableWriter> writers,
+      BodyEncoder packer) {
+    RowMemory.Share memory = exchange.memory();
+    long cellsMax = Math.max(SPILL_CELLS_MIN, memory.cellsMax());
+    var space = new SpoolSpace(exchange.spool(), exchange.caller().name());
+    Function<List<Column>, TableAnswer> tables =
+        requests.andThen(full -> new TableAnswer(full, writers.apply(full), space, cellsMax));
+    return BodySource.closing(
+        new TableBody(exchange.vertx(), read, tables, packer, memory), space::close);
   }
 
   /** What a body depends on beside its rows and its URL. */

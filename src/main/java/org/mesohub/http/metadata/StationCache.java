@@ -81,6 +81,16 @@ public final class StationCache {
     return node.version().compose(now -> kept(now).get(now.epoch(), this::make));
   }
 
+  /** The places of {@link #local}; reads nothing unless a station list has been put. */
+  public Future<Places> places() {
+    return node.version()
+        .compose(
+            now ->
+                now.lists().equals(List.of())
+                    ? Future.succeededFuture(Places.NONE)
+                    : kept(now).get(now.epoch(), this::make).map(Known::places));
+  }
+
   private Future<Known> currentLocal() {
     return node.version().compose(now -> kept(now).current(now.epoch(), this::make));
   }

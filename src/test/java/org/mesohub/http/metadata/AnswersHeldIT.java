@@ -15,9 +15,12 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +54,8 @@ class AnswersHeldIT {
   private final HttpClient client = HttpClient.newHttpClient();
   private HttpServer server;
   private WebGuard guard;
+  private final AtomicInteger listings = new AtomicInteger();
+  private volatile int batches = 1;
 
   @AfterEach
   void close() throws Exception {
@@ -101,7 +106,8 @@ class AnswersHeldIT {
     server = await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
   }
 
-  private static List<StationInfo> stations() {
+  private List<StationInfo> stations() {
+    listings.incrementAndGet();
     return IntStream.range(0, STATIONS)
         .mapToObj(
             i ->
@@ -126,9 +132,9 @@ class AnswersHeldIT {
         .toList();
   }
 
-  /** A hundred rows. */
+  /** Batches of a hundred rows, a second apart. */
   private final class Rows implements AnswerStream {
-    private boolean given;
+    private int given;
 
     @Override
     public AnswerHeader header() {
@@ -137,14 +143,15 @@ class AnswersHeldIT {
 
     @Override
     public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-      boolean ended = given;
-      given = true;
+      boolean ended = given == batches;
+      var times = new long[100];
+      Arrays.fill(times, given++ * 1_000_000L);
       var batch =
           new ObservationBatch(
               100,
               List.of(new StationKey("1", "K1")),
               new int[100],
-              new long[100],
+              times,
               List.of(new ColumnVector.Decimals(TEMPERATURE, 100, new byte[100], new long[100])));
       return ended
           ? Future.succeededFuture(null)
@@ -247,6 +254,36 @@ class AnswersHeldIT {
     assertThat(refused.statusCode()).as(refused.body()).isEqualTo(413);
     assertThat(refused.body())
         .contains("code=413;", "Payload Too Large: ", "request fewer days, stations or variables");
+  }
+
+  @Test
+  void chainedFunctionsThatExceedTheMemorySpill() throws Exception {
+    open(10_000_000);
+    batches = 1_000;
+
+    HttpResponse<String> counts =
+        get(
+            "/erddap/tabledap/observations.csv0?time,air_temperature"
+                + "&orderByDescending(%22time%22)&orderBy(%22air_temperature%22)&orderByCount(%22time%22)");
+
+    assertThat(counts.body().lines())
+        .containsExactlyElementsOf(
+            IntStream.range(0, batches)
+                .mapToObj(second -> Instant.ofEpochSecond(second) + ",100.0")
+                .toList());
+    assertThat(guard.spool().usedBytes()).isZero();
+  }
+
+  @Test
+  void onlyATableThatDescribesItsDatasetNeedsTheStationList() throws Exception {
+    open(10_000_000);
+
+    for (String query : List.of("", "?time,air_temperature", "?latitude,longitude")) {
+      assertThat(get("/erddap/tabledap/observations.csv0" + query).body()).hasLineCount(100);
+    }
+    assertThat(listings).hasValue(0);
+    assertThat(get("/erddap/tabledap/observations.nccsv").statusCode()).isEqualTo(200);
+    assertThat(listings).hasValue(1);
   }
 
   @Test
