@@ -41,7 +41,10 @@ public final class SpillingFunction {
   private Rows ready = Rows.NONE;
 
   private int next;
-  private long readyCells;
+
+  /** Never shrinks: memory given back between pieces could be refused in mid-response. */
+  private long outputCells;
+
   private @Nullable Held piece;
 
   /**
@@ -114,7 +117,7 @@ public final class SpillingFunction {
 
   private void endInput(Spillable last) {
     if (runs == null) {
-      readyCells = last.cells();
+      outputCells = last.cells();
       ready = last.finish();
     } else {
       spillAbove(0);
@@ -128,7 +131,9 @@ public final class SpillingFunction {
     if (next == ready.count() && !from.isDone()) {
       ready = from.next();
       next = 0;
-      readyCells = (long) ready.count() * ready.cells().size();
+      long rows = (long) ready.count() + Math.min(PIECE_ROWS, pieceRows(ready));
+      long cells = rows * Math.max(Held.ROW_CELLS_MIN, ready.cells().size());
+      outputCells = Math.max(outputCells, cells + from.cells());
     }
     if (from.isDone()) {
       Objects.requireNonNull(runs).delete();
@@ -162,10 +167,8 @@ public final class SpillingFunction {
   /** As {@link RowFunction#cells}. */
   public long cells() {
     return stateCells()
-        + readyCells
+        + Math.max(outputCells, piece == null ? 0 : piece.cells())
         + (replayed == null ? 0 : replayed.filterCells())
-        + (runs == null ? 0 : runs.cells())
-        + (merge == null ? 0 : merge.cells())
-        + (piece == null ? 0 : piece.cells());
+        + (runs == null ? 0 : runs.cells());
   }
 }
