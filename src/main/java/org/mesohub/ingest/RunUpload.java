@@ -1,5 +1,6 @@
 package org.mesohub.ingest;
 
+import org.mesohub.Internal;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -67,6 +68,12 @@ public final class RunUpload {
   /** Adds rows that follow those added before. */
   public void add(VersionBatch sorted) {
     encoder.add(sorted);
+  }
+
+  /** Encodes the pending rows as one chunk; {@link #finish} would split them between threads. */
+  @Internal
+  public void endChunk() {
+    encoder.endChunk();
   }
 
   /**

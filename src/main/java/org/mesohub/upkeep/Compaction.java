@@ -93,6 +93,7 @@ final class Compaction {
         }
       }
       Set<Day> emptied = rewrite(state, task.inputs(), upload, between);
+      upload.endChunk();
       Entry.Builder entry = RunReplacement.entry(state, task, upload.finish(0), emptied);
       List<ChunkId> replaced = usedUp(state, task);
       Applied applied = catalogue.propose(entry);

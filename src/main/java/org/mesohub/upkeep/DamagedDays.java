@@ -31,6 +31,10 @@ final class DamagedDays {
     days.addAll(damaged);
   }
 
+  boolean contains(Day day) {
+    return days.contains(day);
+  }
+
   /** Tries them again from now on. */
   void forget() {
     days.clear();

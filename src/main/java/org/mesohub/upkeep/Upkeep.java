@@ -1,5 +1,6 @@
 package org.mesohub.upkeep;
 
+import java.util.HashSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -50,12 +51,16 @@ public final class Upkeep implements AutoCloseable {
   /** The same while many commits come: each leaves a run that puts and queries have to open. */
   private static final long HURRIED_MS = 200;
 
+  /** Pause between two searches for days to coalesce while no run changes. */
+  private static final long COALESCING_PAUSE_NANOS = TimeUnit.HOURS.toNanos(1);
+
   private final CatalogueLog catalogue;
   private final ChunkSource chunks;
   private final ChunkStore store;
   private final Compaction compaction;
   private final GarbageCollector collection;
   private final CompactionPolicy policy;
+  private final CoalescingCandidates candidates;
   private final HistoryExpirer history;
   private final RetentionEnforcer oldDays;
   private final Settings settings;
@@ -76,6 +81,11 @@ public final class Upkeep implements AutoCloseable {
   private long commitSeen = -1;
   private long quietSinceNanos;
   private long lookedNanos = System.nanoTime();
+
+  /** The runs epoch and the time of the last search for days to coalesce. */
+  private long coalescedEpoch = -1;
+
+  private long coalescedNanos;
 
   /** Whether chunks were removed since the data file was shrunk. */
   private boolean freed;
@@ -119,6 +129,7 @@ public final class Upkeep implements AutoCloseable {
     this.catalogue = catalogue;
     this.chunks = chunks;
     this.store = store;
+    this.candidates = new CoalescingCandidates(chunks);
     this.compaction = new Compaction(catalogue, engine, chunks, store, leases, pins, rests);
     this.collection =
         new GarbageCollector(catalogue, chunks, store, leases, cluster, committer, rests);
@@ -203,22 +214,22 @@ public final class Upkeep implements AutoCloseable {
     dropOld();
     history.raiseFloor();
     Inventory before = Inventory.readableRows(catalogue.state(), chunks);
-    int days = 0;
+    Set<Day> days = new HashSet<>();
     boolean isCut = true;
     for (int round = 0; round < ROUNDS_MAX && isCut; round++) {
       CatalogueState state = catalogue.rows();
       List<CompactionPlan.Task> tasks = plan(state, policy.onDemand(state));
-      int compacted = compact(tasks, minorAfter(state));
-      days = round == 0 ? compacted : days;
+      days.addAll(compact(tasks, minorAfter(state)));
       // What was put meanwhile is no reason to write everything once more.
       isCut = CompactionPlan.isCut(state, tasks);
     }
+    days.addAll(coalesce(catalogue.rows(), CoalescingPlan.Thresholds.NONE, () -> true));
     history.dropTombstones();
     collect();
     Blocking.await(store.compact(), STORE_TIMEOUT_MS, "the store");
     Inventory after = Inventory.readableRows(catalogue.state(), chunks);
     return new CompactOutcome(
-        days, before.chunkBytes().size(), after.chunkBytes().size(), before.bytes(), after.bytes());
+        days.size(), before.chunkBytes().size(), after.chunkBytes().size(), before.bytes(), after.bytes());
   }
 
   /** Lets go of days and uploads that are overdue; gives whether that left garbage. */
@@ -295,6 +306,9 @@ public final class Upkeep implements AutoCloseable {
     boolean idle = full || quietNanos >= settings.idle.toNanos();
     boolean compacted =
         settings.compaction && attempt(() -> compactDue(state, idle, quietNanos) > 0);
+    if (settings.compaction && idle && !full) {
+      compacted |= attempt(() -> coalesceIfDue(now, quietNanos));
+    }
     Load load = full ? Load.FULL : idle ? Load.IDLE : Load.BUSY;
     boolean isDue = dropped || schedule.isDue(load, now, compaction.bytes(), compacted);
     boolean removed = isDue && collect();
@@ -309,9 +323,40 @@ public final class Upkeep implements AutoCloseable {
   private int compactDue(CatalogueState state, boolean idle, long quietNanos) {
     Needs needs =
         idle ? policy.idle(state, quietNanos) : policy.busy(state, history.overdue(state));
-    int compacted = compact(plan(state, needs), minorAfter(state));
+    int compacted = compact(plan(state, needs), minorAfter(state)).size();
     history.dropTombstones();
     return compacted;
+  }
+
+  /** Coalesces days until the next commit arrives; gives whether any were. */
+  private boolean coalesceIfDue(long nowNanos, long quietNanos) {
+    CatalogueState state = catalogue.rows();
+    BooleanSupplier idle = () -> catalogue.state().commit() == commitSeen;
+    boolean unchanged =
+        state.runsEpoch() == coalescedEpoch && nowNanos - coalescedNanos < COALESCING_PAUSE_NANOS;
+    if (unchanged || !idle.getAsBoolean()) {
+      return false;
+    }
+    Set<Day> days = coalesce(state, CompactionPolicy.idleCoalescing(state, quietNanos), idle);
+    coalescedEpoch = state.runsEpoch();
+    coalescedNanos = nowNanos;
+    return !days.isEmpty();
+  }
+
+  /** Rewrites small runs of neighbouring days as one while a condition holds; gives the days. */
+  private Set<Day> coalesce(
+      CatalogueState state, CoalescingPlan.Thresholds thresholds, BooleanSupplier proceed) {
+    Set<Day> days = new HashSet<>();
+    MinorCompaction minor = minorAfter(state);
+    for (List<CoalescingPlan.Candidate> neighbours : candidates.find(state, damaged::contains)) {
+      for (CompactionPlan.Task task : CoalescingPlan.plan(neighbours, thresholds)) {
+        if (cluster.reign() == 0 || !proceed.getAsBoolean()) {
+          return days;
+        }
+        days.addAll(compact(List.of(task), minor));
+      }
+    }
+    return days;
   }
 
   private List<CompactionPlan.Task> plan(CatalogueState state, Needs needs) {
@@ -323,9 +368,9 @@ public final class Upkeep implements AutoCloseable {
         catalogue::rows, chunks, compaction, policy.minor(), planned.commit());
   }
 
-  /** Does some tasks; gives how many days were compacted. */
-  private int compact(List<CompactionPlan.Task> tasks, MinorCompaction minor) {
-    int days = 0;
+  /** Does some tasks; gives the days that were compacted. */
+  private Set<Day> compact(List<CompactionPlan.Task> tasks, MinorCompaction minor) {
+    Set<Day> days = new HashSet<>();
     for (CompactionPlan.Task task : tasks) {
       if (Thread.currentThread().isInterrupted()) {
         break;
@@ -335,7 +380,7 @@ public final class Upkeep implements AutoCloseable {
       }
       try {
         if (compaction.compact(task, () -> attempt(minor::runIfDue))) {
-          days += task.inputs().size();
+          days.addAll(task.inputs().keySet());
           counters.compacted().add(task.inputs().size());
           if (schedule.hasUsedReserve(compaction.bytes()) && cluster.isFull()) {
             collect();
@@ -346,7 +391,7 @@ public final class Upkeep implements AutoCloseable {
           throw e;
         }
         if (StoreException.isDamage(e) && task.inputs().size() > 1) {
-          days += compact(task.halves(), minor); // it holds up its own day alone
+          days.addAll(compact(task.halves(), minor)); // it holds up its own day alone
           continue;
         }
         if (StoreException.isDamage(e)) {

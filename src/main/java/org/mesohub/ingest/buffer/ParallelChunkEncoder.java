@@ -55,11 +55,18 @@ public final class ParallelChunkEncoder {
       gather(Batches.slice(sorted, from, to));
       from = to;
       if (gatheredRows == ChunkLimits.ROWS_MAX || budget.isSpent()) {
-        start(gathered);
-        gathered = new ArrayList<>();
-        gatheredRows = 0;
-        budget.reset();
+        endChunk();
       }
+    }
+  }
+
+  /** Starts to encode the rows gathered so far as one piece. */
+  public void endChunk() {
+    if (gatheredRows > 0) {
+      start(gathered);
+      gathered = new ArrayList<>();
+      gatheredRows = 0;
+      budget.reset();
     }
   }
 
