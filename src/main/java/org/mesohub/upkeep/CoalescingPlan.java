@@ -25,13 +25,15 @@ final class CoalescingPlan {
   /**
    * Which groups are worth rewriting.
    *
-   * @param runsMin runs of a group that fills at most half a chunk
    * @param growthMin weight of a group relative to its largest run; bounds write amplification
    * @param staleMicros a stale run is rewritten in any case if its newest commit is no later
    */
-  record Thresholds(int runsMin, double growthMin, long staleMicros) {
-    static final Thresholds NONE = new Thresholds(2, 1, Long.MAX_VALUE);
+  record Thresholds(double growthMin, long staleMicros) {
+    static final Thresholds ON_DEMAND = new Thresholds(1, Long.MAX_VALUE);
   }
+
+  /** Runs of a group that fills at most half a chunk; fewer save too little. */
+  private static final int RUNS_MIN = 8;
 
   /** Days of a group: bounds its log entry, its origins and the rows that one lost chunk takes. */
   static final int DAYS_MAX = 366;
@@ -72,7 +74,7 @@ final class CoalescingPlan {
       }
       largest = Math.max(largest, next.weight);
       overdue |= next.stale && next.run.commitTimeMicros() <= thresholds.staleMicros;
-      boolean enough = i - from + 1 >= thresholds.runsMin || weight > ChunkLimits.ROWS_MAX / 2;
+      boolean enough = i - from + 1 >= RUNS_MIN || weight > ChunkLimits.ROWS_MAX / 2;
       if (overdue || (i > from && enough && weight >= thresholds.growthMin * largest)) {
         end = i + 1;
       }

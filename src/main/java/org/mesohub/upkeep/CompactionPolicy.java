@@ -42,9 +42,6 @@ final class CompactionPolicy {
   /** Share of the heap for runs that a minor compaction takes on top of it. */
   private static final int MINOR_SHARE = 4;
 
-  /** Runs from which an idle node coalesces days that fill at most half a chunk. */
-  private static final int COALESCED_RUNS_MIN = 8;
-
   /** An idle node coalesces a run only into one this many times its size. */
   private static final double COALESCED_GROWTH_MIN = 1.5;
 
@@ -83,7 +80,7 @@ final class CompactionPolicy {
   /** Which days are coalesced when nothing has been committed for so long. */
   static CoalescingPlan.Thresholds idleCoalescing(CatalogueState state, long quietNanos) {
     long staleMicros = state.timeMicros() + quietNanos / 1_000 - STALE_MICROS;
-    return new CoalescingPlan.Thresholds(COALESCED_RUNS_MIN, COALESCED_GROWTH_MIN, staleMicros);
+    return new CoalescingPlan.Thresholds(COALESCED_GROWTH_MIN, staleMicros);
   }
 
   /** While commits go on; values superseded by {@code trimBelow} are overdue. */

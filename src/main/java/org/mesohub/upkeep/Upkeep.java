@@ -223,7 +223,7 @@ public final class Upkeep implements AutoCloseable {
       // What was put meanwhile is no reason to write everything once more.
       isCut = CompactionPlan.isCut(state, tasks);
     }
-    days.addAll(coalesce(catalogue.rows(), CoalescingPlan.Thresholds.NONE, () -> true));
+    days.addAll(coalesce(catalogue.rows(), CoalescingPlan.Thresholds.ON_DEMAND, () -> true));
     history.dropTombstones();
     collect();
     Blocking.await(store.compact(), STORE_TIMEOUT_MS, "the store");

@@ -143,7 +143,8 @@ class CoalescingTest {
     }
     compact();
     assertThat(versionsAfter(0)).containsExactlyInAnyOrderElementsOf(oracle);
-    assertThat(chunks()).extracting(ChunkSummary::rows).containsExactly(oracle.size());
+    assertThat(chunks()).hasSizeLessThan(8);
+    assertThat(chunks().stream().mapToInt(ChunkSummary::rows).sum()).isEqualTo(oracle.size());
   }
 
   @ParameterizedTest(name = "step {0}")
@@ -201,18 +202,18 @@ class CoalescingTest {
   @Test
   void a_group_ends_at_other_columns_and_after_a_year() {
     List<Candidate> runs =
-        IntStream.range(0, 400).mapToObj(day -> candidate(day, day < 4 ? 4 : 5, false)).toList();
+        IntStream.range(0, 400).mapToObj(day -> candidate(day, day < 9 ? 4 : 5, false)).toList();
 
-    assertThat(CoalescingPlan.plan(runs, Thresholds.NONE))
+    assertThat(CoalescingPlan.plan(runs, Thresholds.ON_DEMAND))
         .extracting(task -> task.inputs().size())
-        .containsExactly(4, 366, 30);
+        .containsExactly(9, 366, 25);
   }
 
   @Test
   void a_stale_run_is_rewritten_alone_only_when_it_is_overdue() {
     List<Candidate> stale = List.of(candidate(0, 4, true));
 
-    assertThat(CoalescingPlan.plan(stale, new Thresholds(8, 1.5, 99))).isEmpty();
-    assertThat(CoalescingPlan.plan(stale, new Thresholds(8, 1.5, 100))).hasSize(1);
+    assertThat(CoalescingPlan.plan(stale, new Thresholds(1.5, 99))).isEmpty();
+    assertThat(CoalescingPlan.plan(stale, new Thresholds(1.5, 100))).hasSize(1);
   }
 }
