@@ -9,6 +9,9 @@ import org.mesohub.placement.Roster;
 
 /** The catalogue as the log's state machine: entries in, the current state for everybody to pin. */
 public final class CatalogueMachine implements LogStateMachine {
+  /** With more inline chunks, an idle snapshot waits until compaction has moved them. */
+  private static final long INLINE_BYTES_SETTLED_MAX = 256 << 10;
+
   private volatile CatalogueState state = CatalogueState.empty("");
   private volatile Consumer<Roster> onRoster = roster -> {};
 
@@ -95,5 +98,10 @@ public final class CatalogueMachine implements LogStateMachine {
       image = new CatalogueImage(LogHistory.at(term, raftIndex), state);
     }
     observer.advanced();
+  }
+
+  @Override
+  public boolean isAboutToShrink() {
+    return state().inline().bytes() > INLINE_BYTES_SETTLED_MAX;
   }
 }

@@ -42,4 +42,9 @@ public interface LogStateMachine {
    * unknown format version.
    */
   void restore(byte[] snapshot);
+
+  /** Whether background work is about to make a snapshot much smaller; for any thread. */
+  default boolean isAboutToShrink() {
+    return false;
+  }
 }

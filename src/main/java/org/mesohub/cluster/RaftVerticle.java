@@ -28,6 +28,9 @@ public final class RaftVerticle extends VerticleBase {
   /** Ratis waits for its threads, which a hanging disk can hold for ever; a stop does not. */
   private static final long STOP_WAIT_SECONDS = 5;
 
+  /** The log is idle after a whole period without entries. */
+  private static final long IDLE_PERIOD_MS = 5_000;
+
   private final RaftConfig config;
   private final LogStateMachine machine;
   private final LogWitness witness;
@@ -147,6 +150,7 @@ public final class RaftVerticle extends VerticleBase {
         .compose(
             opened -> {
               log = opened;
+              vertx.setPeriodic(IDLE_PERIOD_MS, timer -> opened.snapshotIfIdle());
               return config.isAlone() ? awaitLeader(opened) : joinOthers(opened);
             });
   }

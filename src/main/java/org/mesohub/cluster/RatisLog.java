@@ -25,6 +25,7 @@ import org.mesohub.Internal;
 import org.mesohub.cluster.LogException.Reason;
 import org.mesohub.cluster.election.FastFailover;
 import org.mesohub.cluster.election.RatisElectionTrigger;
+import org.mesohub.cluster.ratis.IdleSnapshotSchedule;
 import org.mesohub.cluster.ratis.LeaderChangeNotifier;
 import org.mesohub.cluster.ratis.LogHealth;
 import org.mesohub.cluster.ratis.ProposalBatcher;
@@ -61,6 +62,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final RaftServer server;
   private final RaftServer.Division division;
   private final RaftAdmin admin;
+  private final IdleSnapshotSchedule idleSnapshots = new IdleSnapshotSchedule();
 
   /** Null for a node alone, which waits for nobody and succeeds nobody. */
   private final @Nullable ReadBarrier reads;
@@ -311,6 +313,14 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
                     : Optional.of(
                         "an entry has waited %d ms beyond its deadline: check disk and quorum"
                             .formatted(overdue.toMillis())));
+  }
+
+  /** Starts a snapshot, which purges the log, if it is long and was idle since the last call. */
+  void snapshotIfIdle() {
+    boolean open = !closing.get() && !health.stopped().isDone();
+    if (open && idleSnapshots.isDue(adapter.bytesSinceSnapshot(), machine.isAboutToShrink())) {
+      CompletableFuture.runAsync(admin::snapshot);
+    }
   }
 
   /** Index of the last entry applied here. */

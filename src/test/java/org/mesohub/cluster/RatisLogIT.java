@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.vertx.core.Future;
+import java.io.File;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cluster.LedgerMachine.Line;
 import org.mesohub.cluster.LogException.Reason;
+import org.mesohub.node.NodeFixture;
 
 class RatisLogIT {
   @TempDir Path folder;
@@ -166,6 +168,26 @@ class RatisLogIT {
     assertThat(logBytes(config)).isBetween(1L, 20L << 20);
     try (RaftFixture node = RaftFixture.start(config)) {
       assertThat(node.machine.lines()).hasSize(60);
+      assertThat(node.machine.restored()).isPositive();
+    }
+  }
+
+  @Test
+  void anIdleLogIsPurgedWhileItRuns() throws Exception {
+    RaftConfig config =
+        config().withSnapshots(new RaftConfig.Snapshots(1_000_000, Long.MAX_VALUE, false));
+    File segments = config.raftFolder().resolve(config.groupId() + "/current").toFile();
+    try (RaftFixture node = RaftFixture.start(config)) {
+      for (int i = 0; i < 20; i++) {
+        node.submit("x".repeat(512 << 10));
+      }
+      NodeFixture.eventually(
+          "the purge of all closed segments",
+          () -> assertThat(segments.list()).noneMatch(name -> name.matches("log_\\d+-\\d+")));
+      node.submit("after");
+    }
+    try (RaftFixture node = RaftFixture.start(config)) {
+      assertThat(node.machine.lines()).hasSize(21);
       assertThat(node.machine.restored()).isPositive();
     }
   }

@@ -90,7 +90,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   /** Time given to the last entry applied. */
   private long timeMicros = Long.MIN_VALUE;
 
-  private long bytesSinceSnapshot;
+  private volatile long bytesSinceSnapshot;
   private boolean snapshotAsked;
   private long snapshotFailedNanos;
   private boolean snapshotFailed;
@@ -111,6 +111,10 @@ public final class StateMachineAdapter extends BaseStateMachine {
 
   public long opIndex() {
     return opIndex;
+  }
+
+  public long bytesSinceSnapshot() {
+    return bytesSinceSnapshot;
   }
 
   /** Whether the request went into the log; asked for the latest request only. */
