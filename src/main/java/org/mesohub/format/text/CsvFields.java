@@ -22,6 +22,9 @@ public final class CsvFields {
   /** Result of {@link #split}: text follows a closing quote. */
   public static final int MALFORMED = -2;
 
+  /** A factor that moves the top bit of each byte of a word into its highest byte. */
+  private static final long GATHER_TOP_BITS = 0x0002040810204081L;
+
   private final byte separator;
   private int[] starts;
   private int[] ends;
@@ -65,11 +68,34 @@ public final class CsvFields {
       return splitAtBlanks(b, off, end);
     }
     int from = off;
-    for (int at; (at = LineSplitter.indexOf(b, from, end, separator)) >= 0; from = at + 1) {
-      add(from, at);
+    for (int base = off; base < end; base += Long.SIZE) {
+      for (long bits = separators(b, base, Math.min(end - base, Long.SIZE));
+          bits != 0;
+          bits &= bits - 1) {
+        int at = base + Long.numberOfTrailingZeros(bits);
+        add(from, at);
+        from = at + 1;
+      }
     }
     add(from, end);
     return count;
+  }
+
+  /** One bit for each of up to 64 bytes, set at separators; compares eight bytes at a time. */
+  private long separators(byte[] b, int off, int length) {
+    long pattern = LineSplitter.ONES * (separator & 0xFF);
+    long low = LineSplitter.ONES * 0x7F;
+    long bits = 0;
+    int i = 0;
+    for (; i < length && off + i <= b.length - Long.BYTES; i += Long.BYTES) {
+      long word = LineSplitter.word(b, off + i) ^ pattern;
+      long zeroBytes = ~(((word & low) + low) | word | low);
+      bits |= ((zeroBytes * GATHER_TOP_BITS) >>> 56) << i;
+    }
+    for (; i < length; i++) {
+      bits |= (b[off + i] == separator ? 1L : 0L) << i;
+    }
+    return bits & (-1L >>> (Long.SIZE - length));
   }
 
   private int splitAtBlanks(byte[] b, int off, int end) {
@@ -206,6 +232,10 @@ public final class CsvFields {
   }
 
   private void add(int from, int to) {
+    if (from == to || (bytes[from] > ' ' && bytes[to - 1] > ' ')) {
+      put(from, to);
+      return;
+    }
     int start = from;
     int end = to;
     while (start < end && isBlank(bytes[start])) {

@@ -19,6 +19,7 @@ public final class DecimalParser {
   /** Result: more than 18 digits. */
   public static final int TOO_MANY_DIGITS = -3;
 
+  private static final long ONES = LineSplitter.ONES;
   private static final long UNSCALED_END = 1_000_000_000_000_000_000L;
   private static final Pattern NOT_FINITE = Pattern.compile("(?i)[+-]?(nan|inf|infinity)");
   private static final int EXPONENT_MAX = 100;
@@ -30,6 +31,40 @@ public final class DecimalParser {
    * Parses a slice, spaces around it allowed. Returns the {@link CellState}, or a result below 0.
    */
   public int parse(byte[] b, int off, int end) {
+    int state = off < end && end >= Long.BYTES ? parseShort(b, off, end) : NOT_A_NUMBER;
+    return state >= 0 ? state : parseAny(b, off, end);
+  }
+
+  /**
+   * Parses up to eight digits and points after an optional minus as one word (SWAR), which avoids a
+   * loop of unpredictable length. Anything else is {@link #NOT_A_NUMBER}.
+   */
+  private int parseShort(byte[] b, int off, int end) {
+    boolean negative = b[off] == '-';
+    int length = end - off - (negative ? 1 : 0);
+    if (length < 1 || length > Long.BYTES) {
+      return NOT_A_NUMBER;
+    }
+    long digits =
+        (LineSplitter.word(b, end - Long.BYTES) ^ (ONES * '0')) & (-1L << (64 - 8 * length));
+    long aboveNine = ((digits + ONES * 0x76) | digits) & (ONES << 7);
+    int scale = 0;
+    if (aboveNine != 0) {
+      int point = Long.numberOfTrailingZeros(aboveNine) - 7;
+      if (length == 1 || Long.bitCount(aboveNine) > 1 || (byte) (digits >>> point) != ('.' ^ '0')) {
+        return NOT_A_NUMBER;
+      }
+      digits = (digits & (-256L << point)) | ((digits & ~(-1L << point)) << 8);
+      scale = 7 - (point >> 3);
+    }
+    long pairs = (digits * 10 + (digits >>> 8)) & 0x00FF00FF00FF00FFL;
+    long quads = (pairs * 100 + (pairs >>> 16)) & 0x0000FFFF0000FFFFL;
+    long value = (quads * 10_000 + (quads >>> 32)) & 0xFFFFFFFFL;
+    unscaled = negative ? -value : value;
+    return CellState.of(negative, value, scale);
+  }
+
+  private int parseAny(byte[] b, int off, int end) {
     int at = off;
     int to = end;
     while (at < to && b[at] == ' ') {

@@ -15,7 +15,7 @@ public final class LineSplitter {
 
   private static final VarHandle LONG =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
-  private static final long ONES = 0x0101010101010101L;
+  static final long ONES = 0x0101010101010101L;
 
   /** Takes lines; the bytes are valid during the call only. */
   public interface Lines {
@@ -118,6 +118,11 @@ public final class LineSplitter {
       }
     }
     return -1;
+  }
+
+  /** Eight bytes, the first in the lowest bits. */
+  static long word(byte[] b, int at) {
+    return (long) LONG.get(b, at);
   }
 
   static boolean isAscii(byte[] b, int from, int end) {
