@@ -48,15 +48,19 @@ public final class Sorter {
     int place = 0;
     for (ObservationBatch batch : batches) {
       int[] rank = StationUnion.ranks(stations, batch.stations());
-      for (int row = 0; row < batch.rows(); row++) {
-        station[place + row] = rank[batch.station()[row]];
-      }
+      renumber(batch, rank, station, place);
       System.arraycopy(batch.timeMicros(), 0, timeMicros, place, batch.rows());
       parts.add(new ColumnScatter.Part(batch, 0, batch.rows(), place));
       place += batch.rows();
     }
     var scatter = new ColumnScatter(parts, identity(rows), rows);
     return new ObservationBatch(rows, stations, station, timeMicros, scatter.columns());
+  }
+
+  private static void renumber(ObservationBatch batch, int[] rank, int[] station, int place) {
+    for (int row = 0; row < batch.rows(); row++) {
+      station[place + row] = rank[batch.station()[row]];
+    }
   }
 
   private static ObservationBatch ascendingStations(ObservationBatch rows) {

@@ -144,14 +144,31 @@ public final class ChunkWriter {
     return new RowKey(stations.get(station[row]), timeMicros[row]);
   }
 
+  private int[] allRows() {
+    var all = new int[rows];
+    for (int i = 0; i < rows; i++) {
+      all[i] = i;
+    }
+    return all;
+  }
+
+  private boolean hasSingleVersions() {
+    boolean single = true;
+    for (int i = 1; i < rows; i++) {
+      single &= !keys.repeatsKey(i);
+    }
+    return single;
+  }
+
+  /**
+   * Has no loop over rows: one would make the JIT compile this method with all that it inlines,
+   * several times and for about a second each.
+   */
   private @Nullable EncodedChunk encode() {
     var lanes = new HeaderSections();
     var parts = new ChunkParts(keys.blocks(), rows * 12);
     var bounds = new ChunkParts(keys.blocks(), 1024);
-    var allRows = new int[rows];
-    for (int i = 0; i < rows; i++) {
-      allRows[i] = i;
-    }
+    int[] allRows = allRows();
     lanes.meta.varint(origins.size());
     origins.forEach(o -> HeaderTextCodec.write(lanes.meta, o));
     blocks.forEach(b -> b.write(lanes.meta));
@@ -208,10 +225,6 @@ public final class ChunkWriter {
       min = Math.min(min, block.timeMinMicros());
       max = Math.max(max, block.timeMaxMicros());
     }
-    boolean single = true;
-    for (int i = 1; i < rows; i++) {
-      single &= !keys.repeatsKey(i);
-    }
     return new ChunkSummary(
         ChunkId.of(bytes),
         bytes.length,
@@ -222,7 +235,7 @@ public final class ChunkWriter {
         max,
         networks(),
         columns.stream().map(c -> c.column).toList(),
-        single);
+        hasSingleVersions());
   }
 
   private List<String> networks() {

@@ -44,16 +44,21 @@ final class KeyWriter {
             scratch,
             Prediction.DELTA,
             Prediction.PLAIN);
-    var wide = new long[keys.rows()];
-    for (int i = 0; i < wide.length; i++) {
-      wide[i] = pattern[i];
-    }
+    long[] wide = widen(pattern);
     this.patterns =
         NumberColumnWriter.of(
             allRows, wide, keys.rows(), keys, runs, scratch, Prediction.PLAIN, Prediction.REPEAT);
     this.origins =
         NumberColumnWriter.of(
             allRows, origin, keys.rows(), keys, runs, scratch, Prediction.PLAIN, Prediction.REPEAT);
+  }
+
+  private static long[] widen(int[] numbers) {
+    var wide = new long[numbers.length];
+    for (int i = 0; i < wide.length; i++) {
+      wide[i] = numbers[i];
+    }
+    return wide;
   }
 
   private void describeRuns() {

@@ -91,15 +91,19 @@ public final class RowBuffer {
     public void take(int from, int to) {
       ensure(rows + to - from);
       ObservationBatch source = batch.rows();
+      takeKeys(source, from, to);
+      for (ColumnVector vector : source.columns()) {
+        takeColumn(vector, from, to);
+      }
+      rows += to - from;
+    }
+
+    private void takeKeys(ObservationBatch source, int from, int to) {
       System.arraycopy(source.timeMicros(), from, timeMicros, rows, to - from);
       for (int i = from; i < to; i++) {
         station[rows + i - from] = mapStation(source.station()[i]);
         origin[rows + i - from] = mapOrigin(batch.origin()[i]);
       }
-      for (ColumnVector vector : source.columns()) {
-        takeColumn(vector, from, to);
-      }
-      rows += to - from;
     }
 
     private void takeColumn(ColumnVector vector, int from, int to) {
