@@ -53,7 +53,8 @@ final class CoalescingCandidates {
     List<Candidate> sequence = null;
     for (var run : runs.entrySet()) {
       List<Day> days = List.copyOf(run.getValue());
-      Candidate next = days.stream().anyMatch(damaged) ? null : candidate(state, run.getKey(), days);
+      Candidate next =
+          days.stream().anyMatch(damaged) ? null : candidate(state, run.getKey(), days);
       if (next == null) {
         sequence = null;
         continue;
@@ -120,9 +121,11 @@ final class CoalescingCandidates {
   /** How many days a run has rows of, whether they still list it or not. */
   private int daysHeld(RunRef run, List<ChunkSummary> summaries, int listed) {
     int first =
-        Day.epochDayOf(summaries.stream().mapToLong(ChunkSummary::timeMinMicros).min().orElseThrow());
+        Day.epochDayOf(
+            summaries.stream().mapToLong(ChunkSummary::timeMinMicros).min().orElseThrow());
     int last =
-        Day.epochDayOf(summaries.stream().mapToLong(ChunkSummary::timeMaxMicros).max().orElseThrow());
+        Day.epochDayOf(
+            summaries.stream().mapToLong(ChunkSummary::timeMaxMicros).max().orElseThrow());
     return last - first + 1 == listed
         ? listed
         : daysHeld.computeIfAbsent(run, unknown -> countDays(summaries, first));

@@ -1,7 +1,7 @@
 package org.mesohub.upkeep;
 
-import java.util.HashSet;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -229,7 +229,11 @@ public final class Upkeep implements AutoCloseable {
     Blocking.await(store.compact(), STORE_TIMEOUT_MS, "the store");
     Inventory after = Inventory.readableRows(catalogue.state(), chunks);
     return new CompactOutcome(
-        days.size(), before.chunkBytes().size(), after.chunkBytes().size(), before.bytes(), after.bytes());
+        days.size(),
+        before.chunkBytes().size(),
+        after.chunkBytes().size(),
+        before.bytes(),
+        after.bytes());
   }
 
   /** Lets go of days and uploads that are overdue; gives whether that left garbage. */
