@@ -190,12 +190,13 @@ public final class Ingest implements AutoCloseable {
     var collector =
         new PutCollector(
             putId,
-            options.source(),
+            origin(options),
             settings.limits,
             settings.networks.naming(defaultNetwork(options)),
             rowsInMemory,
             memory,
             settings.spillFolder,
+            encoders,
             clockMicros);
     return new StreamingPutSession(this, options, putId, collector);
   }

@@ -1,6 +1,5 @@
 package org.mesohub.ingest;
 
-import org.mesohub.Internal;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
@@ -68,6 +68,12 @@ public final class RunUpload {
   /** Adds rows that follow those added before. */
   public void add(VersionBatch sorted) {
     encoder.add(sorted);
+  }
+
+  /** Adds an encoded chunk that follows those added before; only before any rows are added. */
+  @Internal
+  public void addEncoded(EncodedChunk chunk) {
+    take(chunk);
   }
 
   /** Encodes the pending rows as one chunk; {@link #finish} would split them between threads. */

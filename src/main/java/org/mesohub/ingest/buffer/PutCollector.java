@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -39,7 +40,6 @@ import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
-import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.Withdrawals;
 import org.mesohub.store.RejectStore.Rejected;
 
@@ -71,7 +71,7 @@ public final class PutCollector implements RowSink {
   private final IngestLimits limits;
   private final NetworkRules networks;
   private final AtomicLong rowsInMemory;
-  private final Path spillFolder;
+  private final Origin spillOrigin;
   private final LongSupplier clockMicros;
   private final Set<StationKey> stations = new HashSet<>();
   private final Set<Integer> days = new HashSet<>();
@@ -80,13 +80,14 @@ public final class PutCollector implements RowSink {
   private final MessageList notes = new MessageList(NOTES_MAX);
   private final MessageList warnings = new MessageList(WARNINGS_MAX);
   private final List<StationDescription> described = new ArrayList<>();
-  private final List<SpillRun> runs = new ArrayList<>();
+  private final SpillWriter spills;
   private final Map<Column, Set<Column>> moves = new HashMap<>();
   private int moveCount;
   private @Nullable WholeReports reports;
   private boolean replacesSource;
   private List<ObservationBatch> batches = new ArrayList<>();
   private boolean staysInMemory;
+  private boolean spilled;
   private final ConcatSize size = new ConcatSize();
   private final PutMemory memory;
   private final PutMemory.Reservation readerMemory;
@@ -102,21 +103,23 @@ public final class PutCollector implements RowSink {
 
   public PutCollector(
       String putId,
-      String source,
+      Origin origin,
       IngestLimits limits,
       NetworkRules networks,
       AtomicLong rowsInMemory,
       PutMemory memory,
       Path spillFolder,
+      Executor encoders,
       LongSupplier clockMicros) {
     this.putId = putId;
-    this.source = source;
+    this.source = origin.source();
+    this.spillOrigin = origin;
     this.limits = limits;
     this.networks = networks;
     this.rowsInMemory = rowsInMemory;
     this.memory = memory;
     this.readerMemory = memory.reservation();
-    this.spillFolder = spillFolder;
+    this.spills = new SpillWriter(spillFolder, encoders);
     this.clockMicros = clockMicros;
   }
 
@@ -132,14 +135,26 @@ public final class PutCollector implements RowSink {
     if (!staysInMemory && widensTooMuch(batch)) {
       spill();
     }
+    long all = buffer(batch);
+    if (staysInMemory || (buffered < limits.rowsPerPutMax() && all <= limits.rowsInMemoryMax())) {
+      return;
+    }
+    boolean narrow = buffered == size.rows();
+    if (narrow && all <= limits.rowsInMemoryMax() / 2) {
+      spillInBackground();
+    } else {
+      spill();
+    }
+  }
+
+  /** Returns what all puts hold in memory with these rows. */
+  private long buffer(ObservationBatch batch) {
     batches.add(batch);
     size.add(batch);
     long weight = IngestLimits.weight(size.rows(), size.bytes());
     long all = rowsInMemory.addAndGet(weight - buffered);
     buffered = weight;
-    if (!staysInMemory && (buffered >= limits.rowsPerPutMax() || all > limits.rowsInMemoryMax())) {
-      spill();
-    }
+    return all;
   }
 
   private void noteColumns(ObservationBatch batch) {
@@ -305,7 +320,7 @@ public final class PutCollector implements RowSink {
     if (!described.isEmpty()) {
       return described.stream().map(StationDescription::key).distinct().count();
     }
-    return runs.isEmpty() ? stationsInMemory : stations.size();
+    return spilled ? stations.size() : stationsInMemory;
   }
 
   public long days() {
@@ -322,7 +337,7 @@ public final class PutCollector implements RowSink {
   /** Everything gathered, ready to be read in key order. Sorts or merges as needed. */
   public PutRows rowsReady(Origin origin) {
     readerMemory.release();
-    if (runs.isEmpty()) {
+    if (!spilled) {
       ObservationBatch all = joined();
       stationsInMemory = all.stations().size();
       return isFew(all)
@@ -330,11 +345,9 @@ public final class PutCollector implements RowSink {
           : new PutRows.Sorted(Sorter.sort(all, origin).batch(), withdrawals());
     }
     spill();
-    while (runs.size() > ChunkLimits.FAN_IN_MAX) {
-      preMerge();
-    }
     return new PutRows.Spilled(
-        List.copyOf(runs),
+        spills.finish(merge -> memory.process(columns, merge)),
+        spillOrigin,
         rows,
         stations.stream().map(StationKey::network).collect(Collectors.toUnmodifiableSet()),
         Set.copyOf(columns),
@@ -369,8 +382,7 @@ public final class PutCollector implements RowSink {
   public void discard() {
     readerMemory.release();
     releaseMemory();
-    runs.forEach(SpillRun::delete);
-    runs.clear();
+    spills.discard();
   }
 
   private ObservationBatch joined() {
@@ -383,6 +395,49 @@ public final class PutCollector implements RowSink {
     if (buffered == 0) {
       return;
     }
+    spills.await();
+    VersionBatch sorted = sortedForSpill();
+    if (buffered == size.rows()) {
+      releaseMemory(); // wide rows stay counted while they are encoded, which takes as much again
+    }
+    spills.write(sorted, true);
+    releaseMemory();
+  }
+
+  /**
+   * Spills narrow rows while the next are parsed. The rows being written take the memory that is
+   * set aside for the sorted copy of the next, which is made only afterwards.
+   */
+  private void spillInBackground() {
+    boolean ordered = spills.await() <= 1;
+    VersionBatch sorted = sortedForSpill();
+    releaseMemory();
+    int count = sorted.rows().rows();
+    int end = ordered ? endOfFullChunks(sorted.rows()) : count;
+    if (end < count) {
+      buffer(Batches.slice(sorted, end, count).rows());
+    }
+    spills.write(Batches.slice(sorted, 0, end), false);
+  }
+
+  /**
+   * How many sorted rows to spill so that the next spill can continue the run: whole chunks, and if
+   * possible nothing of the last day, to which input in time order will add smaller keys.
+   */
+  private static int endOfFullChunks(ObservationBatch sorted) {
+    int count = sorted.rows();
+    long lastDay = Day.of(sorted.timeMicros()[count - 1]).startMicros();
+    int whole = count - count % ChunkLimits.ROWS_MAX;
+    for (int end = whole; 2 * end >= count; end -= ChunkLimits.ROWS_MAX) {
+      if (sorted.timeMicros()[end - 1] < lastDay) {
+        return end;
+      }
+    }
+    return whole == 0 ? count : whole;
+  }
+
+  private VersionBatch sortedForSpill() {
+    spilled = true;
     ObservationBatch all = joined();
     stations.addAll(all.stations());
     if (stations.size() > STATIONS_MAX) {
@@ -393,30 +448,7 @@ public final class PutCollector implements RowSink {
               + " different stations; nothing was stored, check that its columns are right or put"
               + " it in parts");
     }
-    VersionBatch sorted = Sorter.sort(all, Origin.local(source, "")).batch();
-    if (buffered == size.rows()) {
-      releaseMemory(); // wide rows stay counted while they are encoded, which takes as much again
-    }
-    runs.add(SpillRun.write(spillFolder, once(sorted)));
-    releaseMemory();
-  }
-
-  /**
-   * Merges neighbours, all of them once: a run is read again as often as the number of runs has
-   * digits, not with every run that follows. Input order stays.
-   */
-  private void preMerge() {
-    for (int first = 0; first < runs.size(); first++) {
-      List<SpillRun> oldest =
-          runs.subList(first, Math.min(first + ChunkLimits.FAN_IN_MAX, runs.size()));
-      if (oldest.size() > 1) {
-        SpillRun merged =
-            memory.process(columns, () -> SpillRun.write(spillFolder, SpillRun.merge(oldest)));
-        oldest.forEach(SpillRun::delete);
-        oldest.clear();
-        runs.add(first, merged);
-      }
-    }
+    return Sorter.sort(all, spillOrigin).batch();
   }
 
   private void noteDays(ObservationBatch batch) {
@@ -431,18 +463,5 @@ public final class PutCollector implements RowSink {
         days.add(day.epochDay());
       }
     }
-  }
-
-  private static VersionCursor once(VersionBatch batch) {
-    return new VersionCursor() {
-      private @Nullable VersionBatch left = batch;
-
-      @Override
-      public @Nullable VersionBatch next() {
-        VersionBatch next = left;
-        left = null;
-        return next;
-      }
-    };
   }
 }

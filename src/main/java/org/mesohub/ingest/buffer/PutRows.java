@@ -2,13 +2,16 @@ package org.mesohub.ingest.buffer;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.FoundRows;
+import org.mesohub.segment.ChunkSummary;
+import org.mesohub.segment.EncodedChunk;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
@@ -98,10 +101,12 @@ public sealed interface PutRows extends AutoCloseable {
   /**
    * Sorted runs on disk, in input order.
    *
+   * @param origin what the chunks of the runs name
    * @param lent whether somebody else deletes them
    */
   record Spilled(
       List<SpillRun> runs,
+      Origin origin,
       long rows,
       Set<String> networks,
       Set<Column> columns,
@@ -121,6 +126,7 @@ public sealed interface PutRows extends AutoCloseable {
     return this instanceof Spilled spilled
         ? new Spilled(
             spilled.runs,
+            spilled.origin,
             spilled.rows,
             spilled.networks,
             spilled.columns,
@@ -144,15 +150,22 @@ public sealed interface PutRows extends AutoCloseable {
     }
     VersionBatch only =
         this instanceof Few few ? Sorter.sort(few.batch, origin).batch() : ((Sorted) this).batch;
-    return new VersionCursor() {
-      private @Nullable VersionBatch left = only;
+    return SpillRun.once(only);
+  }
 
-      @Override
-      public @Nullable VersionBatch next() {
-        VersionBatch batch = left;
-        left = null;
-        return batch;
-      }
-    };
+  /**
+   * {@link #windows(Origin)} without the leading chunks that can be stored as they were spilled.
+   * These go to a sink first. They are full, and no other row of the put has one of their keys.
+   *
+   * @param wanted whether a chunk needs neither a comparison nor another origin
+   */
+  default VersionCursor windows(
+      Origin origin, Predicate<ChunkSummary> wanted, Consumer<EncodedChunk> sink) {
+    return this instanceof Spilled spilled
+            && spilled.runs.size() == 1
+            && spilled.origin.equals(origin)
+            && spilled.withdrawals.equals(Withdrawals.NONE)
+        ? new RebatchingCursor(spilled.runs.get(0).openAfter(wanted, sink), origin)
+        : windows(origin);
   }
 }

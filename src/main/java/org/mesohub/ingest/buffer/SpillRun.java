@@ -7,11 +7,17 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ColumnVector;
@@ -20,7 +26,12 @@ import org.mesohub.segment.Batches;
 import org.mesohub.segment.BlockPieces;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkEncoder;
+import org.mesohub.segment.ChunkId;
+import org.mesohub.segment.ChunkLimits;
+import org.mesohub.segment.ChunkSummary;
+import org.mesohub.segment.EncodedChunk;
 import org.mesohub.segment.Merge;
+import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
@@ -30,37 +41,128 @@ import org.mesohub.segment.VersionCursor;
  *
  * @param file where it is
  * @param rows rows in it
+ * @param full the leading chunks that are cut exactly as stored chunks would be
+ * @param afterFull the first key behind those; null if there is none
  */
-public record SpillRun(Path file, long rows) {
+public record SpillRun(Path file, long rows, List<ChunkSummary> full, @Nullable RowKey afterFull) {
+  static SpillRun write(Path folder, VersionBatch sorted) {
+    return write(folder, once(sorted));
+  }
+
   /** Writes what a cursor gives. */
   static SpillRun write(Path folder, VersionCursor sorted) {
-    @Nullable Path begun = null;
+    try (sorted) {
+      return new SpillRun(Files.createTempFile(folder, "run-", ".spill"), 0, List.of(), null)
+          .append(sorted);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write a temporary run below " + folder, e);
+    }
+  }
+
+  /** Whether some rows can be appended: this run ends with a full chunk, before their keys. */
+  boolean isContinuedBy(VersionBatch sorted) {
+    return afterFull == null
+        && !full.isEmpty()
+        && full.get(full.size() - 1).last().compareTo(RowKey.of(sorted.rows(), 0)) <= 0;
+  }
+
+  /** This run with more rows, in the same file. A failure deletes the file. */
+  SpillRun append(VersionBatch sorted) {
+    return append(once(sorted));
+  }
+
+  private SpillRun append(VersionCursor sorted) {
     boolean whole = false;
+    var appender = new Appender(this);
     try {
-      Path file = Files.createTempFile(folder, "run-", ".spill");
-      begun = file;
-      long rows = 0;
-      try (var out =
-          new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(file), 1 << 16))) {
-        var encoder = new ChunkEncoder(chunk -> append(out, chunk.bytes()));
+      try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+        channel.position(Math.max(0, channel.size() - Integer.BYTES)); // over the end mark
+        var out =
+            new DataOutputStream(
+                new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16));
+        var encoder = new ChunkEncoder(chunk -> appender.add(out, chunk));
         ChunkBudget budget = ChunkBudget.spilled();
         for (VersionBatch batch = sorted.next(); batch != null; batch = sorted.next()) {
           add(batch, encoder, budget);
-          rows += batch.rows().rows();
         }
         encoder.finish();
         out.writeInt(0);
+        out.flush();
       }
       whole = true;
-      return new SpillRun(file, rows);
+      return new SpillRun(file, appender.rows, List.copyOf(appender.full), appender.afterFull);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write a temporary run below " + folder, e);
+      throw new UncheckedIOException("cannot write a temporary run below " + file.getParent(), e);
     } finally {
-      sorted.close();
-      if (begun != null && !whole) {
-        begun.toFile().delete(); // as good as it gets: the folder is emptied at the next start
+      if (!whole) {
+        delete();
       }
     }
+  }
+
+  private static final class Appender {
+    private final List<ChunkSummary> full;
+    private @Nullable RowKey afterFull;
+    private long rows;
+
+    Appender(SpillRun run) {
+      this.full = new ArrayList<>(run.full);
+      this.afterFull = run.afterFull;
+      this.rows = run.rows;
+    }
+
+    void add(DataOutputStream out, EncodedChunk chunk) {
+      writeChunk(out, chunk.bytes());
+      ChunkSummary summary = chunk.summary();
+      rows += summary.rows();
+      if (afterFull == null && summary.rows() == ChunkLimits.ROWS_MAX) {
+        full.add(summary);
+      } else if (afterFull == null) {
+        afterFull = summary.first();
+      }
+    }
+  }
+
+  /**
+   * Hands over the leading full chunks undecoded, as long as they are wanted and each of their keys
+   * occurs once in the run.
+   *
+   * @return the remaining rows
+   */
+  VersionCursor openAfter(Predicate<ChunkSummary> wanted, Consumer<EncodedChunk> sink) {
+    Reader reader = open(1);
+    try {
+      for (int i = 0; i < full.size() && hasUniqueKeys(i) && wanted.test(full.get(i)); i++) {
+        byte[] bytes = reader.readBytes();
+        if (bytes == null || !ChunkId.of(bytes).equals(full.get(i).id())) {
+          throw new UncheckedIOException(
+              "the temporary run " + file + " is corrupt", new IOException("hash mismatch"));
+        }
+        sink.accept(new EncodedChunk(full.get(i), bytes));
+      }
+      return new Merge(List.of(reader));
+    } catch (RuntimeException | Error e) {
+      reader.close();
+      throw e;
+    }
+  }
+
+  private boolean hasUniqueKeys(int chunk) {
+    RowKey next = chunk + 1 < full.size() ? full.get(chunk + 1).first() : afterFull;
+    return full.get(chunk).singleVersions() && !full.get(chunk).last().equals(next);
+  }
+
+  static VersionCursor once(VersionBatch batch) {
+    return new VersionCursor() {
+      private @Nullable VersionBatch left = batch;
+
+      @Override
+      public @Nullable VersionBatch next() {
+        VersionBatch next = left;
+        left = null;
+        return next;
+      }
+    };
   }
 
   private static void add(VersionBatch batch, ChunkEncoder encoder, ChunkBudget budget) {
@@ -77,7 +179,7 @@ public record SpillRun(Path file, long rows) {
     }
   }
 
-  private static void append(DataOutputStream out, byte[] chunk) {
+  private static void writeChunk(DataOutputStream out, byte[] chunk) {
     try {
       out.writeInt(chunk.length);
       out.write(chunk);
@@ -93,7 +195,7 @@ public record SpillRun(Path file, long rows) {
 
   /** Merges some runs, at most {@link ChunkLimits#FAN_IN_MAX}. */
   static VersionCursor merge(List<SpillRun> runs) {
-    return new Merge(runs.stream().map(run -> run.open(runs.size())).toList());
+    return new Merge(runs.stream().<VersionCursor>map(run -> run.open(runs.size())).toList());
   }
 
   /**
@@ -101,7 +203,7 @@ public record SpillRun(Path file, long rows) {
    *
    * @param inputs how many runs are read at once
    */
-  private VersionCursor open(int inputs) {
+  private Reader open(int inputs) {
     try {
       return new Reader(
           inputs,
@@ -159,9 +261,14 @@ public record SpillRun(Path file, long rows) {
     }
 
     private @Nullable Chunk read() {
+      byte[] bytes = readBytes();
+      return bytes == null ? null : Chunk.open(bytes);
+    }
+
+    private byte @Nullable [] readBytes() {
       try {
         int length = in.readInt();
-        return length == 0 ? null : Chunk.open(in.readNBytes(length));
+        return length == 0 ? null : in.readNBytes(length);
       } catch (EOFException e) {
         throw new UncheckedIOException("a temporary run ends too early", e);
       } catch (IOException e) {
@@ -171,7 +278,7 @@ public record SpillRun(Path file, long rows) {
 
     private static VersionBatch blockOf(Chunk chunk, int index) {
       Chunk.Block block = chunk.block(index);
-      var columns = new java.util.ArrayList<ColumnVector>();
+      var columns = new ArrayList<ColumnVector>();
       for (int c = 0; c < chunk.columns().size(); c++) {
         if (!block.isAbsent(c)) {
           columns.add(block.column(c));

@@ -19,6 +19,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.DayDelta;
 import org.mesohub.query.ComparedPut;
 import org.mesohub.query.FoundRows;
@@ -29,6 +30,9 @@ import org.mesohub.query.PutKeys;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.StoredVersions;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.segment.Chunk;
+import org.mesohub.segment.ChunkSummary;
+import org.mesohub.segment.EncodedChunk;
 import org.mesohub.segment.FoldedCursor;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.PutDiff;
@@ -83,6 +87,7 @@ public final class CommitPreparer {
   private final KnownKeys known;
 
   private final HotKeys hot;
+  private final RecentStations recent = new RecentStations();
 
   private final KeyIndexLoader learner = new KeyIndexLoader(this::learn, System::nanoTime);
 
@@ -178,13 +183,16 @@ public final class CommitPreparer {
       return new Run(basis, 1, dryRun, rows.withdrawals())
           .draftSorted(sorted.batch(), sorted.found());
     }
-    try (VersionCursor windows = rows.windows(origin)) {
-      return new Run(basis, 1, dryRun, rows.withdrawals()).draft(windows);
-    }
+    return new Run(basis, 1, dryRun, rows.withdrawals()).draft(rows, origin);
   }
 
   /** Tells of a draft that its commit is part of this node's state; for the committer's thread. */
   void committed(PreparedCommit draft, long commit) {
+    List<StationKey> stations = draft.stations();
+    // Without a body the number is that of an earlier commit.
+    if (stations != null && draft.body() != null) {
+      recent.add(commit, stations);
+    }
     known.committed(draft.basis(), catalogue.get(), commit, draft.keys());
   }
 
@@ -207,6 +215,11 @@ public final class CommitPreparer {
     if (!leases.keptBetween(basis.condemnEpoch(), now.condemnEpoch())
         || now.mayHaveDeleted(basis.commit(), changed.stream())) {
       return null;
+    }
+    List<StationKey> stations = draft.stations();
+    if (changed.isEmpty()
+        || (stations != null && recent.areUntouched(stations, basis.commit(), now.commit()))) {
+      return draft.at(now, deltas);
     }
     ComparedPut compared = draft.compared();
     int touchedMax = compared == null ? 0 : RECOUNTED_KEYS_MAX;
@@ -293,6 +306,7 @@ public final class CommitPreparer {
     private final long nowMicros = clockMicros.getAsLong();
     private final PutKeys keys = new PutKeys();
     private @Nullable ComparedPut compared;
+    private @Nullable List<StationKey> stations;
 
     Run(CatalogueState basis, int puts, boolean dryRun, Withdrawals withdrawals) {
       this.withdrawals = withdrawals;
@@ -302,8 +316,9 @@ public final class CommitPreparer {
       this.upload = dryRun ? null : new RunUpload(store, leases, catalogue, encoders);
     }
 
-    PreparedCommit draft(VersionCursor windows) {
-      try {
+    PreparedCommit draft(PutRows rows, Origin origin) {
+      try (VersionCursor windows =
+          rows.windows(origin, chunk -> isFinal(chunk, origin), this::adopt)) {
         for (VersionBatch w = windows.next(); w != null; w = windows.next()) {
           keys.add(w.rows());
           int[] putOf = new int[w.rows().rows()];
@@ -316,8 +331,38 @@ public final class CommitPreparer {
       }
     }
 
+    /** Whether a spilled chunk is what would be stored: its days are new, its licence is right. */
+    private boolean isFinal(ChunkSummary chunk, Origin origin) {
+      return basis
+              .daysBetween(Day.of(chunk.timeMinMicros()), Day.of(chunk.timeMaxMicros()))
+              .isEmpty()
+          && (!origin.licence().isEmpty()
+              || chunk.networks().stream().noneMatch(licences::containsKey));
+    }
+
+    /** Stores a chunk of new rows as it is; only its keys are decoded. */
+    private void adopt(EncodedChunk encoded) {
+      Chunk chunk = Chunk.open(encoded.bytes());
+      var created = new boolean[chunk.rows()];
+      Arrays.fill(created, true);
+      for (int index = 0; index < chunk.blocks(); index++) {
+        Chunk.Block block = chunk.block(index);
+        var rows =
+            new ObservationBatch(
+                block.rows(), chunk.stations(), block.station(), block.timeMicros(), List.of());
+        keys.add(rows);
+        days.changed(rows, created);
+        long future = countFuture(rows, new int[rows.rows()])[0];
+        tallies[0] = tallies[0].plus(new PutDiff.Counts(rows.rows(), 0, 0), future);
+      }
+      if (upload != null) {
+        upload.addEncoded(encoded);
+      }
+    }
+
     PreparedCommit draftSorted(VersionBatch incoming, FoundRows found) {
       try {
+        noteStations(incoming.rows());
         keys.add(incoming.rows());
         days.incoming(incoming.rows());
         if (basis.mayHaveDeleted(found.commit(), days.days().stream())) {
@@ -341,6 +386,7 @@ public final class CommitPreparer {
 
     PreparedCommit draftSmall(VersionBatch only, int[] putOf) {
       try {
+        noteStations(only.rows());
         ObservationBatch asked = known.maybeStored(basis, only.rows());
         PutDiff.Result diff =
             withdrawing(only, putOf, diff(only, putOf, hot.stored(basis, asked, this::stored)));
@@ -389,6 +435,11 @@ public final class CommitPreparer {
       return withdrawals.revise(incoming, plain, versions::of, versions.rank());
     }
 
+    private void noteStations(ObservationBatch all) {
+      stations =
+          all.stations().size() <= RecentStations.STATIONS_MAX ? List.copyOf(all.stations()) : null;
+    }
+
     private void giveUp() {
       if (upload != null) {
         upload.release();
@@ -417,12 +468,7 @@ public final class CommitPreparer {
     /** Counts the outcome of a comparison and writes what changes; gives that, null for nothing. */
     private @Nullable ObservationBatch take(
         ObservationBatch rows, PutDiff.Result diff, int[] putOf) {
-      long[] future = new long[tallies.length];
-      for (int row = 0; row < rows.rows(); row++) {
-        if (rows.timeMicros()[row] > nowMicros) {
-          future[putOf[row]]++;
-        }
-      }
+      long[] future = countFuture(rows, putOf);
       for (int put = 0; put < tallies.length; put++) {
         tallies[put] = tallies[put].plus(diff.counts().get(put), future[put]);
       }
@@ -436,6 +482,17 @@ public final class CommitPreparer {
       return changed == null ? null : changed.rows();
     }
 
+    /** By put, the rows dated after now. */
+    private long[] countFuture(ObservationBatch rows, int[] putOf) {
+      long[] future = new long[tallies.length];
+      for (int row = 0; row < rows.rows(); row++) {
+        if (rows.timeMicros()[row] > nowMicros) {
+          future[putOf[row]]++;
+        }
+      }
+      return future;
+    }
+
     private PreparedCommit finish() {
       RunRef.Body body = upload == null ? null : upload.finish(inlineBytesMax());
       return new PreparedCommit(
@@ -445,6 +502,7 @@ public final class CommitPreparer {
           days.networks(),
           new ArrayList<>(List.of(tallies)),
           keys,
+          stations,
           compared,
           upload);
     }

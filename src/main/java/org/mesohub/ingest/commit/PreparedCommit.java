@@ -8,6 +8,7 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.DayDelta;
 import org.mesohub.query.ComparedPut;
 import org.mesohub.query.PutKeys;
@@ -25,6 +26,7 @@ import org.mesohub.segment.VersionBatch;
  * @param tallies by put
  * @param keys of the rows that were compared; of small puts those that change, as their commit
  *     follows at once
+ * @param stations of all rows that were compared; null when they are many or not known
  * @param compared what one put in memory was compared with; null when that is not kept
  * @param upload holds the leases on the chunks; null in a dry run
  */
@@ -35,16 +37,18 @@ public record PreparedCommit(
     List<String> networks,
     List<PutTally> tallies,
     PutKeys keys,
+    @Nullable List<StationKey> stations,
     @Nullable ComparedPut compared,
     @Nullable RunUpload upload) {
   /** The same for a state in which nothing differs that it was compared with. */
   PreparedCommit at(CatalogueState state, List<DayDelta> deltas) {
-    return new PreparedCommit(state, body, deltas, networks, tallies, keys, compared, upload);
+    return new PreparedCommit(
+        state, body, deltas, networks, tallies, keys, stations, compared, upload);
   }
 
   /** The same when it was found untrue: the committer is not to compare its rows once more. */
   public PreparedCommit outdated() {
-    return new PreparedCommit(basis, body, days, networks, tallies, keys, null, upload);
+    return new PreparedCommit(basis, body, days, networks, tallies, keys, stations, null, upload);
   }
 
   /** The same cells, some of which count otherwise: rows that were new have become corrections. */
@@ -68,6 +72,7 @@ public record PreparedCommit(
         networks,
         List.of(tallies.get(0).recounted(before.counts().get(0), after.counts().get(0))),
         keys,
+        stations,
         recount.compared(),
         upload);
   }

@@ -42,9 +42,10 @@ public final class StreamingPutSession implements PutSession {
 
   /**
    * Rows in a batch of a reader: an hour of a large network of networks is one batch and is never
-   * copied together.
+   * copied together. Below 2^16, where a column would be a humongous object in G1's smallest
+   * regions.
    */
-  private static final int BATCH_ROWS = 65_536;
+  private static final int BATCH_ROWS = 65_000;
 
   /** Station and time of a row that comes in a batch, bytes. */
   private static final int ROW_KEY_BYTES = 12;

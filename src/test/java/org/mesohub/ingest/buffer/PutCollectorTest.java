@@ -45,12 +45,13 @@ class PutCollectorTest {
     var rules = new NetworkRules("1", Map.of(), Map.of());
     return new PutCollector(
         "put",
-        "test",
+        ORIGIN,
         limits,
         rules,
         inMemory,
         new PutMemory(limits.readerBytesMax()),
         spill,
+        Runnable::run,
         () -> START);
   }
 

@@ -422,7 +422,15 @@ class WithdrawalTest {
 
   private PutCollector collector(String source) {
     return new PutCollector(
-        "id", source, LIMITS, NETWORKS, new AtomicLong(), new PutMemory(1 << 28), spill, () -> 0);
+        "id",
+        Origin.local(source, ""),
+        LIMITS,
+        NETWORKS,
+        new AtomicLong(),
+        new PutMemory(1 << 28),
+        spill,
+        Runnable::run,
+        () -> 0);
   }
 
   private CompletableFuture<PutOutcome> queue(String source, PutCollector collector) {
