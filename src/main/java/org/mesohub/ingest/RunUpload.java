@@ -77,7 +77,6 @@ public final class RunUpload {
   }
 
   /** Encodes the pending rows as one chunk; {@link #finish} would split them between threads. */
-  @Internal
   public void endChunk() {
     encoder.endChunk();
   }
