@@ -68,7 +68,7 @@ load_files() {
     fi
     rm -r "$work/files"
   done
-  sleep 45 # background maintenance starts after 30 idle seconds
+  sleep 60 # background maintenance starts after 30 idle seconds
   stop_node
   echo "$millis" >"$work/mesohub/files.ms"
 }

@@ -17,7 +17,8 @@ public interface AnswerStream {
 
   /**
    * The next batch turned by {@code encode} on a worker thread into what the consumer wants (so
-   * that no event loop encodes), null at the end. The same function must be given every time. It is applied to one batch at a time, in order, and may run ahead of this call.
+   * that no event loop encodes), null at the end. The same function must be given every time. It is
+   * applied to one batch at a time, in order, and may run ahead of this call.
    */
   <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode);
 

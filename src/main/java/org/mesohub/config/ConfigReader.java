@@ -251,7 +251,8 @@ final class ConfigReader {
             section.value("enabled", usual.enabled(), ValueSyntax.BOOL),
             section.values("memcached", HOST_PORT),
             section.value("memory", usual.memoryBytes(), ValueSyntax.size(MIB, TIB)),
-            section.value("answerMax", usual.answerBytesMax(), ValueSyntax.size(MIB, TIB)), section.value("tiles", usual.tileBytes(), ValueSyntax.size(0, TIB)));
+            section.value("answerMax", usual.answerBytesMax(), ValueSyntax.size(MIB, TIB)),
+            section.value("tiles", usual.tileBytes(), ValueSyntax.size(0, TIB)));
     section.end();
     return cache;
   }

@@ -95,7 +95,7 @@ public final class EffectiveConfig {
         cache.memcached().stream().map(a -> quoted(a.toString())).toList().toString());
     line(out, 1, "memory", Units.formatSize(cache.memoryBytes()));
     line(out, 1, "answerMax", Units.formatSize(cache.answerBytesMax()));
-line(out, 1, "tiles", Units.formatSize(cache.tileBytes()));
+    line(out, 1, "tiles", Units.formatSize(cache.tileBytes()));
     out.append("compaction:\n");
     line(out, 1, "enabled", config.compaction().enabled());
     line(out, 1, "idle", Units.formatDuration(config.compaction().idle()));

@@ -282,15 +282,22 @@ public record NodeConfig(
    * @param tileBytes disk space for station-major tiles; 0 disables them
    */
   public record Cache(
-      boolean enabled, List<HostPort> memcached, long memoryBytes, long answerBytesMax, long tileBytes) {
+      boolean enabled,
+      List<HostPort> memcached,
+      long memoryBytes,
+      long answerBytesMax,
+      long tileBytes) {
     /** On this node's heap. */
     public static final Cache HEAP = new Cache(true, List.of(), 64L << 20, 64L << 20);
 
     public Cache {
-      memcached = List.copyOf(memcached); }
+      memcached = List.copyOf(memcached);
+    }
 
- /** With the default space for tiles. */
- public Cache(boolean enabled, List<HostPort> memcached, long memoryBytes, long answerBytesMax) { this(enabled, memcached, memoryBytes, answerBytesMax, 16L << 30); }
+    /** With the default space for tiles. */
+    public Cache(boolean enabled, List<HostPort> memcached, long memoryBytes, long answerBytesMax) {
+      this(enabled, memcached, memoryBytes, answerBytesMax, 16L << 30);
+    }
   }
 
   /**

@@ -1,11 +1,11 @@
 package org.mesohub.node;
 
-import org.mesohub.query.TileSettings;
 import java.util.Objects;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.NetworkRules;
+import org.mesohub.query.TileSettings;
 import org.mesohub.upkeep.Upkeep;
 
 /** Converts the node's configuration to the settings of its components. */
@@ -37,7 +37,10 @@ final class ComponentSettings {
 
   /** What is configured, but no more than puts and compaction leave of the heap. */
   static long cacheBytes(NodeConfig.Limits limits) {
-    return Math.min(limits.cacheMemoryBytes(), Runtime.getRuntime().maxMemory() / 4); }
+    return Math.min(limits.cacheMemoryBytes(), Runtime.getRuntime().maxMemory() / 4);
+  }
 
- static TileSettings tiles(NodeConfig.Limits limits) { return TileSettings.of(Version.TEXT, Runtime.getRuntime().maxMemory(), cacheBytes(limits) / 3); }
+  static TileSettings tiles(NodeConfig.Limits limits) {
+    return TileSettings.of(Version.TEXT, Runtime.getRuntime().maxMemory(), cacheBytes(limits) / 3);
+  }
 }

@@ -1,6 +1,5 @@
 package org.mesohub.node;
 
-import org.mesohub.retrieval.TileCache;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
@@ -50,6 +49,7 @@ import org.mesohub.retrieval.Pins;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.retrieval.StationDirectory;
 import org.mesohub.retrieval.StationRegister;
+import org.mesohub.retrieval.TileCache;
 import org.mesohub.segment.VersionRank;
 import org.mesohub.service.LocalCommitsAdapter;
 import org.mesohub.service.LocalNode;
@@ -316,9 +316,17 @@ public final class Node {
     var chunks = new CachedChunks(stored, ComponentSettings.cacheBytes(config.limits()));
     var rank = new VersionRank(config.owned(), identity.clusterId());
     var listed = new StationRegister(stored, FederationModule.closedNetworks(config));
-    tiles = new TileCache(config.data().resolve("tiles"), config.cache().tileBytes(), room::freeBytes, () -> pins.pin(catalogue::rows), System::nanoTime);
- QueryEngine queries = new QueryEngine(chunks, rank, listed, lookAhead, LOOK_AHEAD).withTiles(tiles, ComponentSettings.tiles(config.limits()));
- tiles.start(queries::tilePeriods);
+    tiles =
+        new TileCache(
+            config.data().resolve("tiles"),
+            config.cache().tileBytes(),
+            room::freeBytes,
+            () -> pins.pin(catalogue::rows),
+            System::nanoTime);
+    QueryEngine queries =
+        new QueryEngine(chunks, rank, listed, lookAhead, LOOK_AHEAD)
+            .withTiles(tiles, ComponentSettings.tiles(config.limits()));
+    tiles.start(queries::tilePeriods);
     WorkerExecutor workers = vertx.createSharedWorkerExecutor("mesohub-work", 2 * Ports.cores());
     return new Engine(
         catalogue,
@@ -554,7 +562,10 @@ public final class Node {
     return Future.fromCompletionStage(done);
   }
 
-  private void closeInOrder() { if (tiles != null) { step("tile builds", tiles::close); }
+  private void closeInOrder() {
+    if (tiles != null) {
+      step("tile builds", tiles::close);
+    }
     if (upkeep != null) {
       step("background work", upkeep::close);
     }

@@ -1,6 +1,5 @@
 package org.mesohub.node;
 
-import org.mesohub.retrieval.TileCache;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
@@ -37,6 +36,7 @@ import org.mesohub.replication.Repair;
 import org.mesohub.replication.ReplicationCounters;
 import org.mesohub.replication.Scrub;
 import org.mesohub.replication.Surplus;
+import org.mesohub.retrieval.TileCache;
 import org.mesohub.upkeep.Upkeep;
 import org.mesohub.upkeep.damage.DamageMonitor;
 
@@ -78,7 +78,11 @@ final class NodeMetrics {
     gauge("mesohub.set.aside.logs", guard, g -> g.setAside().size());
   }
 
-  void tiles(TileCache tiles) { gauge("mesohub.tiles.bytes", tiles, TileCache::bytes); gauge("mesohub.tiles.pending", tiles, TileCache::pending); counter("mesohub.tiles.built", tiles, TileCache::built); }
+  void tiles(TileCache tiles) {
+    gauge("mesohub.tiles.bytes", tiles, TileCache::bytes);
+    gauge("mesohub.tiles.pending", tiles, TileCache::pending);
+    counter("mesohub.tiles.built", tiles, TileCache::built);
+  }
 
   private void log(RatisLog log) {
     gauge("mesohub.raft.term", log, l -> l.status().term());

@@ -27,13 +27,34 @@ public record Query(
     long limit,
     boolean stamped,
     Quality quality,
-    @Nullable VersionRead versions, ScanHint hint) {
+    @Nullable VersionRead versions,
+    ScanHint hint) {
   /** Variables of a query that needs only keys: an empty list would return all columns. */
   public static final List<String> KEYS_ONLY = List.of("air_temperature");
 
   /** All rows in key order. */
- public Query(Selection selection, List<String> variables, String units, long asOfCommit, boolean history, long limit, boolean stamped, Quality quality, @Nullable VersionRead versions) {
- this(selection, variables, units, asOfCommit, history, limit, stamped, quality, versions, ScanHint.NONE); }
+  public Query(
+      Selection selection,
+      List<String> variables,
+      String units,
+      long asOfCommit,
+      boolean history,
+      long limit,
+      boolean stamped,
+      Quality quality,
+      @Nullable VersionRead versions) {
+    this(
+        selection,
+        variables,
+        units,
+        asOfCommit,
+        history,
+        limit,
+        stamped,
+        quality,
+        versions,
+        ScanHint.NONE);
+  }
 
   /** Folded rows, or their history. */
   public Query(
@@ -72,7 +93,10 @@ public record Query(
   }
 
   /** The same with another hint. */
- public Query hinting(ScanHint other) { return new Query(selection, variables, units, asOfCommit, history, limit, stamped, quality, versions, other); }
+  public Query hinting(ScanHint other) {
+    return new Query(
+        selection, variables, units, asOfCommit, history, limit, stamped, quality, versions, other);
+  }
 
   /** The same for other rows. */
   public Query of(Selection other, long otherLimit) {

@@ -1,8 +1,5 @@
 package org.mesohub.query;
 
-import org.mesohub.query.series.ChunkScans;
-import io.vertx.core.Context;
-import org.mesohub.query.series.SeriesPlanner;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -56,6 +53,8 @@ import org.mesohub.query.scan.ScanTask;
 import org.mesohub.query.scan.StoredKeyScan;
 import org.mesohub.query.scan.StoredRowScan;
 import org.mesohub.query.scan.VisibilityFilter;
+import org.mesohub.query.series.ChunkScans;
+import org.mesohub.query.series.SeriesPlanner;
 import org.mesohub.segment.Fold;
 import org.mesohub.segment.FoldedBatch;
 import org.mesohub.segment.FoldedCursor;
@@ -85,7 +84,7 @@ public final class QueryEngine {
   private final DayHashCache runNames = new DayHashCache();
   private final @Nullable Executor workers;
   private final int lookAhead;
- private final @Nullable SeriesPlanner series;
+  private final @Nullable SeriesPlanner series;
 
   /** An engine that computes on the thread that pulls. */
   public QueryEngine(ChunkSource chunks) {
@@ -110,33 +109,53 @@ public final class QueryEngine {
       VersionRank rank,
       ListedStations listed,
       @Nullable Executor workers,
-      int lookAhead) { this(chunks, rank, listed, workers, lookAhead, null); }
+      int lookAhead) {
+    this(chunks, rank, listed, workers, lookAhead, null);
+  }
 
- private QueryEngine(ChunkSource chunks, VersionRank rank, ListedStations listed, @Nullable Executor workers, int lookAhead, @Nullable SeriesPlanner series) { this.listed = listed;
+  private QueryEngine(
+      ChunkSource chunks,
+      VersionRank rank,
+      ListedStations listed,
+      @Nullable Executor workers,
+      int lookAhead,
+      @Nullable SeriesPlanner series) {
+    this.listed = listed;
     this.chunks = chunks;
     this.planner = new Planner(chunks);
     this.planColumns = new PlanColumns(planner, chunks);
     this.rank = rank;
     this.workers = workers;
-    this.lookAhead = lookAhead; this.series = series; }
+    this.lookAhead = lookAhead;
+    this.series = series;
+  }
 
- /** An engine that answers queries over many days from station-major tiles, where they exist. */
- public QueryEngine withTiles(TileStore store, TileSettings settings) {
- var tiles = new SeriesPlanner(store, settings, chunks, new TileInput());
- return new QueryEngine(chunks, rank, listed, workers, lookAhead, tiles); }
+  /** An engine that answers queries over many days from station-major tiles, where they exist. */
+  public QueryEngine withTiles(TileStore store, TileSettings settings) {
+    var tiles = new SeriesPlanner(store, settings, chunks, new TileInput());
+    return new QueryEngine(chunks, rank, listed, workers, lookAhead, tiles);
+  }
 
- /** The periods whose tile files are valid in a state. */
- public Set<String> tilePeriods(CatalogueState at) { return series == null ? Set.of() : series.periodNames(at); }
+  /** The periods whose tile files are valid in a state. */
+  public Set<String> tilePeriods(CatalogueState at) {
+    return series == null ? Set.of() : series.periodNames(at);
+  }
 
- private final class TileInput implements ChunkScans {
- @Override public String fingerprint(CatalogueState at, TimeRange range) {
- var all = new Selection(range, List.of(), Set.of(), null, List.of());
- return QueryEngine.this.fingerprint(at, Query.of(all), false); }
+  private final class TileInput implements ChunkScans {
+    @Override
+    public String fingerprint(CatalogueState at, TimeRange range) {
+      var all = new Selection(range, List.of(), Set.of(), null, List.of());
+      return QueryEngine.this.fingerprint(at, Query.of(all), false);
+    }
 
- @Override public List<ScanTask> currentRows(CatalogueState at, TimeRange range, Set<Column> columns) {
- KeyScope scope = KeyScope.of(range); QueryPlan plan = planner.plan(at, scope);
- return ScanTask.of(plan, scan(at, scope, plan, RowPredicate.TRUE, columns, at.commit(), false, false)); } }
-
+    @Override
+    public List<ScanTask> currentRows(CatalogueState at, TimeRange range, Set<Column> columns) {
+      KeyScope scope = KeyScope.of(range);
+      QueryPlan plan = planner.plan(at, scope);
+      return ScanTask.of(
+          plan, scan(at, scope, plan, RowPredicate.TRUE, columns, at.commit(), false, false));
+    }
+  }
 
   /**
    * Starts an answer. Throws {@link InvalidQueryException}, and {@link HistoryExpiredException} for
@@ -148,9 +167,12 @@ public final class QueryEngine {
       throw new InvalidQueryException("limit " + query.limit() + ": use 0 for no limit");
     }
     KeyScope scope = KeyScope.of(query.selection());
- if (series != null && series.suits(at, query, scope)) {
- List<Column> columns = planColumns.of(at, scope);
- if (columns.size() <= CellLimits.RESULT_COLUMNS_MAX) { return openSeries(series, at, query, scope, new QueryPlan(List.of(), columns)); } }
+    if (series != null && series.suits(at, query, scope)) {
+      List<Column> columns = planColumns.of(at, query.selection());
+      if (columns.size() <= CellLimits.RESULT_COLUMNS_MAX) {
+        return openSeries(series, at, query, scope, new QueryPlan(List.of(), columns));
+      }
+    }
     QueryPlan plan = planner.plan(at, scope);
     Shape shape = shape(at, query, plan, scope);
     RowPredicate predicate = shape.predicate;
@@ -173,15 +195,24 @@ public final class QueryEngine {
     return new ScanResultCursor(shape.header(commit), answer(tasks, projection), query.limit());
   }
 
-  /** @param columns a plan without chunks, which are planned only for days without tiles */
- private Answer openSeries(SeriesPlanner tiles, CatalogueState at, Query query, KeyScope scope, QueryPlan columns) {
- Shape shape = shape(at, query, columns, scope);
- Set<Column> returned = shape.projection.stored();
- ScanContext scan = scan(at, scope, columns, shape.predicate, returned, at.commit(), false, false);
- Function<KeyScope, List<ScanTask>> fromChunks = part -> { QueryPlan plan = planner.plan(at, part);
- return JoinedTasks.of(plan, scan.withScope(part).keeping(keeps(plan, part, returned.size()))); };
- List<ScanTask> tasks = tiles.tasks(at, query, scan, returned, fromChunks);
- return new ScanResultCursor(shape.header(at.commit()), answer(tasks, shape.projection), 0); }
+  /**
+   * @param columns a plan without chunks, which are planned only for days without tiles
+   */
+  private Answer openSeries(
+      SeriesPlanner tiles, CatalogueState at, Query query, KeyScope scope, QueryPlan columns) {
+    Shape shape = shape(at, query, columns, scope);
+    Set<Column> returned = shape.projection.stored();
+    ScanContext scan =
+        scan(at, scope, columns, shape.predicate, returned, at.commit(), false, false);
+    Function<KeyScope, List<ScanTask>> fromChunks =
+        part -> {
+          QueryPlan plan = planner.plan(at, part);
+          return JoinedTasks.of(
+              plan, scan.withScope(part).keeping(keeps(plan, part, returned.size())));
+        };
+    List<ScanTask> tasks = tiles.tasks(at, query, scan, returned, fromChunks);
+    return new ScanResultCursor(shape.header(at.commit()), answer(tasks, shape.projection), 0);
+  }
 
   /** Which rows and columns of a plan a query returns. */
   private record Shape(

@@ -1,9 +1,10 @@
 package org.mesohub.query;
 
 import org.mesohub.observation.Column;
+
 /**
- * The freedom that the consumer of a result gives to the scan. A scan may ignore it, and it is never
- * sent to another cluster.
+ * The freedom that the consumer of a result gives to the scan. A scan may ignore it, and it is
+ * never sent to another cluster.
  */
 public sealed interface ScanHint {
   /** All rows, in key order. */

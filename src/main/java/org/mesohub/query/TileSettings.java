@@ -5,7 +5,8 @@ package org.mesohub.query;
  *
  * @param release files of other releases are not read, since these may resolve versions differently
  * @param periodRowsMin a period with fewer rows is read from its chunks
- * @param periodRowsMax a period with more rows is halved; a build holds one column of it on the heap
+ * @param periodRowsMax a period with more rows is halved; a build holds one column of it on the
+ *     heap
  * @param queryDaysMin a query of fewer days is answered from chunks
  * @param tileRows rows after which a tile ends with the current station id
  * @param blockRows most rows of a block

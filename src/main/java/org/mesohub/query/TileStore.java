@@ -1,10 +1,11 @@
 package org.mesohub.query;
 
-import org.mesohub.catalog.CatalogueState;
 import java.io.IOException;
-import java.util.List;
 import java.io.OutputStream;
+import java.util.List;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.TimeRange;
+
 /**
  * Storage for tile files, which are derived from chunks and may disappear at any time. A file is
  * immutable, and its name is {@code PERIOD.COLUMN}. Thread-safe; only {@link #read} may block.

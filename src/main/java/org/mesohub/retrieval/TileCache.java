@@ -1,25 +1,26 @@
 package org.mesohub.retrieval;
 
-import org.mesohub.catalog.CatalogueState;
-import java.util.concurrent.ConcurrentHashMap;
-import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.function.Function;
 import java.io.IOException;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongSupplier;
-import java.util.Map;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.Set;
-import java.util.function.Supplier;
-import org.mesohub.query.TileStore;
-import org.mesohub.observation.TimeRange;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.TileStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Builds the tile files that queries request, on one background thread, and evicts those that are
  * obsolete or exceed the disk budget. Thread-safe.
@@ -33,9 +34,11 @@ public final class TileCache implements TileStore, AutoCloseable {
   private static final int PENDING_MAX = 4_096;
 
   /** A period that is being written changes within this time, and is then not built. */
- private static final int START_DELAY_MS = 250;
+  private static final int START_DELAY_MS = 250;
 
-  /** A column is rebuilt only after this many times its last build time, however often it changes. */
+  /**
+   * A column is rebuilt only after this many times its last build time, however often it changes.
+   */
   private static final int COOL_DOWN = 10;
 
   /** Tiles take at most one part in this many of the space that would be free without them. */
@@ -65,7 +68,11 @@ public final class TileCache implements TileStore, AutoCloseable {
    * @param snapshots pins the current state
    */
   public TileCache(
-      Path folder, long bytesMax, LongSupplier freeBytes, Supplier<Pins.Pinned> snapshots, LongSupplier nanos) {
+      Path folder,
+      long bytesMax,
+      LongSupplier freeBytes,
+      Supplier<Pins.Pinned> snapshots,
+      LongSupplier nanos) {
     this.folder = new TileFolder(folder, nanos);
     this.bytesMax = bytesMax;
     this.freeBytes = freeBytes;
@@ -136,11 +143,24 @@ public final class TileCache implements TileStore, AutoCloseable {
   @Override
   public void request(List<Build> files) {
     List<String> names = files.stream().map(Build::file).toList();
-    if (bytesMax == 0 || pending.size() >= PENDING_MAX || !files.stream().allMatch(this::isDue) || !pending.add(names)) {
+    if (bytesMax == 0
+        || pending.size() >= PENDING_MAX
+        || !files.stream().allMatch(this::isDue)
+        || !pending.add(names)) {
       return;
     }
     try {
-      var unused = thread.schedule(() -> { try { buildAll(files); } finally { pending.remove(names); } }, START_DELAY_MS, TimeUnit.MILLISECONDS);
+      var unused =
+          thread.schedule(
+              () -> {
+                try {
+                  buildAll(files);
+                } finally {
+                  pending.remove(names);
+                }
+              },
+              START_DELAY_MS,
+              TimeUnit.MILLISECONDS);
     } catch (RejectedExecutionException closed) {
       pending.remove(names);
     }
@@ -148,7 +168,8 @@ public final class TileCache implements TileStore, AutoCloseable {
 
   private void buildAll(List<Build> files) {
     for (Build file : files) {
-      if (folder.size(file.file()) < 0 && !(isDue(file) && folder.bytes() < budget() && build(file))) {
+      if (folder.size(file.file()) < 0
+          && !(isDue(file) && folder.bytes() < budget() && build(file))) {
         return;
       }
     }

@@ -1,26 +1,27 @@
 package org.mesohub.retrieval;
 
 import java.io.BufferedOutputStream;
-import org.mesohub.catalog.CatalogueState;
-import java.util.Comparator;
-import java.util.concurrent.ConcurrentHashMap;
-import java.nio.file.DirectoryStream;
-import java.time.Duration;
 import java.io.EOFException;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.Iterator;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.query.TileStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.function.LongSupplier;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.io.RandomAccessFile;
-import java.util.Set;
-import java.nio.file.StandardCopyOption;
-import org.mesohub.query.TileStore;
+
 /**
  * The tile files of a node. They are not synced, because every read verifies a checksum and a lost
  * file is rebuilt. Thread-safe.
@@ -114,7 +115,8 @@ final class TileFolder {
   private void create() throws IOException {
     if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
       Files.createDirectories(
-          folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+          folder,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     } else {
       Files.createDirectories(folder);
     }
@@ -125,7 +127,8 @@ final class TileFolder {
     long now = nanos.getAsLong();
     files.forEach(
         (file, entry) -> {
-          if (!periods.contains(file.substring(0, file.indexOf('.'))) && now - entry.usedNanos >= unused.toNanos()) {
+          if (!periods.contains(file.substring(0, file.indexOf('.')))
+              && now - entry.usedNanos >= unused.toNanos()) {
             remove(file);
           }
         });
@@ -155,7 +158,10 @@ final class TileFolder {
     try {
       Files.deleteIfExists(folder.resolve(file));
     } catch (IOException e) {
-      LOG.warn("cannot delete the unused tile file {} ({}); delete it by hand", folder.resolve(file), e.toString());
+      LOG.warn(
+          "cannot delete the unused tile file {} ({}); delete it by hand",
+          folder.resolve(file),
+          e.toString());
     }
     return true;
   }

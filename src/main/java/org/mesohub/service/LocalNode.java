@@ -471,7 +471,9 @@ public final class LocalNode implements NodeApi {
   }
 
   private Query canonical(Query query) {
-    return query.of(parts.networks.canonical(query.selection()), query.limit()).hinting(query.hint());
+    return query
+        .of(parts.networks.canonical(query.selection()), query.limit())
+        .hinting(query.hint());
   }
 
   private <T> Future<T> onContext(CompletableFuture<T> stage) {

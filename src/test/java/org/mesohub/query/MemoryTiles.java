@@ -1,17 +1,18 @@
 package org.mesohub.query;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.io.ByteArrayOutputStream;
-import org.mesohub.catalog.CatalogueState;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.mesohub.catalog.CatalogueState;
+
 /** Tile files in memory, built when a test says so. */
 final class MemoryTiles implements TileStore {
   final Map<String, byte[]> files = new ConcurrentSkipListMap<>();

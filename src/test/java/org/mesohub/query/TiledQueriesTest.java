@@ -1,28 +1,30 @@
 package org.mesohub.query;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import org.mesohub.catalog.CatalogueState;
-import java.util.stream.Collectors;
-import org.mesohub.observation.Column;
 import java.util.Comparator;
-import org.mesohub.observation.Day;
-import org.mesohub.observation.Decimal;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.segment.Origin;
-import org.mesohub.segment.RowKey;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
-import org.junit.jupiter.api.Test;
 import org.mesohub.observation.TimeRange;
-import java.util.TreeMap;
 import org.mesohub.observation.Units;
+import org.mesohub.segment.Origin;
+import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionRank;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.util.concurrent.ForkJoinPool;
+
 /** Queries answered from tiles, against the row-by-row oracle and against the scan of chunks. */
 class TiledQueriesTest {
   private static final long LATER = 20_000 * Day.MICROS;
@@ -33,7 +35,8 @@ class TiledQueriesTest {
   private final MemoryTiles tiles = new MemoryTiles();
 
   private static QueryEngine plain(World world) {
-    return new QueryEngine(world, new VersionRank(OWNED), ListedStations.NONE, ForkJoinPool.commonPool(), 2);
+    return new QueryEngine(
+        world, new VersionRank(OWNED), ListedStations.NONE, ForkJoinPool.commonPool(), 2);
   }
 
   /** A world counts one row per day, so the row limit is the length of a period. */
@@ -42,8 +45,14 @@ class TiledQueriesTest {
     tiles.files.clear();
     var settings =
         new TileSettings(
-            "", 1, world.pick(List.of(2, 4, 100)), 1, world.pick(List.of(1, 60, 10_000)),
-            world.pick(List.of(3, 70, 1_024)), world.pick(List.of(200, 1_000, 1 << 18)), 0);
+            "",
+            1,
+            world.pick(List.of(2, 4, 100)),
+            1,
+            world.pick(List.of(1, 60, 10_000)),
+            world.pick(List.of(3, 70, 1_024)),
+            world.pick(List.of(200, 1_000, 1 << 18)),
+            0);
     return plain(world).withTiles(tiles, settings);
   }
 
@@ -111,7 +120,8 @@ class TiledQueriesTest {
 
   @Test
   void longSeriesAndDeepHistories() throws IOException {
-    for (World world : List.of(new World(1_000_000, 4, 20_000, World.MINUTE), World.deep(0, 1_000, 9))) {
+    for (World world :
+        List.of(new World(1_000_000, 4, 20_000, World.MINUTE), World.deep(0, 1_000, 9))) {
       QueryEngine engine = tiled(world);
       for (int i = 0; i < 10; i++) {
         Query query = query(world);
@@ -158,7 +168,9 @@ class TiledQueriesTest {
     while (rows.size() < 3_000) {
       var key = new RowKey(random.pick(World.STATIONS), random.time());
       int scale = random.pick(List.of(0, 3, 4));
-      long digits = (random.random.nextInt(12) - 6) * Decimal.pow10(scale) + (scale == 0 ? 0 : random.random.nextInt(17) - 8);
+      long digits =
+          (random.random.nextInt(12) - 6) * Decimal.pow10(scale)
+              + (scale == 0 ? 0 : random.random.nextInt(17) - 8);
       Object cell = random.random.nextInt(9) == 0 ? Cell.MISSING : new Decimal(digits, scale);
       rows.put(key, new Version(key, Map.of(FAHRENHEIT, cell), Origin.local("", "")));
     }
@@ -171,12 +183,18 @@ class TiledQueriesTest {
     Comparator<Sourced> order =
         Comparator.comparingDouble(
             one -> {
-              Decimal value = Units.conversion("[degF]", "Cel").apply((Decimal) one.row.cells().get(FAHRENHEIT));
+              Decimal value =
+                  Units.conversion("[degF]", "Cel")
+                      .apply((Decimal) one.row.cells().get(FAHRENHEIT));
               return sign * Decimal.toDouble(value.unscaled(), value.state());
             });
     return rows.stream()
         .filter(one -> one.row.cells().get(FAHRENHEIT) instanceof Decimal)
-        .collect(Collectors.toMap(one -> one.row.key().station(), one -> one, (a, b) -> order.compare(a, b) > 0 ? a : b));
+        .collect(
+            Collectors.toMap(
+                one -> one.row.key().station(),
+                one -> one,
+                (a, b) -> order.compare(a, b) > 0 ? a : b));
   }
 
   @Test
@@ -204,9 +222,12 @@ class TiledQueriesTest {
   void builtTilesNeedNoChunks() throws IOException {
     World world = temperatures(1);
     world.nowMicros = LATER;
-    QueryEngine engine = plain(world).withTiles(tiles, new TileSettings("", 1, 100, 1, 100, 64, 1 << 18, 0));
+    QueryEngine engine =
+        plain(world).withTiles(tiles, new TileSettings("", 1, 100, 1, 100, 64, 1 << 18, 0));
     var days = new TimeRange(0, 18_400 * Day.MICROS);
-    Query query = Query.of(new Selection(days, List.of(StationSelector.parse("KSLC")), Set.of(), null, List.of()));
+    Query query =
+        Query.of(
+            new Selection(days, List.of(StationSelector.parse("KSLC")), Set.of(), null, List.of()));
     List<Sourced> expected = read(plain(world).open(world.state(), query), query);
     Answer answer = openBuilt(engine, world, query);
 

@@ -215,7 +215,8 @@ public final class World implements ChunkSource {
     return new CatalogueState(
         empty.clusterId(),
         commit,
-        Math.max(commitTime(commit), nowMicros), entries,
+        Math.max(commitTime(commit), nowMicros),
+        entries,
         TreePVector.from(tombstones),
         empty.tokens(),
         empty.condemned(),

@@ -1,20 +1,22 @@
 package org.mesohub.retrieval;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Day;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.io.OutputStream;
-import java.nio.file.Path;
-import java.util.Set;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.mesohub.query.TileStore;
 import org.mesohub.observation.TimeRange;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.mesohub.query.TileStore;
+
 class TileCacheTest {
   private static final String A = "a".repeat(32);
   private static final String B = "b".repeat(32);
@@ -28,13 +30,20 @@ class TileCacheTest {
   @TempDir Path folder;
 
   private TileCache open(long bytesMax) {
-    var cache = new TileCache(folder, bytesMax, free::get, () -> pins.pin(() -> CatalogueState.empty("here")), nanos::get);
+    var cache =
+        new TileCache(
+            folder,
+            bytesMax,
+            free::get,
+            () -> pins.pin(() -> CatalogueState.empty("here")),
+            nanos::get);
     cache.start(state -> periods);
     return cache;
   }
 
   /** Takes a second and writes 100 bytes; fails if the outcome is null. */
-  private record Fake(String file, TimeRange period, TileStore.Outcome outcome, AtomicLong nanos) implements TileStore.Build {
+  private record Fake(String file, TimeRange period, TileStore.Outcome outcome, AtomicLong nanos)
+      implements TileStore.Build {
     @Override
     public TileStore.Outcome write(CatalogueState at, OutputStream out) throws IOException {
       nanos.addAndGet(SECOND);

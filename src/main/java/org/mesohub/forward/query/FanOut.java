@@ -1,6 +1,5 @@
 package org.mesohub.forward.query;
 
-import org.mesohub.query.ScanHint;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -31,6 +30,7 @@ import org.mesohub.query.AnswerMerge;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Query;
+import org.mesohub.query.ScanHint;
 import org.mesohub.query.VersionMerge;
 import org.mesohub.query.VersionRead;
 import org.mesohub.routing.Choice;
@@ -121,7 +121,7 @@ public final class FanOut {
   private Future<PreparedRead> prepare(Ask ask, FanOutPlan asking, Query part) {
     String name = "%s %d %b".formatted(asking.name(), ask.query().limit(), ask.query().stamped());
     // The merge needs key order.
- return ask.here(part.hinting(ScanHint.NONE))
+    return ask.here(part.hinting(ScanHint.NONE))
         .map(
             read ->
                 new FederatedRead(

@@ -46,9 +46,16 @@ final class PeekedResult implements AnswerStream {
    */
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-    Future<@Nullable AnswerBatch> next = first != null || empty ? Future.succeededFuture(first) : answer.next(Function.identity());
+    Future<@Nullable AnswerBatch> next =
+        first != null || empty ? Future.succeededFuture(first) : answer.next(Function.identity());
     first = null;
-    return next.compose(batch -> batch == null ? Future.succeededFuture() : workers.executeBlocking(() -> encode.apply(batch), false).onFailure(e -> close()));
+    return next.compose(
+        batch ->
+            batch == null
+                ? Future.succeededFuture()
+                : workers
+                    .executeBlocking(() -> encode.apply(batch), false)
+                    .onFailure(e -> close()));
   }
 
   @Override

@@ -8,7 +8,8 @@ import org.mesohub.query.VersionRead;
 import org.mesohub.segment.Chunk;
 
 /** Min/max statistics (a zone map) of some blocks of a chunk, from their headers. */
-public record BlockStats(Chunk chunk, ToIntFunction<Column> indexOf, int fromBlock, int toBlock) implements ZoneMap {
+public record BlockStats(Chunk chunk, ToIntFunction<Column> indexOf, int fromBlock, int toBlock)
+    implements ZoneMap {
   @Override
   public boolean isAbsent(Column column) {
     int index = indexOf.applyAsInt(column);

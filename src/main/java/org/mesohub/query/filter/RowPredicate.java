@@ -78,10 +78,11 @@ public record RowPredicate(
    * some version.
    */
   public boolean mayMatch(BlockStats stats) {
-    return (exempt != null && stats.overlaps(exempt)) || valuesMayMatch(stats); }
+    return (exempt != null && stats.overlaps(exempt)) || valuesMayMatch(stats);
+  }
 
- /** The same without the exemptions of a version read. */
- public boolean valuesMayMatch(ZoneMap stats) {
+  /** The same without the exemptions of a version read. */
+  public boolean valuesMayMatch(ZoneMap stats) {
     for (List<ColumnPredicate> tests : clauses) {
       boolean may = false;
       for (ColumnPredicate test : tests) {

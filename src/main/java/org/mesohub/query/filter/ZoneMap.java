@@ -1,6 +1,7 @@
 package org.mesohub.query.filter;
 
 import org.mesohub.observation.Column;
+
 /** Bounds on the cells of some rows, known without decoding them. */
 public interface ZoneMap {
   /** Whether every cell of a column is absent. */

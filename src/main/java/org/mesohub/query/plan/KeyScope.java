@@ -1,13 +1,13 @@
 package org.mesohub.query.plan;
 
-import java.util.stream.Collectors;
-import org.mesohub.observation.StationSelector;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.segment.Chunk;
@@ -40,13 +40,22 @@ public record KeyScope(
     return new KeyScope(
         selection.range().intersect(TimeRange.ALL),
         StationMatcher.selected(selection.stations()),
-        networks(selection), Set.of(), null); }
+        networks(selection),
+        Set.of(),
+        null);
+  }
 
- /** Stations that are all named with their network rule out the days and chunks of other networks. */
- private static Set<String> networks(Selection selection) {
- if (!selection.networks().isEmpty()) { return selection.networks(); }
- Set<String> implied = selection.stations().stream().map(StationSelector::network).collect(Collectors.toSet());
- return implied.contains("") ? Set.of() : implied; }
+  /**
+   * Stations that are all named with their network rule out the days and chunks of other networks.
+   */
+  private static Set<String> networks(Selection selection) {
+    if (!selection.networks().isEmpty()) {
+      return selection.networks();
+    }
+    Set<String> implied =
+        selection.stations().stream().map(StationSelector::network).collect(Collectors.toSet());
+    return implied.contains("") ? Set.of() : implied;
+  }
 
   /** Some keys one by one. */
   public static KeyScope of(SortedKeys keys) {
@@ -64,10 +73,17 @@ public record KeyScope(
   }
 
   /** The same keys, as far as their station ids lie in a closed range. */
- public KeyScope withIds(String first, String last) { return new KeyScope(range, new StationMatcher.IdRange(stations, first, last), networks, except, keys); }
+  public KeyScope withIds(String first, String last) {
+    return new KeyScope(
+        range, new StationMatcher.IdRange(stations, first, last), networks, except, keys);
+  }
 
- /** Whether a station is asked for. */
- public boolean has(StationKey station) { return stations.matches(station) && (networks.isEmpty() || networks.contains(station.network())) && !except.contains(station); }
+  /** Whether a station is asked for. */
+  public boolean has(StationKey station) {
+    return stations.matches(station)
+        && (networks.isEmpty() || networks.contains(station.network()))
+        && !except.contains(station);
+  }
 
   public KeyScope without(Set<StationKey> stationsDone) {
     return new KeyScope(range, stations, networks, stationsDone, keys);

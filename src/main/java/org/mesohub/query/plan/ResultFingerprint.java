@@ -16,6 +16,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.Condition;
 import org.mesohub.query.Query;
+import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.segment.Tombstone;
 
@@ -97,6 +98,9 @@ public final class ResultFingerprint {
     add(query.stamped() ? 1 : 0);
     add(query.quality().name());
     add(String.valueOf(query.versions()));
+    if (!query.hint().equals(ScanHint.NONE)) {
+      add(query.hint().toString());
+    }
   }
 
   /** Lists of stations place rows that have no position. */

@@ -38,7 +38,7 @@ public sealed interface StationMatcher {
   /** How many stations are meant, if no id is in several networks; Integer.MAX_VALUE for all. */
   int count();
 
- boolean matches(StationKey key);
+  boolean matches(StationKey key);
 
   /** Positions in a chunk's dictionary. */
   BitSet in(Chunk chunk, List<String> networks);
@@ -57,7 +57,10 @@ public sealed interface StationMatcher {
 
   /** No restriction. */
   record Every() implements StationMatcher {
-@Override public boolean matches(StationKey key) { return true; }
+    @Override
+    public boolean matches(StationKey key) {
+      return true;
+    }
 
     @Override
     public boolean mayHave(
@@ -83,8 +86,10 @@ public sealed interface StationMatcher {
   record Named(List<StationKey> stations) implements StationMatcher {
     private static final int MAX = 1_000;
 
-@Override public boolean matches(StationKey key) { return Collections.binarySearch(stations, key) >= 0; }
-
+    @Override
+    public boolean matches(StationKey key) {
+      return Collections.binarySearch(stations, key) >= 0;
+    }
 
     @Override
     public boolean mayHave(
@@ -121,17 +126,34 @@ public sealed interface StationMatcher {
   }
 
   /** The stations of another matcher whose ids lie in a closed range. */
- record IdRange(StationMatcher all, String firstId, String lastId) implements StationMatcher {
- @Override public boolean matches(StationKey key) { return all.matches(key) && firstId.compareTo(key.station()) <= 0 && key.station().compareTo(lastId) <= 0; }
+  record IdRange(StationMatcher all, String firstId, String lastId) implements StationMatcher {
+    @Override
+    public boolean matches(StationKey key) {
+      return all.matches(key)
+          && firstId.compareTo(key.station()) <= 0
+          && key.station().compareTo(lastId) <= 0;
+    }
 
- @Override public boolean mayHave(List<String> networks, StationKey first, StationKey last, Set<StationKey> except) { return all.mayHave(networks, first, last, except); }
+    @Override
+    public boolean mayHave(
+        List<String> networks, StationKey first, StationKey last, Set<StationKey> except) {
+      return all.mayHave(networks, first, last, except);
+    }
 
- @Override public int count() { return all.count(); }
+    @Override
+    public int count() {
+      return all.count();
+    }
 
- @Override public BitSet in(Chunk chunk, List<String> networks) {
- BitSet bits = all.in(chunk, networks);
- for (int i = bits.nextSetBit(0); i >= 0; i = bits.nextSetBit(i + 1)) { bits.set(i, matches(chunk.stations().get(i))); }
- return bits; } }
+    @Override
+    public BitSet in(Chunk chunk, List<String> networks) {
+      BitSet bits = all.in(chunk, networks);
+      for (int i = bits.nextSetBit(0); i >= 0; i = bits.nextSetBit(i + 1)) {
+        bits.set(i, matches(chunk.stations().get(i)));
+      }
+      return bits;
+    }
+  }
 
   /** Stations by selectors, which may leave the network open. */
   final class Selected implements StationMatcher {
@@ -225,7 +247,8 @@ public sealed interface StationMatcher {
       return keys;
     }
 
-    @Override public boolean matches(StationKey key) {
+    @Override
+    public boolean matches(StationKey key) {
       Set<String> networks = networksByStation.get(key.station());
       return networks != null && (networks.contains("") || networks.contains(key.network()));
     }

@@ -1,14 +1,10 @@
 package org.mesohub.query.scan;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.query.plan.ChunkSlice;
 import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.QueryPlan;
-import org.mesohub.query.result.HitCursor;
-import org.mesohub.query.result.Hits;
 
 /**
  * Joins neighbouring scan tasks that read little, such as one station or one column of a small day.

@@ -42,7 +42,11 @@ public record ScanContext(
         keeps);
   }
 
-  public ScanContext keeping(boolean decoded) { return new ScanContext(source, scope, predicate, existence, fold, trim, columns, history, stamped, unfolded, decoded); }
+  public ScanContext keeping(boolean decoded) {
+    return new ScanContext(
+        source, scope, predicate, existence, fold, trim, columns, history, stamped, unfolded,
+        decoded);
+  }
 
   /** Returns rows in the form that a query asks for. */
   public ScanContext returning(Query query) {

@@ -27,7 +27,7 @@ public final class ScanPipeline<T> implements AutoCloseable {
   private static final int PREFETCH_CHUNKS = 8;
 
   /** What a task computed ahead, and its cursor if it has not ended. */
- private record Output<T>(List<T> results, @Nullable HitCursor rest) {}
+  private record Output<T>(List<T> results, @Nullable HitCursor rest) {}
 
   private final List<ScanTask> works;
   private final ChunkSource source;
@@ -148,10 +148,20 @@ public final class ScanPipeline<T> implements AutoCloseable {
   private Output<T> run(ScanTask work) {
     var hits = new ArrayList<Hits>();
     HitCursor cursor = work.cursor().get();
-    long rows = 0; Hits some; while (!closed && rows <= work.rowsAhead() && (some = cursor.next()) != null) { hits.add(some); rows += some.count(); }
- return new Output<>(closed ? List.of() : output.apply(hits), rows > work.rowsAhead() ? cursor : null); }
+    long rows = 0;
+    Hits some;
+    while (!closed && rows <= work.rowsAhead() && (some = cursor.next()) != null) {
+      hits.add(some);
+      rows += some.count();
+    }
+    return new Output<>(
+        closed ? List.of() : output.apply(hits), rows > work.rowsAhead() ? cursor : null);
+  }
 
- private void accept(Output<T> done) { ready.addAll(done.results); current = done.rest; }
+  private void accept(Output<T> done) {
+    ready.addAll(done.results);
+    current = done.rest;
+  }
 
   private static <T> Output<T> result(FutureTask<Output<T>> task) {
     // Does nothing when a worker has started it; else no answer waits for a busy pool, even its

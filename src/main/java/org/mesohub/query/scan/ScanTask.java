@@ -1,17 +1,17 @@
 package org.mesohub.query.scan;
 
-import org.mesohub.query.result.Hits;
-import java.util.Iterator;
-import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.query.plan.ChunkSlice;
 import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.QueryPlan;
 import org.mesohub.query.plan.RunChunk;
 import org.mesohub.query.result.HitCursor;
+import org.mesohub.query.result.Hits;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkLimits;
 
@@ -24,7 +24,8 @@ import org.mesohub.segment.ChunkLimits;
  * @param chunks stored chunks that it reads first
  * @param rowsAhead rows after which the rest of an independent task waits to be pulled
  */
-public record ScanTask(Supplier<HitCursor> cursor, boolean independent, List<ChunkId> chunks, int rowsAhead) {
+public record ScanTask(
+    Supplier<HitCursor> cursor, boolean independent, List<ChunkId> chunks, int rowsAhead) {
   /**
    * Blocks in an independent piece of work: at most 8,192 rows, about 1 MB with the 13 columns of
    * MesoWest.
@@ -35,14 +36,26 @@ public record ScanTask(Supplier<HitCursor> cursor, boolean independent, List<Chu
   private static final int BLOCKS_MAX = 16;
 
   /** A task whose input bounds its output. */
- public ScanTask(Supplier<HitCursor> cursor, boolean independent, List<ChunkId> chunks) { this(cursor, independent, chunks, Integer.MAX_VALUE); }
+  public ScanTask(Supplier<HitCursor> cursor, boolean independent, List<ChunkId> chunks) {
+    this(cursor, independent, chunks, Integer.MAX_VALUE);
+  }
 
- /** Runs tasks one after the other. */
- public static HitCursor chain(List<ScanTask> tasks) {
- Iterator<ScanTask> rest = tasks.iterator();
- return new HitCursor() { private HitCursor current = () -> null;
+  /** Runs tasks one after the other. */
+  public static HitCursor chain(List<ScanTask> tasks) {
+    Iterator<ScanTask> rest = tasks.iterator();
+    return new HitCursor() {
+      private HitCursor current = () -> null;
 
- @Override public @Nullable Hits next() { Hits hits; while ((hits = current.next()) == null && rest.hasNext()) { current = rest.next().cursor().get(); } return hits; } }; }
+      @Override
+      public @Nullable Hits next() {
+        Hits hits;
+        while ((hits = current.next()) == null && rest.hasNext()) {
+          current = rest.next().cursor().get();
+        }
+        return hits;
+      }
+    };
+  }
 
   /** The work of a plan. */
   public static List<ScanTask> of(QueryPlan plan, ScanContext scan) {

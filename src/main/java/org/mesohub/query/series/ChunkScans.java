@@ -1,11 +1,12 @@
 package org.mesohub.query.series;
 
+import java.util.List;
+import java.util.Set;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
-import java.util.List;
-import org.mesohub.query.scan.ScanTask;
-import java.util.Set;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.scan.ScanTask;
+
 /** What tiles need of the query engine: the rows in chunks, and a hash that identifies them. */
 public interface ChunkScans {
   /** Changes whenever a current row of the range may have changed. */

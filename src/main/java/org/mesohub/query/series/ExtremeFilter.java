@@ -1,27 +1,28 @@
 package org.mesohub.query.series;
 
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import org.mesohub.query.result.Projection;
-import org.mesohub.query.Quality;
-import org.mesohub.query.Query;
-import org.mesohub.query.scan.ScanContext;
-import org.mesohub.query.ScanHint;
-import java.util.Set;
 import org.mesohub.observation.StationKey;
-import org.mesohub.query.tile.Tile;
-import org.mesohub.query.tile.TileIndex;
-import org.mesohub.query.tile.TileReader;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.query.Quality;
+import org.mesohub.query.Query;
+import org.mesohub.query.ScanHint;
+import org.mesohub.query.result.Projection;
+import org.mesohub.query.scan.ScanContext;
+import org.mesohub.query.tile.Tile;
+import org.mesohub.query.tile.TileIndex;
+import org.mesohub.query.tile.TileReader;
+
 /**
  * Drops rows that cannot have their station's extreme. The bounds of blocks that lie wholly in the
  * query's range give each station a value that it surely reaches; only rows near or beyond it pass.

@@ -1,11 +1,12 @@
 package org.mesohub.query.series;
 
-import org.mesohub.observation.Column;
 import java.io.IOException;
 import java.util.List;
+import org.mesohub.observation.Column;
 import org.mesohub.query.tile.Tile;
 import org.mesohub.query.tile.TileIndex;
 import org.mesohub.query.tile.TileReader;
+
 /** One tile in all the files that a scan reads. Immutable. */
 final class OpenTile {
   final List<Column> columns;

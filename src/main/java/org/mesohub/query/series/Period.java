@@ -1,11 +1,12 @@
 package org.mesohub.query.series;
 
-import java.util.Set;
-import org.mesohub.observation.Column;
-import java.util.HexFormat;
-import org.mesohub.hash.Sha256;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Set;
+import org.mesohub.hash.Sha256;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
+
 /**
  * Consecutive days that share tile files.
  *
@@ -26,7 +27,12 @@ record Period(TimeRange range, String name, Set<String> networks) {
 
   static String nameOf(Column column) {
     return hash(
-        column.variable(), column.level(), column.sensor(), column.intervalSeconds(), column.unit(), column.kind());
+        column.variable(),
+        column.level(),
+        column.sensor(),
+        column.intervalSeconds(),
+        column.unit(),
+        column.kind());
   }
 
   /** 128 bits, in hexadecimal. */

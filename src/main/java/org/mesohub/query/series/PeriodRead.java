@@ -2,11 +2,12 @@ package org.mesohub.query.series;
 
 import java.io.IOException;
 import java.util.List;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.tile.Tile;
 import org.mesohub.query.tile.TileIndex;
 import org.mesohub.query.tile.TileReader;
-import org.mesohub.observation.TimeRange;
+
 /**
  * What a query reads of one period.
  *

@@ -1,19 +1,20 @@
 package org.mesohub.query.series;
 
-import java.util.HashSet;
-import java.util.ArrayList;
-import java.util.function.BiFunction;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import org.mesohub.catalog.CatalogueState;
-import java.util.concurrent.ConcurrentHashMap;
-import org.mesohub.observation.Day;
-import org.mesohub.catalog.DayEntry;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.TileSettings;
 import org.mesohub.query.tile.TileWriter;
-import org.mesohub.observation.TimeRange;
+
 /**
  * Partitions the settled days of a catalogue into periods. An aligned window of 512 days is halved
  * until it is small enough and ends before yesterday. A change therefore leaves the other periods
@@ -61,10 +62,17 @@ final class Periods {
       return halves;
     }
     var range =
-        new TimeRange(days.get(0).getKey().startMicros(), days.get(days.size() - 1).getKey().endMicros());
+        new TimeRange(
+            days.get(0).getKey().startMicros(), days.get(days.size() - 1).getKey().endMicros());
     String name =
         Period.hash(
-            TileWriter.FORMAT, settings.release(), settings.tileRows(), settings.blockRows(), fingerprint.apply(at, range));
-    var networks = new HashSet<String>(); days.forEach(day -> networks.addAll(day.getValue().networks())); return List.of(new Period(range, name, networks));
+            TileWriter.FORMAT,
+            settings.release(),
+            settings.tileRows(),
+            settings.blockRows(),
+            fingerprint.apply(at, range));
+    var networks = new HashSet<String>();
+    days.forEach(day -> networks.addAll(day.getValue().networks()));
+    return List.of(new Period(range, name, networks));
   }
 }

@@ -1,17 +1,18 @@
 package org.mesohub.query.series;
 
 import java.util.Arrays;
-import org.mesohub.observation.Column;
-import org.mesohub.observation.ColumnVector;
-import org.mesohub.query.result.ColumnarRows;
 import java.util.LinkedHashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.filter.ZoneMap;
+import org.mesohub.query.result.ColumnarRows;
 import org.mesohub.query.tile.Tile;
 import org.mesohub.query.tile.TileBlock;
-import org.mesohub.query.filter.ZoneMap;
+
 /** Consecutive rows of one station, whose columns are decoded on first use. Not thread-safe. */
 final class SeriesBlock implements ColumnarRows, ZoneMap {
   final OpenTile tile;
@@ -73,7 +74,8 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
   }
 
   /** Interprets the numbers of tile blocks. */
-  static ColumnVector vector(Column column, int rows, byte[] states, long[] numbers, List<String> texts) {
+  static ColumnVector vector(
+      Column column, int rows, byte[] states, long[] numbers, List<String> texts) {
     return switch (column.kind()) {
       case DECIMAL -> new ColumnVector.Decimals(column, rows, states, numbers);
       case FLOAT32 -> {
@@ -91,7 +93,8 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
             codes[row] = used.computeIfAbsent(texts.get((int) numbers[row]), text -> used.size());
           }
         }
-        yield new ColumnVector.Texts(column, rows, states, codes, used.keySet().toArray(String[]::new));
+        yield new ColumnVector.Texts(
+            column, rows, states, codes, used.keySet().toArray(String[]::new));
       }
     };
   }

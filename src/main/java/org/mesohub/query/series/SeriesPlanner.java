@@ -1,31 +1,30 @@
 package org.mesohub.query.series;
 
-import java.util.ArrayList;
-import org.mesohub.catalog.CatalogueState;
-import org.mesohub.query.ChunkSource;
-import java.util.stream.Collectors;
-import org.mesohub.observation.Column;
-import java.util.function.Function;
 import java.io.IOException;
-import java.util.stream.IntStream;
-import org.mesohub.query.scan.JoinedTasks;
-import org.mesohub.query.plan.KeyScope;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.io.OutputStream;
-import org.mesohub.query.plan.Planner;
-import org.mesohub.query.Query;
-import org.mesohub.query.scan.ScanContext;
-import org.mesohub.query.ScanHint;
-import org.mesohub.query.scan.ScanTask;
-import org.mesohub.query.Selection;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
-import org.mesohub.query.tile.TileIndex;
-import org.mesohub.query.tile.TileReader;
-import org.mesohub.query.TileSettings;
-import org.mesohub.query.TileStore;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.query.ChunkSource;
+import org.mesohub.query.Query;
+import org.mesohub.query.ScanHint;
+import org.mesohub.query.Selection;
+import org.mesohub.query.TileSettings;
+import org.mesohub.query.TileStore;
+import org.mesohub.query.plan.KeyScope;
+import org.mesohub.query.scan.ScanContext;
+import org.mesohub.query.scan.ScanTask;
+import org.mesohub.query.tile.TileIndex;
+import org.mesohub.query.tile.TileReader;
+
 /**
  * Decides which periods of a query are read from tiles, and requests the files that are missing. No
  * query waits for a build. Thread-safe.
@@ -47,7 +46,8 @@ public final class SeriesPlanner {
   private final TileReader reader;
   private final Periods periods;
 
-  public SeriesPlanner(TileStore store, TileSettings settings, ChunkSource chunks, ChunkScans scans) {
+  public SeriesPlanner(
+      TileStore store, TileSettings settings, ChunkSource chunks, ChunkScans scans) {
     this.store = store;
     this.settings = settings;
     this.chunks = chunks;
@@ -61,11 +61,17 @@ public final class SeriesPlanner {
     boolean current =
         !query.history() && query.asOfCommit() == 0 && !query.stamped() && query.versions() == null;
     boolean gains =
-        isNarrow(scope) || !query.hint().equals(ScanHint.NONE) || !query.selection().where().isEmpty();
-    if (!current || !gains || query.limit() != 0 || Period.days(scope.range()) < settings.queryDaysMin()) {
+        isNarrow(scope)
+            || !query.hint().equals(ScanHint.NONE)
+            || !query.selection().where().isEmpty();
+    if (!current
+        || !gains
+        || query.limit() != 0
+        || Period.days(scope.range()) < settings.queryDaysMin()) {
       return false;
     }
-    return periods(at, scope).stream().mapToInt(period -> days(period, scope)).sum() >= settings.queryDaysMin();
+    return periods(at, scope).stream().mapToInt(period -> days(period, scope)).sum()
+        >= settings.queryDaysMin();
   }
 
   private static boolean isNarrow(KeyScope scope) {
@@ -78,7 +84,11 @@ public final class SeriesPlanner {
 
   private List<Period> periods(CatalogueState at, KeyScope scope) {
     return periods.of(at, scope.range()).stream()
-        .filter(period -> scope.mayMatchNetworks(period.networks())).filter(period -> isNarrow(scope) || days(period, scope) * PERIOD_SHARE >= Period.days(period.range()))
+        .filter(period -> scope.mayMatchNetworks(period.networks()))
+        .filter(
+            period ->
+                isNarrow(scope)
+                    || days(period, scope) * PERIOD_SHARE >= Period.days(period.range()))
         .toList();
   }
 
@@ -88,7 +98,12 @@ public final class SeriesPlanner {
   }
 
   /** The tasks of a query that {@link #suits}: tiles where they exist, and chunks between them. */
-  public List<ScanTask> tasks(CatalogueState at, Query query, ScanContext scan, Set<Column> returned, Function<KeyScope, List<ScanTask>> fromChunks) {
+  public List<ScanTask> tasks(
+      CatalogueState at,
+      Query query,
+      ScanContext scan,
+      Set<Column> returned,
+      Function<KeyScope, List<ScanTask>> fromChunks) {
     List<List<PeriodRead>> parts = new ArrayList<>();
     List<PeriodRead> reads = new ArrayList<>();
     boolean byStation = !query.hint().equals(ScanHint.NONE);
@@ -99,7 +114,12 @@ public final class SeriesPlanner {
         TileIndex index = index(period, scan.columns(), files);
         if (index != null) {
           var read =
-              new PeriodRead(reader, within(scan, period.range()), period.keyFile(), files, tiles(index, query.selection()));
+              new PeriodRead(
+                  reader,
+                  within(scan, period.range()),
+                  period.keyFile(),
+                  files,
+                  tiles(index, query.selection()));
           reads.add(read);
           parts.add(split(read, index, byStation));
         }
@@ -118,11 +138,13 @@ public final class SeriesPlanner {
       TimeRange range = reads.get(i).range();
       tasks.addAll(fromChunks.apply(scan.scope().within(new TimeRange(done, range.fromMicros()))));
       for (PeriodRead part : parts.get(i)) {
-        tasks.add(new ScanTask(() -> new SeriesScan(part, shared), true, List.of(), shared.rowsMax()));
+        tasks.add(
+            new ScanTask(() -> new SeriesScan(part, shared), true, List.of(), shared.rowsMax()));
       }
       done = range.toMicros();
     }
-    tasks.addAll(fromChunks.apply(scan.scope().within(new TimeRange(done, TimeRange.TIME_END_MICROS))));
+    tasks.addAll(
+        fromChunks.apply(scan.scope().within(new TimeRange(done, TimeRange.TIME_END_MICROS))));
     return tasks;
   }
 
@@ -194,7 +216,8 @@ public final class SeriesPlanner {
       if (!periods.of(at, period.range()).contains(period)) {
         return TileStore.Outcome.OBSOLETE;
       }
-      List<ScanTask> tasks = scans.currentRows(at, period.range(), column == null ? Set.of() : Set.of(column));
+      List<ScanTask> tasks =
+          scans.currentRows(at, period.range(), column == null ? Set.of() : Set.of(column));
       return new TileBuilder(column, settings).build(tasks, chunks, file, out);
     }
   }

@@ -2,25 +2,25 @@ package org.mesohub.query.series;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
-import java.util.Comparator;
 import org.mesohub.observation.Day;
-import java.util.HashMap;
-import org.mesohub.query.result.Hits;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.query.RowSources;
-import java.util.Set;
 import org.mesohub.observation.StationKey;
-import java.util.function.Supplier;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.RowSources;
+import org.mesohub.query.result.Hits;
 import org.mesohub.query.tile.TileBlock;
 import org.mesohub.query.tile.TileIndex;
-import org.mesohub.observation.TimeRange;
-import org.mesohub.query.AnswerSources.Source;
+
 /** Collects matching rows of one period station by station, and returns them as hits. Used once. */
 final class SeriesRows {
   private static final int CAPACITY_MIN = 256;
@@ -146,7 +146,9 @@ final class SeriesRows {
     var vectors = new HashMap<Column, ColumnVector>();
     for (int i = 0; i < returned.length; i++) {
       Column column = columns.get(returned[i]);
-      vectors.put(column, SeriesBlock.vector(column, rows, states[i], numbers[i], indexes[returned[i]].texts()));
+      vectors.put(
+          column,
+          SeriesBlock.vector(column, rows, states[i], numbers[i], indexes[returned[i]].texts()));
     }
     return new SeriesHits(rows, null, stations, station, times, flags, vectors, sources.of(source));
   }

@@ -1,23 +1,23 @@
 package org.mesohub.query.series;
 
-import org.mesohub.query.plan.KeyScope;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Arrays;
-import org.mesohub.observation.Day;
+import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.TileSettings;
+import org.mesohub.query.filter.RowPredicate;
+import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.result.HitCursor;
 import org.mesohub.query.result.Hits;
-import java.io.IOException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.query.result.ResultBatches;
-import org.mesohub.query.filter.RowPredicate;
-import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.scan.ScanTask;
-import org.mesohub.observation.StationKey;
 import org.mesohub.query.tile.Tile;
-import org.mesohub.query.TileSettings;
-import org.mesohub.observation.TimeRange;
+
 /**
  * Scans tiles of one period. Rows stream as they are stored if that is the wanted order. Otherwise
  * windows of days are collected and sorted. If too many rows match for that, or a file is
@@ -44,8 +44,11 @@ final class SeriesScan implements HitCursor {
       @Nullable ExtremeFilter extremes,
       TileSettings settings,
       Function<KeyScope, List<ScanTask>> fromChunks) {
- /** Most rows that one scan holds. */
- int rowsMax() { return settings.windowCells() / (returned.length + KEY_CELLS); } }
+    /** Most rows that one scan holds. */
+    int rowsMax() {
+      return settings.windowCells() / (returned.length + KEY_CELLS);
+    }
+  }
 
   private final PeriodRead read;
   private final Shared shared;
@@ -101,7 +104,8 @@ final class SeriesScan implements HitCursor {
   }
 
   private HitCursor fromChunks() {
-    KeyScope scope = read.scan().scope().within(take(rest.toMicros())); return ScanTask.chain(shared.fromChunks.apply(scope));
+    KeyScope scope = read.scan().scope().within(take(rest.toMicros()));
+    return ScanTask.chain(shared.fromChunks.apply(scope));
   }
 
   private TimeRange take(long toMicros) {
@@ -129,7 +133,8 @@ final class SeriesScan implements HitCursor {
     SeriesRows rows = null;
     for (; nextBlock < tile.keys.blocks() && (rows == null || rows.rows() <= full); nextBlock++) {
       if (read.selects(tile.keys, nextBlock, range)) {
-        rows = rows == null ? new SeriesRows(tile, shared.returned, filtered ? 0 : batchRows) : rows;
+        rows =
+            rows == null ? new SeriesRows(tile, shared.returned, filtered ? 0 : batchRows) : rows;
         addMatches(new SeriesBlock(tile, nextBlock), range, rows);
       }
     }

@@ -1,14 +1,15 @@
 package org.mesohub.query.series;
 
 import java.util.ArrayList;
-import org.mesohub.observation.CellState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
+import org.mesohub.observation.CellState;
+import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.RowSources;
 import org.mesohub.query.tile.TileBlock;
-import java.util.TreeSet;
-import org.mesohub.query.AnswerSources.Source;
+
 /**
  * Attributes rows of tiles as a scan of chunks does: to the sources of their returned cells or, if
  * they have none, to that of their newest version. Not thread-safe.

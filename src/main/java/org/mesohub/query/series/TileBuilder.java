@@ -1,28 +1,29 @@
 package org.mesohub.query.series;
 
-import java.util.Arrays;
-import org.mesohub.observation.CellState;
-import org.mesohub.query.ChunkSource;
-import org.mesohub.observation.Column;
-import org.mesohub.observation.ColumnVector;
-import org.mesohub.query.result.Hits;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.io.OutputStream;
-import org.mesohub.query.RowSources;
-import org.mesohub.query.scan.ScanPipeline;
-import org.mesohub.query.scan.ScanTask;
-import org.mesohub.query.result.SelectionVector;
 import java.util.Set;
-import org.mesohub.query.tile.TileBlock;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.query.AnswerSources.Source;
+import org.mesohub.query.ChunkSource;
+import org.mesohub.query.RowSources;
 import org.mesohub.query.TileSettings;
 import org.mesohub.query.TileStore;
+import org.mesohub.query.result.Hits;
+import org.mesohub.query.result.SelectionVector;
+import org.mesohub.query.scan.ScanPipeline;
+import org.mesohub.query.scan.ScanTask;
+import org.mesohub.query.tile.TileBlock;
 import org.mesohub.query.tile.TileWriter;
-import org.mesohub.query.AnswerSources.Source;
+
 /** Builds one tile file from an ordinary scan, which resolves versions and deletions. */
 final class TileBuilder {
   /** Every scan of a file holds its dictionaries, so free text is left to the chunks. */
@@ -47,9 +48,11 @@ final class TileBuilder {
    */
   TileBuilder(@Nullable Column column, TileSettings settings) {
     this.column = column;
-    this.heapBytesMax = Math.max(HEAP_BYTES_MIN, (long) HEAP_BYTES_PER_ROW_MAX * settings.periodRowsMax());
+    this.heapBytesMax =
+        Math.max(HEAP_BYTES_MIN, (long) HEAP_BYTES_PER_ROW_MAX * settings.periodRowsMax());
     this.writer =
-        new TileWriter(column == null ? null : column.kind(), settings.tileRows(), settings.blockRows());
+        new TileWriter(
+            column == null ? null : column.kind(), settings.tileRows(), settings.blockRows());
   }
 
   TileStore.Outcome build(List<ScanTask> tasks, ChunkSource chunks, String file, OutputStream out)
@@ -91,7 +94,8 @@ final class TileBuilder {
       if (row == 0 || newest.indexOf(row) != newest.indexOf(row - 1)) {
         source = code(newest.of(row));
       }
-      tags[row] = TileBlock.tag(flags == null ? 0 : flags[picks == null ? row : picks[row]], source);
+      tags[row] =
+          TileBlock.tag(flags == null ? 0 : flags[picks == null ? row : picks[row]], source);
     }
     return picks == null ? hits.timeMicros() : SelectionVector.gather(hits.timeMicros(), picks);
   }
@@ -137,7 +141,9 @@ final class TileBuilder {
   private int code(List<Source> single) {
     Source source = single.get(0);
     return code(
-        sources, source, source.cluster().length() + source.source().length() + source.licence().length());
+        sources,
+        source,
+        source.cluster().length() + source.source().length() + source.licence().length());
   }
 
   private <T> int code(Map<T, Integer> dictionary, T entry, int characters) {

@@ -1,9 +1,10 @@
 package org.mesohub.query.tile;
 
-import java.util.Arrays;
-import java.nio.ByteOrder;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+
 /** Decodes what {@link SequenceWriter} wrote. The caller has verified the checksum of the input. */
 final class SequenceReader {
   /** Centres ASCII on zero, where a zig-zag varint takes one byte. */
@@ -61,9 +62,18 @@ final class SequenceReader {
     return values;
   }
 
-  long[] values(int count) { int distinct = integer(); if (distinct == 0) { return sequence(count); }
- long[] dictionary = sequence(distinct); long[] values = sequence(count);
- for (int i = 0; i < count; i++) { values[i] = dictionary[(int) values[i]]; } return values; }
+  long[] values(int count) {
+    int distinct = integer();
+    if (distinct == 0) {
+      return sequence(count);
+    }
+    long[] dictionary = sequence(distinct);
+    long[] values = sequence(count);
+    for (int i = 0; i < count; i++) {
+      values[i] = dictionary[(int) values[i]];
+    }
+    return values;
+  }
 
   private void frame(long[] values, int from, int to, long divisor) {
     long step = number() * divisor;

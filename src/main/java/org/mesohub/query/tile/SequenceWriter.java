@@ -1,7 +1,8 @@
 package org.mesohub.query.tile;
 
-import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Encodes integer sequences: the first number, the common divisor of the deltas, and the quotients
  * bit-packed in frames with their own minimum and width. Numbers are below 2^61 in magnitude.
@@ -13,7 +14,7 @@ final class SequenceWriter {
   static final int PACKED_BITS_MAX = 56;
 
   /** Bits per value up to which a dictionary is not tried. */
- private static final int SHORT_BITS = 5;
+  private static final int SHORT_BITS = 5;
 
   private final long[] frame = new long[FRAME];
   private byte[] bytes = new byte[1_024];
@@ -57,37 +58,58 @@ final class SequenceWriter {
   }
 
   /**
-   * As {@link #sequence}, or as a dictionary and ranks if that is shorter. Values that were converted
-   * from another unit, such as knots, have few distinct numbers but no common divisor.
+   * As {@link #sequence}, or as a dictionary and ranks if that is shorter. Values that were
+   * converted from another unit, such as knots, have few distinct numbers but no common divisor.
    */
   void values(long[] values, int count) {
     int start = size;
     number(0);
     sequence(values, count);
-    if ((size - start) * Byte.SIZE <= SHORT_BITS * count) { return; }
+    if ((size - start) * Byte.SIZE <= SHORT_BITS * count) {
+      return;
+    }
     SequenceWriter ranked = ranked(values, count);
-    if (ranked != null && ranked.size < size - start) { size = start; append(ranked); }
+    if (ranked != null && ranked.size < size - start) {
+      size = start;
+      append(ranked);
+    }
   }
 
   /** Null if the values are spread too widely for a bitmap. */
   private static @Nullable SequenceWriter ranked(long[] values, int count) {
-    long min = values[0]; long max = values[0];
-    for (int i = 1; i < count; i++) { min = Math.min(min, values[i]); max = Math.max(max, values[i]); }
-    if (max - min >= (long) Long.SIZE * count) { return null; }
+    long min = values[0];
+    long max = values[0];
+    for (int i = 1; i < count; i++) {
+      min = Math.min(min, values[i]);
+      max = Math.max(max, values[i]);
+    }
+    if (max - min >= (long) Long.SIZE * count) {
+      return null;
+    }
     var bitmap = new long[(int) ((max - min) / Long.SIZE) + 1];
-    for (int i = 0; i < count; i++) { int bit = (int) (values[i] - min); bitmap[bit / Long.SIZE] |= 1L << bit; }
+    for (int i = 0; i < count; i++) {
+      int bit = (int) (values[i] - min);
+      bitmap[bit / Long.SIZE] |= 1L << bit;
+    }
     var before = new int[bitmap.length];
     int distinct = 0;
-    for (int word = 0; word < bitmap.length; word++) { before[word] = distinct; distinct += Long.bitCount(bitmap[word]); }
+    for (int word = 0; word < bitmap.length; word++) {
+      before[word] = distinct;
+      distinct += Long.bitCount(bitmap[word]);
+    }
     var dictionary = new long[distinct];
     var ranks = new long[count];
     for (int i = 0; i < count; i++) {
       int bit = (int) (values[i] - min);
-      int rank = before[bit / Long.SIZE] + Long.bitCount(bitmap[bit / Long.SIZE] & ((1L << bit) - 1));
-      ranks[i] = rank; dictionary[rank] = values[i];
+      int rank =
+          before[bit / Long.SIZE] + Long.bitCount(bitmap[bit / Long.SIZE] & ((1L << bit) - 1));
+      ranks[i] = rank;
+      dictionary[rank] = values[i];
     }
     var out = new SequenceWriter();
-    out.number(distinct); out.sequence(dictionary, distinct); out.sequence(ranks, count);
+    out.number(distinct);
+    out.sequence(dictionary, distinct);
+    out.sequence(ranks, count);
     return out;
   }
 
@@ -126,7 +148,9 @@ final class SequenceWriter {
   }
 
   void append(SequenceWriter other) {
-    if (size + other.size > bytes.length) { bytes = Arrays.copyOf(bytes, size + other.size); }
+    if (size + other.size > bytes.length) {
+      bytes = Arrays.copyOf(bytes, size + other.size);
+    }
     System.arraycopy(other.bytes, 0, bytes, size, other.size);
     size += other.size;
   }

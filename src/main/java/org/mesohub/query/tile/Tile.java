@@ -1,15 +1,16 @@
 package org.mesohub.query.tile;
 
 import java.util.Arrays;
-import org.mesohub.observation.CellState;
-import org.mesohub.observation.Decimal;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.stream.LongStream;
 import java.util.Map;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
+
 /**
  * The blocks of a range of station ids in one file, with their bounds: the unit of reading,
  * verifying and caching. All files of a period have the same tiles and blocks. Immutable.

@@ -1,7 +1,8 @@
 package org.mesohub.query.tile;
 
-import java.util.function.IntUnaryOperator;
 import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
+
 /**
  * Consecutive cells of one station, each a number and a run-length encoded tag.
  *
@@ -33,7 +34,9 @@ public final class TileBlock {
     return (source << Byte.SIZE) | (state & 0xff);
   }
 
-  /** Overwrites the numbers of cells without a value with their neighbour's, which costs no bits. */
+  /**
+   * Overwrites the numbers of cells without a value with their neighbour's, which costs no bits.
+   */
   static void write(long[] values, int[] tags, int rows, SequenceWriter out) {
     var ends = new long[rows];
     var runTags = new long[rows];

@@ -1,13 +1,14 @@
 package org.mesohub.query.tile;
 
-import java.util.ArrayList;
-import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 import java.io.IOException;
-import java.util.List;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.zip.CRC32C;
 import org.mesohub.query.AnswerSources.Source;
+
 /**
  * The footer of a tile file. It is followed by its length and its CRC-32C, four bytes each.
  *
@@ -49,7 +50,8 @@ public record TileIndex(String file, List<Entry> tiles, List<Source> sources, Li
     texts.forEach(out::text);
     byte[] bytes = out.toBytes();
     to.write(bytes);
-    to.write(ByteBuffer.allocate(TRAILER_BYTES).putInt(bytes.length).putInt(checksum(bytes)).array());
+    to.write(
+        ByteBuffer.allocate(TRAILER_BYTES).putInt(bytes.length).putInt(checksum(bytes)).array());
   }
 
   static TileIndex read(byte[] bytes) {

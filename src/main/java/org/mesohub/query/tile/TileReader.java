@@ -1,15 +1,16 @@
 package org.mesohub.query.tile;
 
-import java.nio.ByteBuffer;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import java.time.Duration;
-import java.io.IOException;
 import com.github.benmanes.caffeine.cache.Scheduler;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import org.mesohub.query.TileStore;
+
 /**
- * Reads, verifies and caches the parts of tile files. A file that fails is discarded, and the caller
- * gets an {@link IOException}. Thread-safe.
+ * Reads, verifies and caches the parts of tile files. A file that fails is discarded, and the
+ * caller gets an {@link IOException}. Thread-safe.
  */
 public final class TileReader {
   private static final int INDEX = -1;

@@ -1,17 +1,18 @@
 package org.mesohub.query.tile;
 
-import org.mesohub.query.AnswerSources;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import java.io.OutputStream;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.query.AnswerSources;
+
 /** Transposes one column of a period from key order into tiles. Not thread-safe. */
 public final class TileWriter {
   /** Part of every file name: increment it with any change to the format or to its content. */

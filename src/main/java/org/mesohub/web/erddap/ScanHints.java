@@ -1,10 +1,11 @@
 package org.mesohub.web.erddap;
 
-import org.mesohub.observation.Column;
 import java.util.List;
-import org.mesohub.query.ScanHint;
 import java.util.Set;
+import org.mesohub.observation.Column;
+import org.mesohub.query.ScanHint;
 import org.mesohub.web.table.TableColumn;
+
 /** Derives from a request's first function how much freedom the scan has. */
 final class ScanHints {
   /** Their result depends only on the order of rows within each group. */
@@ -25,12 +26,15 @@ final class ScanHints {
       return ScanHint.NONE;
     }
     int last = arguments.size() - 1;
-    if (extreme && request.rest().isEmpty() && TableRequest.STATION.containsAll(arguments.subList(0, last))) {
+    if (extreme
+        && request.rest().isEmpty()
+        && TableRequest.STATION.containsAll(arguments.subList(0, last))) {
       for (TableColumn column : request.columns()) {
         Column quantity = column.quantity();
         // Station lists supply positions that no stored column has.
         if (column.name().equals(arguments.get(last)) && quantity != null && !Places.has(column)) {
-          return new ScanHint.Extreme(quantity, !call.name().equals("orderByMax"), !call.name().equals("orderByMin"));
+          return new ScanHint.Extreme(
+              quantity, !call.name().equals("orderByMax"), !call.name().equals("orderByMin"));
         }
       }
     }

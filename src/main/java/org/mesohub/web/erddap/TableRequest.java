@@ -200,7 +200,9 @@ public record TableRequest(
         }
       }
     }
-    return new Query(selection, asked(variables), "source", 0, false, 0).with(quality).hinting(ScanHints.of(this));
+    return new Query(selection, asked(variables), "source", 0, false, 0)
+        .with(quality)
+        .hinting(ScanHints.of(this));
   }
 
   /** The same rows with whatever variables they have. */

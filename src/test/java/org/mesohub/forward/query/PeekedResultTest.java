@@ -1,19 +1,21 @@
 package org.mesohub.forward.query;
 
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.api.AnswerStream;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import io.vertx.core.Future;
-import java.util.List;
-import org.mesohub.observation.ObservationBatch;
 import org.junit.jupiter.api.Test;
-import io.vertx.core.Vertx;
-import io.vertx.core.WorkerExecutor;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.AnswerHeader;
+import org.mesohub.query.AnswerSources;
+
 class PeekedResultTest {
   /** Three batches of 1, 2 and 3 rows, each encoded ahead of the consumer when the test says so. */
   private static final class ReadingAhead implements AnswerStream {
@@ -38,11 +40,18 @@ class PeekedResultTest {
       return Future.succeededFuture(next);
     }
 
-    @Override public AnswerHeader header() { return new AnswerHeader(1, List.of()); }
+    @Override
+    public AnswerHeader header() {
+      return new AnswerHeader(1, List.of());
+    }
 
-    @Override public AnswerSources sources() { return new AnswerSources(); }
+    @Override
+    public AnswerSources sources() {
+      return new AnswerSources();
+    }
 
-    @Override public void close() {}
+    @Override
+    public void close() {}
   }
 
   @Test

@@ -1,18 +1,20 @@
 package org.mesohub.node.web;
 
-import org.mesohub.node.Federation;
-import org.mesohub.node.HttpProbe;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.http.HttpClient;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.mesohub.node.NodeFixture;
-import java.nio.file.Path;
 import java.util.Random;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import static org.assertj.core.api.Assertions.assertThat;
-import java.net.http.HttpClient;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.Federation;
+import org.mesohub.node.HttpProbe;
+import org.mesohub.node.NodeFixture;
+
 /** A node with tiles returns the same bytes as one without, alone and in a federation. */
 class TilesIT {
   private static final String HEADER = "network,station,time,TMPF,DRCT\n";
@@ -29,7 +31,8 @@ class TilesIT {
           ALL + "&orderByMax(\"station,time/1month,air_temperature\")",
           ALL + "&orderByMin(\"air_temperature\")",
           ALL + "&time<2015-03-01T05:00:00Z&orderByMinMax(\"network,station,air_temperature\")",
-          ALL + "&air_temperature!=35&wind_from_direction<90&orderByMax(\"station,air_temperature\")");
+          ALL
+              + "&air_temperature!=35&wind_from_direction<90&orderByMax(\"station,air_temperature\")");
 
   @TempDir Path folder;
 
@@ -40,7 +43,14 @@ class TilesIT {
     for (int hour = 0; hour < days * 24; hour++) {
       Instant time = Instant.parse(start).plusSeconds(3_600L * hour);
       for (int station = 0; station < 20; station++) {
-        text.append("n%d,S%d,%s,%s,%d\n".formatted(station / 15, station % 15, time, station == 7 ? "" : random.nextInt(98), random.nextInt(360)));
+        text.append(
+            "n%d,S%d,%s,%s,%d\n"
+                .formatted(
+                    station / 15,
+                    station % 15,
+                    time,
+                    station == 7 ? "" : random.nextInt(98),
+                    random.nextInt(360)));
       }
     }
     return text.toString().getBytes(StandardCharsets.UTF_8);
@@ -49,13 +59,25 @@ class TilesIT {
   private static List<String> answers(NodeFixture node) {
     var http = new HttpProbe(node.port(), HttpClient.newHttpClient());
     return QUERIES.stream()
-        .map(query -> TABLE + query.replace("\"", "%22").replace(">", "%3E").replace("<", "%3C").replace("|", "%7C"))
+        .map(
+            query ->
+                TABLE
+                    + query
+                        .replace("\"", "%22")
+                        .replace(">", "%3E")
+                        .replace("<", "%3C")
+                        .replace("|", "%7C"))
         .map(path -> http.get(path, "Cache-Control", "no-cache").expect(200).text())
         .toList();
   }
 
   private static double metric(NodeFixture node, String name) {
-    String line = node.page("/metrics").lines().filter(one -> one.startsWith("mesohub_tiles_" + name)).findFirst().orElseThrow();
+    String line =
+        node.page("/metrics")
+            .lines()
+            .filter(one -> one.startsWith("mesohub_tiles_" + name))
+            .findFirst()
+            .orElseThrow();
     return Double.parseDouble(line.substring(line.lastIndexOf(' ')));
   }
 
@@ -87,10 +109,14 @@ class TilesIT {
       both.forEach(node -> node.put(late.getBytes(StandardCharsets.UTF_8)));
       compareUntilBuilt(tiled, plain);
 
-      both.forEach(node -> new NodeClient(node.port()).mesohub("delete", "--station", "S1", "--to", "2015-01-20", "--yes"));
+      both.forEach(
+          node ->
+              new NodeClient(node.port())
+                  .mesohub("delete", "--station", "S1", "--to", "2015-01-20", "--yes"));
       compareUntilBuilt(tiled, plain);
 
-      List.of(plain, clusters.at("peer")).forEach(node -> node.put(hourly("2015-06-01T00:00:00Z", 2)));
+      List.of(plain, clusters.at("peer"))
+          .forEach(node -> node.put(hourly("2015-06-01T00:00:00Z", 2)));
       clusters.settle();
       assertThat(answers(tiled)).isEqualTo(answers(plain));
       assertThat(metric(plain, "bytes")).isZero();

@@ -1,15 +1,21 @@
 package org.mesohub.query.tile;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-class SequenceTest {
- @Test void convertedValuesAreRanked() {
- long[] knots = new Random(1).longs(1_000, -8, 8).map(speed -> Math.round(speed * 194.384)).toArray();
- var out = new SequenceWriter(); out.values(knots, knots.length);
 
- assertThat(out.size()).isLessThan(750);
- assertThat(new SequenceReader(out.toBytes(), 0).values(knots.length)).isEqualTo(knots); }
+class SequenceTest {
+  @Test
+  void convertedValuesAreRanked() {
+    long[] knots =
+        new Random(1).longs(1_000, -8, 8).map(speed -> Math.round(speed * 194.384)).toArray();
+    var out = new SequenceWriter();
+    out.values(knots, knots.length);
+
+    assertThat(out.size()).isLessThan(750);
+    assertThat(new SequenceReader(out.toBytes(), 0).values(knots.length)).isEqualTo(knots);
+  }
 
   @Test
   void sequencesOfEveryWidthAndLengthRoundTrip() {
@@ -18,7 +24,10 @@ class SequenceTest {
       long divisor = seed % 3 == 0 ? 1 + random.nextInt(1_000) : 1;
       long bound = Math.max(1, (1L << (seed % 61)) / divisor);
       long[] values =
-          random.longs(1 + random.nextInt(200), 1 - bound, bound).map(value -> value * divisor + 7).toArray();
+          random
+              .longs(1 + random.nextInt(200), 1 - bound, bound)
+              .map(value -> value * divisor + 7)
+              .toArray();
       var out = new SequenceWriter();
       out.values(values, values.length);
       out.text("Zürich 東京 🌧");
