@@ -167,6 +167,7 @@ http:
   # only by a header or trailer that most clients ignore. A request overrides this with partial=allow or partial=deny.
   allowPartial: false
   # Disk space for Parquet, netCDF and Arrow files, which are written out first so that they have a length and byte ranges.
+  # ERDDAP functions that exceed their memory spill here too.
   spool: 1GiB
 
 metrics:

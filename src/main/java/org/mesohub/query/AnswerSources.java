@@ -1,5 +1,7 @@
 package org.mesohub.query;
 
+import java.util.LinkedHashSet;
+import org.jspecify.annotations.Nullable;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
@@ -55,10 +57,13 @@ public final class AnswerSources {
 
   private record Terms(String cluster, String licence) {}
 
-  private record Share(Terms terms, String network) {}
+  private record Share(Terms terms, String network) {
+ boolean covers(String otherNetwork, Source source) { return network.equals(otherNetwork) && terms.cluster.equals(source.cluster) && terms.licence.equals(source.licence); } }
 
-  private final Set<Source> seen = new HashSet<>();
+  /** In order of arrival, which is usually close to the sorted one. */
+  private final Set<Source> seen = new LinkedHashSet<>();
   private final Set<Share> shares = new HashSet<>();
+  private @Nullable Share lastShare;
   private boolean more;
 
   /** Notes where rows come from. */
@@ -89,7 +94,8 @@ public final class AnswerSources {
               ? RowSources.all(origins.get(0))
               : RowSources.ofVersions(origins, batch.origin(), rows.rows());
     }
-    int[] station = rows.station();
+    if (addsNothing(rows, sources)) { return; }
+ int[] station = rows.station();
     var credited = new BitSet();
     int lastStation = -1;
     int lastSet = -1;
@@ -112,12 +118,20 @@ public final class AnswerSources {
     }
   }
 
+  /** Decided from the dictionaries alone, which spares a long result the pass over its rows. */
+ private synchronized boolean addsNothing(ObservationBatch rows, RowSources sources) {
+ Share share = lastShare;
+ if (share == null || sources.sets().size() + rows.stations().size() > rows.rows()) { return false; }
+ boolean overflowed = more && seen.size() >= TOLD_MAX;
+ for (List<Source> set : sources.sets()) { for (Source source : set) {
+ if (!share.covers(share.network, source) || !(overflowed || seen.contains(source))) { return false; } } }
+ return rows.stations().stream().allMatch(station -> shares.contains(new Share(share.terms, station.network()))); }
+
   /** Credits one row of a network. */
   public synchronized void add(String network, List<Source> sources) {
     for (Source source : sources) {
-      var share = new Share(new Terms(source.cluster(), source.licence()), network);
-      more |= !addBounded(source, seen, TOLD_MAX);
-      more |= !addBounded(share, shares, NETWORKS_MAX);
+      if (!more || seen.size() < TOLD_MAX) { more |= !addBounded(source, seen, TOLD_MAX); }
+ if (lastShare == null || !lastShare.covers(network, source)) { lastShare = new Share(new Terms(source.cluster(), source.licence()), network); more |= !addBounded(lastShare, shares, NETWORKS_MAX); }
     }
   }
 

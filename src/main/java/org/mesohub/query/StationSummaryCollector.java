@@ -59,7 +59,7 @@ final class StationSummaryCollector {
       if (full) {
         own.set(column);
       } else if (!own.get(column)) {
-        states = states == null ? block.column(column).states() : states;
+        states = states == null ? block.presence(column) : states;
         if (hasValue(states, runs[run - 1], runs[run])) {
           own.set(column);
         }

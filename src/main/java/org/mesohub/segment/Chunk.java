@@ -202,5 +202,8 @@ public final class Chunk {
 
     /** The cells of a column. */
     ColumnVector column(int column);
+
+    /** Per row a byte that is negative unless the cell has a value; usually decodes no values. */
+    default byte[] presence(int column) { return column(column).states(); }
   }
 }

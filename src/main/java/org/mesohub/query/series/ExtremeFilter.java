@@ -1,5 +1,6 @@
 package org.mesohub.query.series;
 
+import org.mesohub.observation.CellState;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -76,24 +77,25 @@ final class ExtremeFilter {
   }
 
   boolean mayMatch(SeriesBlock block) {
-    return passes(limitsOf(block), block.min(column), block.max(column));
+    Limits own = limitsOf(block); return (wanted.maximum() && block.max(column) >= own.high) || (wanted.minimum() && block.min(column) <= own.low);
   }
 
-  /** Clears {@code keep} for the dropped rows of a block that {@link #mayMatch}. */
-  void narrow(SeriesBlock block, boolean[] keep) {
+  /** Sets {@code keep} for the passing rows of a block that {@link #mayMatch}. */
+  void mark(SeriesBlock block, boolean[] keep) {
     Limits own = limitsOf(block);
     var cells = (ColumnVector.Decimals) Objects.requireNonNull(block.column(column));
     byte[] states = cells.states();
     long[] digits = cells.unscaled();
-    for (int row = 0; row < keep.length; row++) {
-      double value = states[row] < 0 ? Double.NaN : Decimal.toDouble(digits[row], states[row]);
-      keep[row] &= passes(own, value, value);
-    }
+    int state = CellState.ABSENT; long low = 0; long high = 0;
+ for (int row = 0; row < keep.length; row++) {
+ if (states[row] >= 0 && states[row] != state) { state = states[row];
+ double factor = (double) Decimal.pow10(CellState.scale(state));
+ low = wanted.minimum() ? (long) Math.ceil(own.low * factor) : Long.MIN_VALUE;
+ high = wanted.maximum() ? (long) Math.floor(own.high * factor) : Long.MAX_VALUE; }
+ keep[row] = states[row] >= 0 && (digits[row] >= high || digits[row] <= low); }
   }
 
-  private boolean passes(Limits own, double min, double max) {
-    return (wanted.maximum() && max >= own.high) || (wanted.minimum() && min <= own.low);
-  }
+  
 
   private Limits limitsOf(SeriesBlock block) {
     Map<StationKey, Limits> known = limits;

@@ -173,6 +173,8 @@ final class SeriesRows {
       return vectors.get(column);
     }
 
+    @Override public boolean hasOwnStations() { return picks == null; }
+
     @Override
     public RowSources sources(Supplier<Set<Column>> returned) {
       return all.gather(picks);

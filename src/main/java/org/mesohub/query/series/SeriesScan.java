@@ -173,11 +173,7 @@ final class SeriesScan implements HitCursor {
       return;
     }
     var keep = new boolean[block.timeMicros().length];
-    Arrays.fill(keep, true);
-    predicate.narrow(block, keep.length, keep);
-    if (extremes != null) {
-      extremes.narrow(block, keep);
-    }
+    if (extremes == null) { Arrays.fill(keep, true); } else { extremes.mark(block, keep); } predicate.narrow(block, keep.length, keep);
     for (int row = from; row < to; row++) {
       int start = row;
       while (row < to && keep[row]) {

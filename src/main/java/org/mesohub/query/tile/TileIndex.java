@@ -59,7 +59,7 @@ public record TileIndex(String file, List<Entry> tiles, List<Source> sources, Li
     return new TileIndex(
         in.text(),
         list(in, () -> new Entry(in.text(), in.text(), in.number(), in.integer(), in.integer())),
-        list(in, () -> new Source(in.text(), in.text(), in.text())),
+        list(in, () -> new Source(in.text().intern(), in.text(), in.text().intern())),
         list(in, in::text));
   }
 
