@@ -11,6 +11,7 @@ jar=${JAR:-$PWD/target/mesohub.jar}
 data=${DATA:-decade} scale=${SCALE:-1} peers=${PEERS-duckdb clickhouse}
 packages=$PWD/bench/out/archive/packages
 work=$PWD/bench/out/archive/$data-x$scale
+[ -n "$peers" ] || work+=-alone
 export RUNS=${RUNS:-7} WARMUP=${WARMUP:-3} SCALE=$scale
 
 # Larger data sets are generated in parts, which bounds the disk space of the text files.
@@ -62,9 +63,11 @@ load_files() {
     start=$(now)
     mesohub put -q "$work/files"/* >/dev/null
     millis=$((millis + $(now) - start))
-    if [ -n "$peers" ] || [ "$part" = 0 ]; then
+    if [ -n "$peers" ] || [ "$parts" = 1 ]; then
       find "$work/files" -type f -print0 | sort -z | xargs -0 cat | awk -f bench/archive/csv.awk >"$work/csv/$part.csv"
       [ "$parts" = 1 ] || gzip -1 "$work/csv/$part.csv"
+    elif [ "$part" = 0 ]; then # only for the name of a station
+      head -n 100 "$work/files"/20100101* | awk -f bench/archive/csv.awk >"$work/csv/0.csv"
     fi
     rm -r "$work/files"
   done

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
  * Wraps a value for an external cache with its key and a checksum, to detect garbage and the value
  * of another key.
  *
- * <p>Layout, with sizes in bytes: "MHv1" (4), CRC-32C of what follows (4), key length (4), key,
+ * <p>Layout, with sizes in bytes: "MHv2" (4), CRC-32C of what follows (4), key length (4), key,
  * value.
  */
 final class CacheEnvelope {
-  private static final int MAGIC = 0x4d487631;
+  private static final int MAGIC = 0x4d487632;
   private static final int CHECKED_FROM = 2 * Integer.BYTES;
 
   private CacheEnvelope() {}

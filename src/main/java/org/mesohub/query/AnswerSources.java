@@ -1,16 +1,16 @@
 package org.mesohub.query;
 
-import java.util.LinkedHashSet;
-import org.jspecify.annotations.Nullable;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.Origin;
 
@@ -58,10 +58,16 @@ public final class AnswerSources {
   private record Terms(String cluster, String licence) {}
 
   private record Share(Terms terms, String network) {
- boolean covers(String otherNetwork, Source source) { return network.equals(otherNetwork) && terms.cluster.equals(source.cluster) && terms.licence.equals(source.licence); } }
+    boolean covers(String otherNetwork, Source source) {
+      return network.equals(otherNetwork)
+          && terms.cluster.equals(source.cluster)
+          && terms.licence.equals(source.licence);
+    }
+  }
 
   /** In order of arrival, which is usually close to the sorted one. */
   private final Set<Source> seen = new LinkedHashSet<>();
+
   private final Set<Share> shares = new HashSet<>();
   private @Nullable Share lastShare;
   private boolean more;
@@ -94,8 +100,10 @@ public final class AnswerSources {
               ? RowSources.all(origins.get(0))
               : RowSources.ofVersions(origins, batch.origin(), rows.rows());
     }
-    if (addsNothing(rows, sources)) { return; }
- int[] station = rows.station();
+    if (addsNothing(rows, sources)) {
+      return;
+    }
+    int[] station = rows.station();
     var credited = new BitSet();
     int lastStation = -1;
     int lastSet = -1;
@@ -119,19 +127,33 @@ public final class AnswerSources {
   }
 
   /** Decided from the dictionaries alone, which spares a long result the pass over its rows. */
- private synchronized boolean addsNothing(ObservationBatch rows, RowSources sources) {
- Share share = lastShare;
- if (share == null || sources.sets().size() + rows.stations().size() > rows.rows()) { return false; }
- boolean overflowed = more && seen.size() >= TOLD_MAX;
- for (List<Source> set : sources.sets()) { for (Source source : set) {
- if (!share.covers(share.network, source) || !(overflowed || seen.contains(source))) { return false; } } }
- return rows.stations().stream().allMatch(station -> shares.contains(new Share(share.terms, station.network()))); }
+  private synchronized boolean addsNothing(ObservationBatch rows, RowSources sources) {
+    Share share = lastShare;
+    if (share == null || sources.sets().size() + rows.stations().size() > rows.rows()) {
+      return false;
+    }
+    boolean overflowed = more && seen.size() >= TOLD_MAX;
+    for (List<Source> set : sources.sets()) {
+      for (Source source : set) {
+        if (!share.covers(share.network, source) || !(overflowed || seen.contains(source))) {
+          return false;
+        }
+      }
+    }
+    return rows.stations().stream()
+        .allMatch(station -> shares.contains(new Share(share.terms, station.network())));
+  }
 
   /** Credits one row of a network. */
   public synchronized void add(String network, List<Source> sources) {
     for (Source source : sources) {
-      if (!more || seen.size() < TOLD_MAX) { more |= !addBounded(source, seen, TOLD_MAX); }
- if (lastShare == null || !lastShare.covers(network, source)) { lastShare = new Share(new Terms(source.cluster(), source.licence()), network); more |= !addBounded(lastShare, shares, NETWORKS_MAX); }
+      if (!more || seen.size() < TOLD_MAX) {
+        more |= !addBounded(source, seen, TOLD_MAX);
+      }
+      if (lastShare == null || !lastShare.covers(network, source)) {
+        lastShare = new Share(new Terms(source.cluster(), source.licence()), network);
+        more |= !addBounded(lastShare, shares, NETWORKS_MAX);
+      }
     }
   }
 

@@ -204,6 +204,8 @@ public final class Chunk {
     ColumnVector column(int column);
 
     /** Per row a byte that is negative unless the cell has a value; usually decodes no values. */
-    default byte[] presence(int column) { return column(column).states(); }
+    default byte[] presence(int column) {
+      return column(column).states();
+    }
   }
 }

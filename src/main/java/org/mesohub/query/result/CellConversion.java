@@ -58,8 +58,10 @@ public final class CellConversion {
     var unscaled = new long[rows];
     ConversionTable table = table(cells, rows, target);
     for (int row = 0; row < rows; row++) {
-      if (table != null && (row = table.convert(cells, row, states, unscaled)) == rows) { break; }
- byte state = from[row];
+      if (table != null && (row = table.convert(cells, row, states, unscaled)) == rows) {
+        break;
+      }
+      byte state = from[row];
       if (state < 0) {
         states[row] = state;
         continue;

@@ -1,8 +1,8 @@
 package org.mesohub.query.result;
 
-import org.mesohub.observation.ColumnVector;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Units;
 
 /**
@@ -38,15 +38,29 @@ final class ConversionTable {
   }
 
   /** Converts cells up to the first value that is not in the table, and returns its row. */
- int convert(ColumnVector.Decimals cells, int from, byte[] states, long[] unscaled) {
- byte[] sourceStates = cells.states(); long[] digits = cells.unscaled(); long[] table = converted;
- int ownScale = scale; byte convertedState = (byte) (scale + conversion.extraDigits());
- for (int row = from; row < states.length; row++) {
- byte state = sourceStates[row]; long index = digits[row] - FIRST;
- if (state < 0) { states[row] = state; }
- else if (state == ownScale && index >= 0 && index < SIZE && table[(int) index] != Units.Conversion.NO_DIGITS) { states[row] = convertedState; unscaled[row] = table[(int) index]; }
- else { return row; } }
- return states.length; }
+  int convert(ColumnVector.Decimals cells, int from, byte[] states, long[] unscaled) {
+    byte[] sourceStates = cells.states();
+    long[] digits = cells.unscaled();
+    long[] table = converted;
+    int ownScale = scale;
+    byte convertedState = (byte) (scale + conversion.extraDigits());
+    for (int row = from; row < states.length; row++) {
+      byte state = sourceStates[row];
+      long index = digits[row] - FIRST;
+      if (state < 0) {
+        states[row] = state;
+      } else if (state == ownScale
+          && index >= 0
+          && index < SIZE
+          && table[(int) index] != Units.Conversion.NO_DIGITS) {
+        states[row] = convertedState;
+        unscaled[row] = table[(int) index];
+      } else {
+        return row;
+      }
+    }
+    return states.length;
+  }
 
   /** The same as {@link Units.Conversion#digits}, for any value. */
   long digits(long digits, int ownScale) {

@@ -22,7 +22,9 @@ public interface Hits extends ColumnarRows {
   List<StationKey> stations();
 
   /** Whether {@link #station()} is not shared, and each of the stations has a matching row. */
- default boolean hasOwnStations() { return false; }
+  default boolean hasOwnStations() {
+    return false;
+  }
 
   /** Per row, matched or not: index into {@link #stations()}. */
   int[] station();

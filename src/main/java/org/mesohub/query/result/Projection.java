@@ -96,7 +96,10 @@ public record Projection(
       vectors.add(column(columns.get(i), sources.get(i), hits, rows));
     }
     int[] station = picks == null ? hits.station() : SelectionVector.gather(hits.station(), picks);
-    StationSubset used = hits.hasOwnStations() ? new StationSubset(hits.stations(), station) : StationSubset.of(hits.stations(), station, rows);
+    StationSubset used =
+        hits.hasOwnStations()
+            ? new StationSubset(hits.stations(), station)
+            : StationSubset.of(hits.stations(), station, rows);
     long[] time =
         picks == null ? hits.timeMicros() : SelectionVector.gather(hits.timeMicros(), picks);
     byte[] flags = hits.flags();

@@ -1,6 +1,5 @@
 package org.mesohub.query.series;
 
-import org.mesohub.observation.CellState;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
@@ -77,7 +77,9 @@ final class ExtremeFilter {
   }
 
   boolean mayMatch(SeriesBlock block) {
-    Limits own = limitsOf(block); return (wanted.maximum() && block.max(column) >= own.high) || (wanted.minimum() && block.min(column) <= own.low);
+    Limits own = limitsOf(block);
+    return (wanted.maximum() && block.max(column) >= own.high)
+        || (wanted.minimum() && block.min(column) <= own.low);
   }
 
   /** Sets {@code keep} for the passing rows of a block that {@link #mayMatch}. */
@@ -86,16 +88,19 @@ final class ExtremeFilter {
     var cells = (ColumnVector.Decimals) Objects.requireNonNull(block.column(column));
     byte[] states = cells.states();
     long[] digits = cells.unscaled();
-    int state = CellState.ABSENT; long low = 0; long high = 0;
- for (int row = 0; row < keep.length; row++) {
- if (states[row] >= 0 && states[row] != state) { state = states[row];
- double factor = (double) Decimal.pow10(CellState.scale(state));
- low = wanted.minimum() ? (long) Math.ceil(own.low * factor) : Long.MIN_VALUE;
- high = wanted.maximum() ? (long) Math.floor(own.high * factor) : Long.MAX_VALUE; }
- keep[row] = states[row] >= 0 && (digits[row] >= high || digits[row] <= low); }
+    int state = CellState.ABSENT;
+    long low = 0;
+    long high = 0;
+    for (int row = 0; row < keep.length; row++) {
+      if (states[row] >= 0 && states[row] != state) {
+        state = states[row];
+        double factor = (double) Decimal.pow10(CellState.scale(state));
+        low = wanted.minimum() ? (long) Math.ceil(own.low * factor) : Long.MIN_VALUE;
+        high = wanted.maximum() ? (long) Math.floor(own.high * factor) : Long.MAX_VALUE;
+      }
+      keep[row] = states[row] >= 0 && (digits[row] >= high || digits[row] <= low);
+    }
   }
-
-  
 
   private Limits limitsOf(SeriesBlock block) {
     Map<StationKey, Limits> known = limits;

@@ -173,7 +173,10 @@ final class SeriesRows {
       return vectors.get(column);
     }
 
-    @Override public boolean hasOwnStations() { return picks == null; }
+    @Override
+    public boolean hasOwnStations() {
+      return picks == null;
+    }
 
     @Override
     public RowSources sources(Supplier<Set<Column>> returned) {

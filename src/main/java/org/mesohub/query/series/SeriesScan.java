@@ -173,7 +173,12 @@ final class SeriesScan implements HitCursor {
       return;
     }
     var keep = new boolean[block.timeMicros().length];
-    if (extremes == null) { Arrays.fill(keep, true); } else { extremes.mark(block, keep); } predicate.narrow(block, keep.length, keep);
+    if (extremes == null) {
+      Arrays.fill(keep, true);
+    } else {
+      extremes.mark(block, keep);
+    }
+    predicate.narrow(block, keep.length, keep);
     for (int row = from; row < to; row++) {
       int start = row;
       while (row < to && keep[row]) {

@@ -142,10 +142,16 @@ public final class ChunkBlock implements Chunk.Block {
         bytes, header.partStart[part], header.partStart[part + 1], runs(), patterns);
   }
 
-  @Override public byte[] presence(int column) {
- PatternStates states = header.columns.get(column).byPattern();
- if (states == null || isAbsent(column)) { return column(column).states(); }
- var cells = new byte[rows]; states.fill(states.needsPatterns() ? pattern() : NO_PATTERNS, cells); return cells; }
+  @Override
+  public byte[] presence(int column) {
+    PatternStates states = header.columns.get(column).byPattern();
+    if (states == null || isAbsent(column)) {
+      return column(column).states();
+    }
+    var cells = new byte[rows];
+    states.fill(states.needsPatterns() ? pattern() : NO_PATTERNS, cells);
+    return cells;
+  }
 
   private StationRunIndex runs() {
     StationRunIndex known = runs;

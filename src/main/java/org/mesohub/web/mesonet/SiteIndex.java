@@ -1,12 +1,13 @@
 package org.mesohub.web.mesonet;
 
-import java.util.Arrays;
-import java.util.BitSet;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
-import org.mesohub.web.Site;
 import java.util.stream.Stream;
+import org.mesohub.web.Site;
+
 /** Finds stations by id, in any letter case, without a scan of a long station list. Immutable. */
 final class SiteIndex {
   /** Shorter lists are scanned. */
@@ -38,7 +39,9 @@ final class SiteIndex {
 
   private void mark(long hash, BitSet positions) {
     int found = Arrays.binarySearch(entries, hash);
-    for (int i = found < 0 ? -found - 1 : found; i < entries.length && (entries[i] ^ hash) >>> Integer.SIZE == 0; i++) {
+    for (int i = found < 0 ? -found - 1 : found;
+        i < entries.length && (entries[i] ^ hash) >>> Integer.SIZE == 0;
+        i++) {
       positions.set((int) entries[i]);
     }
   }

@@ -153,8 +153,12 @@ public record StationFilter(
         stations.hasSlash()
             ? key -> stations.has(StationIds.names(key))
             : key -> stations.hasName(key.station());
-    Stream<Site> candidates = namesStations() && !stations.hasSlash() ? SiteIndex.candidates(all, stations.spelled()) : all.stream();
- return candidates.filter(site -> named.test(site.key()) && matches(site) && told.test(site))
+    Stream<Site> candidates =
+        namesStations() && !stations.hasSlash()
+            ? SiteIndex.candidates(all, stations.spelled())
+            : all.stream();
+    return candidates
+        .filter(site -> named.test(site.key()) && matches(site) && told.test(site))
         .map(site -> new Found(site, around == null ? Double.NaN : miles(site, around)))
         .filter(one -> around == null || one.miles <= around.miles);
   }
