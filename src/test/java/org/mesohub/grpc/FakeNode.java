@@ -241,7 +241,7 @@ public final class FakeNode implements NodeApi {
 
   @Override
   public Future<Version> version() {
-    return answer(new Version(1, List.of()));
+    return answer(new Version(1L + days.size(), List.of()));
   }
 
   @Override

@@ -84,7 +84,7 @@ class ResultFingerprintTest {
   /** Whoever adds something to a query adds it to the name of its answer, and here. */
   @Test
   void everythingOfAQueryIsInTheName() {
-    assertThat(Query.class.getRecordComponents()).hasSize(9);
+    assertThat(Query.class.getRecordComponents()).hasSize(10);
     assertThat(Selection.class.getRecordComponents()).hasSize(5);
     assertThat(Condition.class.getRecordComponents()).hasSize(4);
     var world = new World(5, 5, 60, HOUR);
