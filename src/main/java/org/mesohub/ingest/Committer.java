@@ -9,6 +9,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
@@ -97,6 +98,7 @@ public final class Committer implements AutoCloseable {
   private final BlockingQueue<Job> queue;
   private final PutGroupCommit commit;
   private final Thread thread;
+  private volatile LongSupplier queryDelayNanos = () -> 0;
   private volatile boolean closed;
   private volatile @Nullable Job carried;
 
@@ -106,6 +108,16 @@ public final class Committer implements AutoCloseable {
     this.thread = new Thread(this::run, "mesohub-commit");
     this.thread.setDaemon(true);
     this.thread.start();
+  }
+
+  /** Paces group commits by how long queries wait for CPU. */
+  public void yieldTo(LongSupplier queueDelayNanos) {
+    queryDelayNanos = queueDelayNanos;
+  }
+
+  /** Whether queries lack CPU now. */
+  public boolean queriesWait() {
+    return queryDelayNanos.getAsLong() > 0;
   }
 
   /** Queues a put; the future completes when it is visible, or has failed. */
@@ -168,7 +180,11 @@ public final class Committer implements AutoCloseable {
         }
         carried = null;
         if (job instanceof PutJob put) {
-          commit.commit(group(put));
+          List<PutJob> group = group(put);
+          int puts = group.size();
+          commit.commit(group);
+          TimeUnit.NANOSECONDS.sleep(
+              CommitPacing.pauseNanos(puts, queue.size(), queryDelayNanos.getAsLong()));
         } else if (job instanceof Exclusive<?> exclusive) {
           exclusive.run();
         } else {

@@ -382,6 +382,7 @@ public final class Node {
 
   private void startMaintenance(
       Engine engine, ObjectModule objects, ChunkStore unguarded, @Nullable ClusterModule among) {
+    started(ingest).committer().yieldTo(engine.retrieval::queueDelayNanos);
     upkeep =
         new Upkeep(
             engine.catalogue,

@@ -39,6 +39,7 @@ public final class Retrieval {
   private final Turns turns;
   private final Supplier<Future<?>> freshness;
   private final Caller caller;
+  private final QueueDelay delay;
 
   /**
    * @param queriesMax answers of clients in progress at once; more wait for their {@link Turns}
@@ -57,7 +58,8 @@ public final class Retrieval {
         new RelayTurns(queriesMax, "queries are in progress (limits.queriesMax)"),
         0,
         catalogue::linearizable,
-        Caller.ANYBODY);
+        Caller.ANYBODY,
+        new QueueDelay());
   }
 
   private Retrieval(
@@ -68,7 +70,9 @@ public final class Retrieval {
       RelayTurns all,
       int clusters,
       Supplier<Future<?>> freshness,
-      Caller caller) {
+      Caller caller,
+      QueueDelay delay) {
+    this.delay = delay;
     this.caller = caller;
     this.all = all;
     this.clusters = clusters;
@@ -83,19 +87,19 @@ public final class Retrieval {
   /** The same from this node's state as it is, however old; the limits are shared. */
   public Retrieval asItIs() {
     return new Retrieval(
-        catalogue, engine, pins, workers, all, clusters, Future::succeededFuture, caller);
+        catalogue, engine, pins, workers, all, clusters, Future::succeededFuture, caller, delay);
   }
 
   /**
    * The same for somebody, whose queries take turns with those of others; the limits are shared.
    */
   public Retrieval calledBy(Caller other) {
-    return new Retrieval(catalogue, engine, pins, workers, all, clusters, freshness, other);
+    return new Retrieval(catalogue, engine, pins, workers, all, clusters, freshness, other, delay);
   }
 
   /** The same for queries that came through so many other clusters, which have their own turns. */
   public Retrieval relayed(int through) {
-    return new Retrieval(catalogue, engine, pins, workers, all, through, freshness, caller);
+    return new Retrieval(catalogue, engine, pins, workers, all, through, freshness, caller, delay);
   }
 
   /** Whether somebody waits for a place among the answers in progress. */
@@ -151,10 +155,7 @@ public final class Retrieval {
         () ->
             freshness
                 .get()
-                .compose(
-                    ignored ->
-                        workers.executeBlocking(
-                            () -> answer(pins.pin(catalogue::rows), query, latest), false)));
+                .compose(ignored -> start(() -> answer(pins.pin(catalogue::rows), query, latest))));
   }
 
   /** An answer from a state that its reader holds pinned until this is done. */
@@ -162,9 +163,22 @@ public final class Retrieval {
       CatalogueState state, Query query, boolean latest, BooleanSupplier wanted) {
     return inTurn(
         wanted,
-        () ->
-            workers.executeBlocking(
-                () -> answer(new Pins.Pinned(state, pins.again(state)), query, latest), false));
+        () -> start(() -> answer(new Pins.Pinned(state, pins.again(state)), query, latest)));
+  }
+
+  private Future<AnswerStream> start(Supplier<AnswerStream> plan) {
+    long queued = System.nanoTime();
+    return workers.executeBlocking(
+        () -> {
+          delay.record(queued, System.nanoTime());
+          return plan.get();
+        },
+        false);
+  }
+
+  /** How long queries have lately waited for a worker; 0 unless they lack CPU. */
+  public long queueDelayNanos() {
+    return delay.nanos(System.nanoTime());
   }
 
   /** Counts matching rows, in turn with the answers in progress. */

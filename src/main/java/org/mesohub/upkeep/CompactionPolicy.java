@@ -1,6 +1,7 @@
 package org.mesohub.upkeep;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.upkeep.CompactionPlan.Needs;
 
@@ -14,6 +15,9 @@ final class CompactionPolicy {
 
   /** The same in a small heap, where as many open chunks leave no room. */
   private static final int RUNS_BUSY_MIN = 8;
+
+  /** The same while queries lack CPU. */
+  private static final int RUNS_CONTENDED = 16;
 
   /** Share of the heap for runs that are read at once. */
   private static final int HEAP_SHARE = 4;
@@ -50,11 +54,14 @@ final class CompactionPolicy {
 
   private final long heapBytes;
   private final int runsBusy;
+  private final BooleanSupplier queriesWait;
 
   /**
    * @param heapBytesMax heap of the node
+   * @param queriesWait whether queries lack CPU, so that fewer runs are worth more rewriting
    */
-  CompactionPolicy(long heapBytesMax) {
+  CompactionPolicy(long heapBytesMax, BooleanSupplier queriesWait) {
+    this.queriesWait = queriesWait;
     this.heapBytes = heapBytesMax / HEAP_SHARE;
     this.runsBusy =
         (int) Math.max(RUNS_BUSY_MIN, Math.min(RUNS_BUSY_MAX, heapBytes / RUN_HEAP_BYTES));
@@ -62,7 +69,7 @@ final class CompactionPolicy {
 
   /** References from which a day is compacted while commits go on. */
   int runsBusy() {
-    return runsBusy;
+    return queriesWait.getAsBoolean() ? Math.min(runsBusy, RUNS_CONTENDED) : runsBusy;
   }
 
   /** When somebody has asked for it. */
@@ -86,11 +93,11 @@ final class CompactionPolicy {
   /** While commits go on; values superseded by {@code trimBelow} are overdue. */
   Needs busy(CatalogueState state, long trimBelow) {
     boolean flush = state.inline().bytes() >= INLINE_BYTES_BUSY;
-    return new Needs(runsBusy, flush, trimBelow, 0, Long.MIN_VALUE, heapBytes / BUSY_SHARE);
+    return new Needs(runsBusy(), flush, trimBelow, 0, Long.MIN_VALUE, heapBytes / BUSY_SHARE);
   }
 
   /** Amid another compaction, whose runs are still there as well. */
   Needs minor() {
-    return new Needs(runsBusy / 2, false, 0, 0, Long.MIN_VALUE, heapBytes / MINOR_SHARE);
+    return new Needs(runsBusy() / 2, false, 0, 0, Long.MIN_VALUE, heapBytes / MINOR_SHARE);
   }
 }

@@ -125,7 +125,7 @@ public final class Upkeep implements AutoCloseable {
       Settings settings,
       BooleanSupplier objects,
       LongSupplier clockMicros) {
-    this.policy = new CompactionPolicy(heapBytesMax);
+    this.policy = new CompactionPolicy(heapBytesMax, committer::queriesWait);
     this.catalogue = catalogue;
     this.chunks = chunks;
     this.store = store;
