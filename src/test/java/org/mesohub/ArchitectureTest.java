@@ -43,7 +43,8 @@ class ArchitectureTest {
       placement: segment;
       catalog: proto observation segment placement;
       query: hash observation segment catalog;
-      web: hash observation format segment query;
+      statistics: observation query;
+      web: hash observation format segment query statistics;
       export: hash observation format;
       routing: hash;
       tls:;
@@ -53,6 +54,7 @@ class ArchitectureTest {
       cluster: proto placement catalog;
       api: observation format segment placement catalog query routing store;
       admission: api;
+      analysis: hash observation query statistics api;
       config: placement tls api;
       retrieval: observation segment catalog query store cluster api admission;
       cache: hash observation query routing api;
@@ -66,9 +68,8 @@ class ArchitectureTest {
           upkeep;
       backup: proto concurrent segment catalog query routing store cluster api retrieval
           ingest upkeep;
-      http: hash observation format catalog query web routing store api admission cache;
-      grpc: proto hash observation format segment placement catalog query routing tls store
-          api admission cache http;
+      http: hash observation format catalog query statistics web routing store api admission analysis cache;
+      grpc: proto hash observation format segment placement catalog query statistics routing tls store api admission analysis cache http;
       forward: proto concurrent observation format segment catalog query routing tls store api
           grpc;
       recovery: proto observation segment placement catalog query tls store cluster config
@@ -81,7 +82,7 @@ class ArchitectureTest {
       node: proto observation format segment placement catalog query routing tls bus store
           replication cluster api admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
-      cli: proto observation format segment placement query export tls api config grpc recovery
+      cli: proto observation format segment placement query statistics web export tls api config grpc recovery
           node;
       """;
 
@@ -94,6 +95,9 @@ class ArchitectureTest {
           "http.spool",
           "node.oom",
           "query.aggregate",
+          "query.derived",
+          "statistics.precipitation",
+          "web.statistics",
           "recovery.offline",
           "upkeep.damage",
           "web.erddap",

@@ -29,6 +29,7 @@ import org.mesohub.cli.read.DaysCommand;
 import org.mesohub.cli.read.GetCommand;
 import org.mesohub.cli.read.LatestCommand;
 import org.mesohub.cli.read.StationsCommand;
+import org.mesohub.cli.statistics.StatsCommand;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.write.DeleteCommand;
@@ -61,6 +62,7 @@ public final class Cli {
     commands.put("export", ExportCommand::new);
     commands.put("delete", DeleteCommand::new);
     commands.put("latest", LatestCommand::new);
+    commands.put("stats", StatsCommand::new);
     commands.put("stations", StationsCommand::new);
     commands.put("check", CheckCommand::new);
     commands.put("days", DaysCommand::new);

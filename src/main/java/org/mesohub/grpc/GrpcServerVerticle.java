@@ -92,6 +92,7 @@ public final class GrpcServerVerticle extends VerticleBase {
       Set.of(
           "/mesohub.v1.ObservationService/Query",
           "/mesohub.v1.ObservationService/Latest",
+          "/mesohub.v1.ObservationService/Stats",
           "/grpcComm.CommunicationService/getHandler");
 
   private static final String TOO_LATE =

@@ -26,6 +26,7 @@ import org.mesohub.grpc.service.ObjectCalls;
 import org.mesohub.grpc.service.ObservationApi;
 import org.mesohub.grpc.service.Reflection;
 import org.mesohub.http.Readiness;
+import org.mesohub.http.WebGuard;
 
 /**
  * Everything the public services need.
@@ -38,6 +39,7 @@ import org.mesohub.http.Readiness;
  * @param readiness what health reports
  * @param cluster the nodes as this one sees them; null: ClusterService is not served
  * @param federation other clusters; null: FederationService is not served
+ * @param guard the memory and disk budget that statistics share with HTTP responses
  */
 public record GrpcServices(
     NodeApi node,
@@ -47,7 +49,30 @@ public record GrpcServices(
     GrpcMetrics metrics,
     Readiness readiness,
     @Nullable ClusterApi cluster,
-    @Nullable Federated federation) {
+    @Nullable Federated federation,
+    WebGuard guard) {
+  /** With a budget of its own for statistics. */
+  public GrpcServices(
+      NodeApi node,
+      ResultCache results,
+      RelayTurns objects,
+      Principals principals,
+      GrpcMetrics metrics,
+      Readiness readiness,
+      @Nullable ClusterApi cluster,
+      @Nullable Federated federation) {
+    this(
+        node,
+        results,
+        objects,
+        principals,
+        metrics,
+        readiness,
+        cluster,
+        federation,
+        new WebGuard(Runtime.getRuntime().maxMemory()));
+  }
+
   /**
    * What other clusters are served.
    *
@@ -68,7 +93,7 @@ public record GrpcServices(
   private List<Service> own(Vertx vertx, Authenticator admission) {
     var services = new ArrayList<Service>();
     var turns = new ObjectReadLimiter(objects);
-    services.add(ObservationApi.of(vertx, admission, metrics, node, results));
+    services.add(ObservationApi.of(vertx, admission, metrics, node, results, guard));
     services.add(ObjectCalls.of(vertx, admission, metrics, node, turns));
     services.add(BackupApi.of(vertx, admission, metrics, node));
     services.add(LegacyService.of(vertx, admission, metrics, node, results, trust(), turns));

@@ -18,6 +18,7 @@ import org.mesohub.http.mesonet.MesonetRoutes;
 import org.mesohub.http.metadata.ColumnCache;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.http.pages.PageRoutes;
+import org.mesohub.http.statistics.StatisticsRoutes;
 
 /** Mounts the read-only data routes, which scripts and pages of any origin may use. */
 final class DataRoutes {
@@ -29,6 +30,7 @@ final class DataRoutes {
           "/erddap/",
           "/v2/",
           "/events",
+          "/stats",
           "/plot.png",
           "/pages/field",
           "/pages/series",
@@ -68,6 +70,7 @@ final class DataRoutes {
     new MesonetRoutes(web, book).mount(router);
     var columns = new ColumnCache(web.node());
     new ErddapRoutes(web, book, columns).mount(router);
+    new StatisticsRoutes(web).mount(router);
     new EventRoutes(web, book, columns).mount(router);
     HttpRoutes.getOrHead(router, "/openapi.json").handler(rc -> description(web, rc));
     var pages = new PageRoutes(vertx, web, book);

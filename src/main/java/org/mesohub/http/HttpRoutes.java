@@ -8,6 +8,7 @@ import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.http.body.HttpMetrics;
 import org.mesohub.http.metadata.VersionedMemo;
 import org.mesohub.http.pages.PageRoutes;
@@ -82,7 +83,8 @@ public final class HttpRoutes {
     return router;
   }
 
-  static Route getOrHead(Router router, String path) {
+  @Internal
+  public static Route getOrHead(Router router, String path) {
     return router.route(path).method(HttpMethod.GET).method(HttpMethod.HEAD);
   }
 

@@ -7,7 +7,9 @@ import org.mesohub.admission.Shares;
 import org.mesohub.admission.Turns;
 import org.mesohub.http.body.DayVersions;
 import org.mesohub.http.body.RowMemory;
+import org.mesohub.http.body.SpoolWorkspace;
 import org.mesohub.http.spool.Spool;
+import org.mesohub.statistics.Workspace;
 
 /**
  * Watches over what clients take of a node over plain HTTP; one for all of its ports. Thread-safe.
@@ -71,6 +73,11 @@ public final class WebGuard {
   @Internal
   public RowMemory memory() {
     return memory;
+  }
+
+  /** Memory and disk space for one aggregation, out of a caller's share. */
+  public Workspace workspace(String caller) {
+    return new SpoolWorkspace(memory, spool, caller);
   }
 
   /** Those who hear new rows, by caller. */

@@ -140,7 +140,8 @@ final class Ports {
             new GrpcMetrics(registry),
             readiness,
             side == null ? null : side.info(),
-            new GrpcServices.Federated(federation.api(), federation.list(), config.nodeId()));
+            new GrpcServices.Federated(federation.api(), federation.list(), config.nodeId()),
+            web);
     return vertx
         .deployVerticle(http)
         .compose(

@@ -101,6 +101,11 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
         column.kind());
   }
 
+  /** The unit in which a variable is returned that is stored in one. */
+  public String unit(String variable, String stored) {
+    return target(Column.decimal(variable, 0, stored)).unit();
+  }
+
   private String usual(Column column) {
     UnitSystem chosen = system;
     return chosen == null

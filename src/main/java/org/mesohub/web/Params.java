@@ -130,6 +130,11 @@ public final class Params {
     return Set.of("1", "on", "true", "yes", "t").contains(value);
   }
 
+  /** As {@link #isOn}, and also on when it is given without a value. */
+  public boolean isSet(String name) {
+    return has(name) ? isOn(name) : values.containsKey(name);
+  }
+
   /** Numbers separated by commas, so many of them. */
   public double[] numbers(String name, String form, int... counts) {
     List<String> parts = list(name);

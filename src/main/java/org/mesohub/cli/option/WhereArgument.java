@@ -8,13 +8,13 @@ import org.mesohub.query.WhereParser;
 /**
  * Conditions as typed: {@code TMPF>80}, {@code air_temperature <= 0 Cel}, {@code DRCT in (90,180)}.
  */
-final class WhereArgument {
+public final class WhereArgument {
   private WhereArgument() {}
 
   /**
    * @throws CliException when it is not a condition on a known variable
    */
-  static Condition parse(String text) {
+  public static Condition parse(String text) {
     try {
       var condition = WhereParser.parse(text);
       return Condition.newBuilder()

@@ -12,6 +12,7 @@ import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.object.ObjectGet;
 import org.mesohub.cli.option.CacheOption;
 import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.DeriveOption;
 import org.mesohub.cli.option.FilterOptions;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.PeerOutcomeText;
@@ -45,6 +46,7 @@ public final class GetCommand implements Callable<Integer> {
   @Mixin ScopeOption scope = new ScopeOption();
   @Mixin CacheOption cache = new CacheOption();
   @Mixin FilterOptions filter = new FilterOptions();
+  @Mixin DeriveOption derive = new DeriveOption();
   @Mixin ObjectGet object = new ObjectGet();
 
   @Option(
@@ -166,6 +168,7 @@ public final class GetCommand implements Callable<Integer> {
         .addAllVariables(filter.variables)
         .setUnits(filter.units)
         .setQuality(filter.quality())
+        .setDerive(derive.value)
         .setAsOfCommit(asOf)
         .setHistory(history)
         .setLimit(limit)

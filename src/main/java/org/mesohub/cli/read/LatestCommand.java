@@ -8,6 +8,7 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.option.CacheOption;
 import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.DeriveOption;
 import org.mesohub.cli.option.FilterOptions;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.PeerOutcomeText;
@@ -33,6 +34,7 @@ public final class LatestCommand implements Callable<Integer> {
   @Mixin ScopeOption scope = new ScopeOption();
   @Mixin CacheOption cache = new CacheOption();
   @Mixin FilterOptions filter = new FilterOptions();
+  @Mixin DeriveOption derive = new DeriveOption();
 
   @Option(
       names = {"--format", "-f"},
@@ -54,6 +56,7 @@ public final class LatestCommand implements Callable<Integer> {
             .addAllVariables(filter.variables)
             .setUnits(filter.units)
             .setQuality(filter.quality())
+            .setDerive(derive.value)
             .setMaxStalenessMs(stale.millis())
             .setScope(scope.value())
             .build();

@@ -8,14 +8,14 @@ import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.Source;
 
 /** Formats the licences of a result's rows as human-readable text. */
-final class LicenceNotes {
+public final class LicenceNotes {
   /** Networks named in a line. */
   private static final int NAMED_MAX = 10;
 
   private LicenceNotes() {}
 
   /** One line when all rows have the same licence, else one for each; none when none is named. */
-  static List<String> lines(QueryEnd end) {
+  public static List<String> lines(QueryEnd end) {
     Set<String> texts = new LinkedHashSet<>();
     end.getLicencesList().forEach(licensed -> texts.add(licensed.getLicence()));
     if (texts.isEmpty()) { // a node that does not tell networks

@@ -12,6 +12,7 @@ import org.mesohub.proto.v1.ListObjectsRequest;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StatObjectRequest;
 import org.mesohub.proto.v1.StationsRequest;
+import org.mesohub.proto.v1.StatsRequest;
 
 /**
  * Describes a public gRPC method that only the leader can serve. All other methods are served by
@@ -32,6 +33,7 @@ public record LeaderMethod(Right right, boolean changes, int stalenessField) {
           observation("Delete", Right.DELETE, true),
           read("Query", QueryRequest.MAX_STALENESS_MS_FIELD_NUMBER),
           read("Latest", LatestRequest.MAX_STALENESS_MS_FIELD_NUMBER),
+          read("Stats", StatsRequest.MAX_STALENESS_MS_FIELD_NUMBER),
           read("Stations", StationsRequest.MAX_STALENESS_MS_FIELD_NUMBER),
           read("Days", DaysRequest.MAX_STALENESS_MS_FIELD_NUMBER),
           observation("Rejects", Right.READ, false),

@@ -10,6 +10,7 @@ import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.proto.v1.ListObjectsResponse;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.StationsResponse;
+import org.mesohub.proto.v1.StatsResponse;
 
 /** The failures of other clusters in responses, which JSON calls turn into an HTTP status. */
 public final class PeerFailures {
@@ -48,6 +49,10 @@ public final class PeerFailures {
                     QueryResponse.parseFrom(message).getEnd().getPeersList();
                 default -> List.of();
               };
+          case "mesohub.v1.StatsResponse" ->
+              field == StatsResponse.HEADER_FIELD_NUMBER
+                  ? StatsResponse.parseFrom(message).getHeader().getPeersList()
+                  : List.of();
           case "mesohub.v1.StationsResponse" ->
               field == StationsResponse.PEERS_FIELD_NUMBER
                   ? StationsResponse.parseFrom(message).getPeersList()

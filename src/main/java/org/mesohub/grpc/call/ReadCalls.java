@@ -36,9 +36,11 @@ public final class ReadCalls {
 
   /** The answer of a read: from the cache, unless the client asks for another one. */
   public static Pages of(Call call, ResultCache results, PreparedRead read, Form.Kind form) {
+    return bypassesCache(call) ? results.alone(read, form) : results.open(read, form);
+  }
+
+  public static boolean bypassesCache(Call call) {
     @Nullable String control = call.request().headers().get(CACHE_CONTROL);
-    return control != null && control.toLowerCase(Locale.ROOT).contains(NO_CACHE)
-        ? results.alone(read, form)
-        : results.open(read, form);
+    return control != null && control.toLowerCase(Locale.ROOT).contains(NO_CACHE);
   }
 }

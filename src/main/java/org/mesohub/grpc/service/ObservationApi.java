@@ -16,6 +16,7 @@ import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.RawServiceBuilder;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
+import org.mesohub.http.WebGuard;
 import org.mesohub.proto.v1.CompactRequest;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DeleteRequest;
@@ -28,6 +29,7 @@ import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.proto.v1.RejectsResponse;
 import org.mesohub.proto.v1.ScrubRequest;
 import org.mesohub.proto.v1.StationsRequest;
+import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatusRequest;
 import org.mesohub.query.Selection;
 
@@ -50,7 +52,9 @@ public final class ObservationApi {
       Authenticator admission,
       GrpcMetrics metrics,
       NodeApi node,
-      ResultCache results) {
+      ResultCache results,
+      WebGuard guard) {
+    var stats = new StatsCall(vertx, results, guard);
     var api = new ObservationApi(node);
     var reads = new ObservationReads(node, results);
     return new RawServiceBuilder(
@@ -59,6 +63,13 @@ public final class ObservationApi {
             .unary("Delete", Right.DELETE, DeleteRequest.parser(), api::delete)
             .serverStream("Query", Right.READ, QueryRequest.parser(), reads::query)
             .serverStream("Latest", Right.READ, LatestRequest.parser(), reads::latest)
+            .serverStream(
+                "Stats",
+                Right.READ,
+                StatsRequest.parser(),
+                (call, ask) ->
+                    stats.serve(
+                        call, reads.reading(call, ask.getMaxStalenessMs(), ask.getScope()), ask))
             .serverStream("Follow", Right.READ, FollowRequest.parser(), reads::follow)
             .serverStream(
                 "Stations",

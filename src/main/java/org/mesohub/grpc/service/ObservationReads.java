@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.Shares;
+import org.mesohub.analysis.DerivedReads;
 import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
@@ -41,6 +42,8 @@ import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.query.derived.Derivation;
+import org.mesohub.query.derived.Derived;
 
 /** Serves the streaming reads of {@code mesohub.v1.ObservationService}. */
 public final class ObservationReads {
@@ -69,7 +72,7 @@ public final class ObservationReads {
   }
 
   /** The node for a read that may be so stale, and may ask others. */
-  private NodeApi reading(Call call, long maxStalenessMillis, Scope scope) {
+  NodeApi reading(Call call, long maxStalenessMillis, Scope scope) {
     NodeApi reaching =
         reading(maxStalenessMillis).calledBy(call.caller()).reaching(ReadCalls.reach(call, scope));
     boolean redirects =
@@ -88,12 +91,21 @@ public final class ObservationReads {
   void query(Call call, QueryRequest request) {
     var query = RequestCodec.query(request);
     NodeApi node = reading(call, request.getMaxStalenessMs(), request.getScope());
+    List<Derived> derived = derived(query, request.getDerive());
     if (request.getCountOnly()) {
       node.count(query.selection(), query.asOfCommit(), query.quality())
           .onComplete(counted -> counted(call, counted), call::fail);
       return;
     }
-    answer(call, node.prepare(query, false));
+    answer(call, DerivedReads.prepare(node, query, false, derived));
+  }
+
+  private static List<Derived> derived(Query query, boolean derive) {
+    if (!derive) {
+      return List.of();
+    }
+    Derivation.check(query, List.of(Derived.values()));
+    return Derived.among(query.variables());
   }
 
   void latest(Call call, LatestRequest request) {
@@ -107,7 +119,12 @@ public final class ObservationReads {
                 0)
             .with(RequestCodec.quality(request.getQuality()));
     answer(
-        call, reading(call, request.getMaxStalenessMs(), request.getScope()).prepare(query, true));
+        call,
+        DerivedReads.prepare(
+            reading(call, request.getMaxStalenessMs(), request.getScope()),
+            query,
+            true,
+            derived(query, request.getDerive())));
   }
 
   void follow(Call call, FollowRequest request) {

@@ -2,6 +2,7 @@ package org.mesohub.http.body;
 
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
@@ -36,6 +37,11 @@ public record PreparedReads(List<PreparedRead> list) {
   /** One read that may be begun several times. */
   public static Future<PreparedRead> prepare(NodeApi node, Query query, boolean latest) {
     return RestartableRead.of(() -> node.prepare(query, latest));
+  }
+
+  /** A single read, which is prepared again if it must restart. */
+  public static Future<PreparedReads> of(Supplier<Future<PreparedRead>> prepare) {
+    return all(List.of(RestartableRead.of(prepare)));
   }
 
   public static Future<PreparedReads> all(List<Future<PreparedRead>> prepared) {

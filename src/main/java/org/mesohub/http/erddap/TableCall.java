@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.analysis.DerivedReads;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.PreparedRead;
@@ -15,6 +16,7 @@ import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.RowMemory;
+import org.mesohub.http.body.SpoolSpace;
 import org.mesohub.http.metadata.ColumnCache;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.http.metadata.StationCache.Known;
@@ -269,21 +271,26 @@ final class TableCall {
 
     String mediaType = format.writer(dataset, request.written()).mediaType();
     String key = cacheKey(request, format);
-    exchange.unlessUnchanged(
-        rows.selection().range(),
-        scope,
-        List.of(key),
+    Runnable send =
         () ->
             exchange.stream(
                 mediaType,
-                PreparedReads.prepare(exchange.node(scope), List.of(rows), request.isLatest()),
+                PreparedReads.of(
+                    () ->
+                        DerivedReads.prepare(
+                            exchange.node(scope), rows, request.isLatest(), request.derived())),
                 key,
                 (reads, packer) ->
                     body(
                         reads.get(0),
                         requests,
                         full -> format.writer(dataset, full.written(), guard),
-                        packer)));
+                        packer));
+    if (request.derives()) {
+      send.run(); // no entity tag, as elevations may come from any day or station list
+    } else {
+      exchange.unlessUnchanged(rows.selection().range(), scope, List.of(key), send);
+    }
   }
 
   private BodySource body(

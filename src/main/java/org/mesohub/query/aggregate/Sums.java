@@ -146,6 +146,13 @@ public final class Sums {
     return carries.isEmpty() ? null : carries.get(group);
   }
 
+  /** Empties all groups. */
+  public void clear() {
+    Arrays.fill(counts, 0);
+    Arrays.fill(sums, 0);
+    carries.clear();
+  }
+
   public long count(int group) {
     return group < counts.length ? counts[group] : 0;
   }

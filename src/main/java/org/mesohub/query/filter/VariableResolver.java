@@ -37,7 +37,8 @@ public final class VariableResolver {
         .orElseGet(() -> resolve(name));
   }
 
-  private static Optional<Named> withInterval(String name) {
+  /** Resolves a dictionary id that ends in an interval. */
+  public static Optional<Named> withInterval(String name) {
     Matcher parts = WITH_INTERVAL.matcher(name);
     if (!parts.matches()) {
       return Optional.empty();

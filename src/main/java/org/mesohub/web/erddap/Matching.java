@@ -22,6 +22,7 @@ final class Matching {
   private final List<Constraint.Filter> filters;
   private final int[] tested;
   private final Places places;
+  private final List<CalmFilter> calms;
   private @Nullable RowReader reader;
 
   /** Which rows to look at. */
@@ -34,6 +35,7 @@ final class Matching {
     this.needed = request.needed();
     List<Constraint> rest = request.rest();
     this.filters = rest.stream().map(constraint -> constraint.filter(budget)).toList();
+    this.calms = CalmFilter.of(request);
     this.places = request.places();
     this.tested = rest.stream().mapToInt(constraint -> index(constraint.column())).toArray();
   }
@@ -91,6 +93,9 @@ final class Matching {
         count = retain(picks, count, filters.get(i).over(rows.cells().get(tested[i])));
       }
       rows = count == rows.count() ? rows : rows.gather(picks, count);
+    }
+    for (CalmFilter filter : calms) {
+      rows = filter.apply(rows, index(filter.speed()));
     }
     return new Rows(rows.count(), rows.cells().subList(0, wanted), rows.credits());
   }

@@ -4,6 +4,7 @@ import java.util.List;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
 import org.mesohub.web.table.JsonLinesWriter;
 import org.mesohub.web.table.Rows;
@@ -20,6 +21,10 @@ public final class NewRows {
   private final ByteBuilder lines = new ByteBuilder(16 * 1024);
 
   public NewRows(TableRequest request) {
+    if (request.derives()) {
+      throw new InvalidQueryException(
+          ".derive: events carry only stored values; request the rows from /erddap/tabledap");
+    }
     this.request = request;
     this.matching = new Matching(request);
     this.writer = new JsonLinesWriter(request.columns(), true, false);

@@ -14,6 +14,7 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.Condition;
 import org.mesohub.query.Selection;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.web.table.TableColumn;
 
 /**
@@ -51,7 +52,16 @@ final class Restriction {
         case TIME -> time(constraint);
         case STATION -> stations = texts(constraint, stations);
         case NETWORK -> networks = texts(constraint, networks);
-        case VALUE -> value(constraint);
+        case VALUE -> {
+          Column quantity = constraint.column().quantity();
+          if (request.derives()
+              && quantity != null
+              && Derived.named(quantity.variable()).isPresent()) {
+            rest.add(constraint);
+          } else {
+            value(constraint);
+          }
+        }
       }
     }
   }

@@ -14,6 +14,7 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.web.erddap.Functions.Call;
 import org.mesohub.web.table.RowFunction;
 import org.mesohub.web.table.TableColumn;
@@ -27,6 +28,7 @@ import org.mesohub.web.table.TableColumns;
  * @param calls functions, one after the other
  * @param quality what becomes of values that fail a check
  * @param places for rows that do not tell theirs
+ * @param derives whether variables are derived where they were not observed
  */
 public record TableRequest(
     Dataset dataset,
@@ -34,7 +36,19 @@ public record TableRequest(
     List<Constraint> constraints,
     List<Call> calls,
     Quality quality,
-    Places places) {
+    Places places,
+    boolean derives) {
+  /** One that derives nothing. */
+  public TableRequest(
+      Dataset dataset,
+      List<TableColumn> columns,
+      List<Constraint> constraints,
+      List<Call> calls,
+      Quality quality,
+      Places places) {
+    this(dataset, columns, constraints, calls, quality, places, false);
+  }
+
   /** Option for values that fail a check. */
   private static final String QUALITY = ".qc";
 
@@ -57,7 +71,9 @@ public record TableRequest(
       Dataset dataset, List<TableColumn> known, @Nullable String query, long nowMicros) {
     List<String> parts = DapText.parts(query);
     Quality quality = quality(DapText.option(parts, QUALITY));
-    List<TableColumn> all = quality == Quality.MARK ? FailedChecks.with(known) : known;
+    boolean derives = DerivedColumns.isRequested(parts);
+    List<TableColumn> offered = derives ? DerivedColumns.with(known) : known;
+    List<TableColumn> all = quality == Quality.MARK ? FailedChecks.with(offered) : offered;
     var wanted = new LinkedHashSet<TableColumn>();
     for (String name : parts.get(0).split(",", -1)) {
       if (!name.isBlank()) {
@@ -93,6 +109,9 @@ public record TableRequest(
           "%s: at most %d functions may be chained"
               .formatted(calls.get(FUNCTIONS_MAX).name(), FUNCTIONS_MAX));
     }
+    if (derives && !wanted.isEmpty()) {
+      wanted.add(DerivedColumns.MARKS);
+    }
     if (quality == Quality.MARK && !wanted.isEmpty()) {
       wanted.add(all.get(all.size() - 1));
     }
@@ -102,7 +121,13 @@ public record TableRequest(
     }
     var request =
         new TableRequest(
-            dataset, columns, List.copyOf(constraints), List.copyOf(calls), quality, Places.NONE);
+            dataset,
+            columns,
+            List.copyOf(constraints),
+            List.copyOf(calls),
+            quality,
+            Places.NONE,
+            derives);
     request.functions(); // what is wrong with them is told now
     return request;
   }
@@ -135,7 +160,7 @@ public record TableRequest(
   /** The same, with what is known of places where positions are asked for. */
   public TableRequest at(Places known) {
     return needsPlaces()
-        ? new TableRequest(dataset, columns, constraints, calls, quality, known)
+        ? new TableRequest(dataset, columns, constraints, calls, quality, known, derives)
         : this;
   }
 
@@ -190,7 +215,9 @@ public record TableRequest(
     Selection selection = new Restriction(this).selection();
     var variables = new HashSet<String>();
     for (TableColumn column : needed()) {
-      if (column.quantity() != null && !FailedChecks.is(column)) {
+      if (column.quantity() != null
+          && !FailedChecks.is(column)
+          && !(derives && column.equals(DerivedColumns.MARKS))) {
         String variable = column.quantity().variable();
         variables.add(variable);
         // The flags of a plain name follow its values.
@@ -203,6 +230,13 @@ public record TableRequest(
     return new Query(selection, asked(variables), "source", 0, false, 0)
         .with(quality)
         .hinting(ScanHints.of(this));
+  }
+
+  /** The variables to derive. */
+  public List<Derived> derived() {
+    return derives
+        ? needed().stream().flatMap(column -> DerivedColumns.of(column).stream()).toList()
+        : List.of();
   }
 
   /** The same rows with whatever variables they have. */
@@ -231,6 +265,11 @@ public record TableRequest(
     for (Constraint constraint : new Restriction(this).rest()) {
       if (names.add(constraint.column().name())) {
         needed.add(constraint.column());
+      }
+    }
+    for (CalmFilter calms : CalmFilter.of(this)) {
+      if (names.add(calms.speed().name())) {
+        needed.add(calms.speed());
       }
     }
     if (places != Places.NONE && names.contains("altitude") && names.add("latitude")) {

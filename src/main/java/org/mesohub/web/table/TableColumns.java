@@ -1,7 +1,6 @@
 package org.mesohub.web.table;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -15,20 +14,11 @@ import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Channels;
 import org.mesohub.query.Quality;
+import org.mesohub.query.VariableNames;
 import org.mesohub.web.table.TableColumn.Source;
 
 /** The columns of a table of observations: the key, the position, then what was observed. */
 public final class TableColumns {
-  /** Seconds of a day, an hour and a minute, with what they are called in names. */
-  private static final Map<Integer, String> SPANS = new LinkedHashMap<>();
-
-  static {
-    SPANS.put(86_400, "d");
-    SPANS.put(3_600, "h");
-    SPANS.put(60, "min");
-    SPANS.put(1, "s");
-  }
-
   private static final Map<String, String> UNITS =
       Map.ofEntries(
           Map.entry("Cel", "degree_C"),
@@ -120,7 +110,8 @@ public final class TableColumns {
     return of(new Column(variable, "", 0, 0, unit, ValueKind.DECIMAL), false);
   }
 
-  private static TableColumn of(Column quantity, boolean mixed) {
+  /** The column of one quantity. */
+  public static TableColumn of(Column quantity, boolean mixed) {
     String units =
         POSITION_UNITS.getOrDefault(
             quantity.variable(), UNITS.getOrDefault(quantity.unit(), quantity.unit()));
@@ -129,25 +120,6 @@ public final class TableColumns {
 
   /** {@code lwe_thickness_of_precipitation_amount_1d}, {@code soil_temperature_m0p05m_2}. */
   public static String name(Column quantity) {
-    if (quantity.variable().equals(ALTITUDE)) {
-      return "altitude";
-    }
-    var name = new StringBuilder(quantity.variable());
-    int interval = quantity.intervalSeconds();
-    if (interval != 0) {
-      for (Map.Entry<Integer, String> span : SPANS.entrySet()) {
-        if (interval % span.getKey() == 0) {
-          name.append('_').append(interval / span.getKey()).append(span.getValue());
-          break;
-        }
-      }
-    }
-    if (!quantity.level().isEmpty()) {
-      name.append('_').append(quantity.level().replace('-', 'm').replace('.', 'p')).append('m');
-    }
-    if (quantity.sensor() != 0) {
-      name.append('_').append(quantity.sensor() + 1);
-    }
-    return name.toString();
+    return quantity.variable().equals(ALTITUDE) ? "altitude" : VariableNames.of(quantity);
   }
 }

@@ -1,4 +1,4 @@
-package org.mesohub.http.erddap;
+package org.mesohub.http.body;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package org.mesohub.http.erddap;
+package org.mesohub.http.body;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,13 +13,13 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.table.SpillSpace;
 
 /** The spill files of one response, in its caller's share of the spool. Thread-safe. */
-final class SpoolSpace implements SpillSpace {
+public final class SpoolSpace implements SpillSpace {
   private final Spool spool;
   private final String caller;
   private final List<SpoolFile> files = new ArrayList<>();
   private boolean closed;
 
-  SpoolSpace(Spool spool, String caller) {
+  public SpoolSpace(Spool spool, String caller) {
     this.spool = spool;
     this.caller = caller;
   }
@@ -69,7 +69,7 @@ final class SpoolSpace implements SpillSpace {
   }
 
   /** Deletes the files, and fails the work that still uses them. */
-  synchronized void close() {
+  public synchronized void close() {
     closed = true;
     List.copyOf(files).forEach(this::release);
   }

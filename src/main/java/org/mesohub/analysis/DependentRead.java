@@ -1,0 +1,143 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.Listed;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.hash.Sha256;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.AnswerHeader;
+import org.mesohub.query.AnswerSources;
+import org.mesohub.query.Selection;
+import org.mesohub.query.derived.Derivation;
+
+/**
+ * A read whose result also depends on a station list, and which may derive variables.
+ *
+ * @param variant everything beside the rows that the result depends on
+ * @param listPeers the outcomes of the clusters that were asked for stations
+ * @param derivation made from the columns of the rows; null to pass them on unchanged
+ */
+record DependentRead(
+    PreparedRead rows,
+    String variant,
+    List<PeerOutcome> listPeers,
+    @Nullable Function<List<Column>, Derivation> derivation)
+    implements PreparedRead {
+
+  /** The stations of a selection, at any time. */
+  static Future<Listed<NodeApi.StationInfo>> stations(NodeApi node, Selection selection) {
+    return node.listStations(
+        new Selection(
+            TimeRange.ALL,
+            selection.stations(),
+            selection.networks(),
+            selection.bbox(),
+            List.of()));
+  }
+
+  static String hash(Stream<?> parts) {
+    MessageDigest digest = Sha256.newDigest();
+    parts.forEach(part -> digest.update((part + "\n").getBytes(StandardCharsets.UTF_8)));
+    return HexFormat.of().formatHex(digest.digest());
+  }
+
+  @Override
+  public long commit() {
+    return rows.commit();
+  }
+
+  @Override
+  public @Nullable AnswerName name() {
+    AnswerName name = rows.name();
+    return name == null || listPeers.stream().anyMatch(PeerOutcome::isIncomplete)
+        ? null
+        : new AnswerName(name.text() + " " + variant, name.lasting(), name.deadlineNanos());
+  }
+
+  @Override
+  public Future<AnswerStream> begin() {
+    return rows.begin()
+        .map(
+            answer -> {
+              try {
+                return new Result(
+                    answer,
+                    derivation == null ? null : derivation.apply(answer.header().columns()),
+                    listPeers);
+              } catch (RuntimeException e) {
+                answer.close();
+                throw e;
+              }
+            });
+  }
+
+  @Override
+  public void close() {
+    rows.close();
+  }
+
+  private record Result(
+      AnswerStream rows, @Nullable Derivation derivation, List<PeerOutcome> listPeers)
+      implements AnswerStream {
+    @Override
+    public AnswerHeader header() {
+      return derivation == null
+          ? rows.header()
+          : new AnswerHeader(rows.header().commit(), derivation.columns());
+    }
+
+    @Override
+    public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
+      Derivation derive = derivation;
+      return derive == null
+          ? rows.next(encode)
+          : rows.next(
+              batch ->
+                  encode.apply(
+                      new AnswerBatch(
+                          derive.apply(batch.rows()),
+                          batch.flags(),
+                          batch.origins(),
+                          batch.origin(),
+                          batch.sources())));
+    }
+
+    @Override
+    public Future<Long> count() {
+      return rows.count();
+    }
+
+    @Override
+    public AnswerSources sources() {
+      return rows.sources();
+    }
+
+    @Override
+    public List<PeerOutcome> peers() {
+      var peers = new LinkedHashMap<String, PeerOutcome>();
+      rows.peers().forEach(peer -> peers.put(peer.cluster(), peer));
+      listPeers.stream()
+          .filter(PeerOutcome::isIncomplete)
+          .forEach(peer -> peers.put(peer.cluster(), peer));
+      return List.copyOf(peers.values());
+    }
+
+    @Override
+    public void close() {
+      rows.close();
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.stream.Stream;
+import org.mesohub.api.Listed;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.statistics.StationFacts;
+import org.mesohub.statistics.StatisticsRequest;
+
+/**
+ * A request with the stations that it needs. Statistics aggregate the rows of one ordinary read, so
+ * they see one snapshot, and each row once however many clusters store it.
+ */
+public record StatisticsPlan(
+    NodeApi node, StatisticsRequest request, Listed<StationFacts> stations) {
+  /** Fails if the result would be too large. */
+  public static Future<StatisticsPlan> of(NodeApi node, StatisticsRequest request) {
+    if (!request.needsStations()) {
+      return Future.succeededFuture(new StatisticsPlan(node, request, Listed.own(List.of())));
+    }
+    return DependentRead.stations(node, request.selection())
+        .map(
+            listed -> {
+              List<StationFacts> facts =
+                  listed.items().stream()
+                      .filter(one -> one.rows() > 0)
+                      .map(StatisticsPlan::facts)
+                      .toList();
+              request.checkSize(facts);
+              return new StatisticsPlan(node, request, new Listed<>(facts, listed.peers()));
+            });
+  }
+
+  private static StationFacts facts(NodeApi.StationInfo station) {
+    return new StationFacts(
+        station.key(),
+        station.timeZone(),
+        station.longitude().isEmpty() ? Double.NaN : Double.parseDouble(station.longitude()),
+        station.firstMicros(),
+        station.lastMicros(),
+        station.variables());
+  }
+
+  /** The read of the rows to aggregate. Its name is that of the statistics. */
+  public Future<PreparedRead> prepare() {
+    String variant =
+        DependentRead.hash(
+            Stream.concat(
+                Stream.of(request.cacheKey()),
+                stations.items().stream()
+                    .map(one -> List.of(one.key(), one.zone(), one.longitude(), one.variables()))));
+    return DerivedReads.prepare(node, request.query(), false, request.derived())
+        .map(rows -> new DependentRead(rows, variant, stations.peers(), null));
+  }
+}

@@ -1,0 +1,111 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.BatchConsumer;
+import org.mesohub.statistics.Aggregation;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.Workspace;
+
+/** Aggregates a read, then streams the result. At most one {@link #next} is in flight. */
+public final class StatisticsStream {
+  /** Values in one page of rows, counting a row's key as {@link #KEY_VALUES}. */
+  private static final int PAGE_VALUES = 32_768;
+
+  private static final int KEY_VALUES = 32;
+
+  private final Vertx vertx;
+  private final StatisticsPlan plan;
+  private final PreparedRead read;
+  private final Workspace workspace;
+  private @Nullable Future<Aggregation> aggregated;
+  private volatile @Nullable AnswerStream input;
+  private volatile boolean closed;
+
+  /**
+   * @param read from {@link StatisticsPlan#prepare}; the caller closes it
+   * @param workspace closed with this stream
+   */
+  public StatisticsStream(
+      Vertx vertx, StatisticsPlan plan, PreparedRead read, Workspace workspace) {
+    this.vertx = vertx;
+    this.plan = plan;
+    this.read = read;
+    this.workspace = workspace;
+  }
+
+  /** Encodes the next rows on a worker; at the end there are none. */
+  public <T> Future<T> next(Function<List<StatisticsRow>, T> encode) {
+    if (aggregated == null) {
+      aggregated = read.begin().compose(this::aggregate);
+    }
+    int rows = PAGE_VALUES / (KEY_VALUES + plan.request().columns().size());
+    return aggregated.compose(
+        result -> vertx.executeBlocking(() -> encode.apply(result.next(rows)), false));
+  }
+
+  private Future<Aggregation> aggregate(AnswerStream answer) {
+    input = answer;
+    var aggregation =
+        new Aggregation(
+            plan.request(), answer.header().columns(), plan.stations().items(), workspace);
+    Promise<Void> end = Promise.promise();
+    drain(answer, new Feed(aggregation), end);
+    return end.future().andThen(done -> answer.close()).map(aggregation);
+  }
+
+  private void drain(AnswerStream answer, Feed feed, Promise<Void> end) {
+    answer
+        .next(feed)
+        .onComplete(
+            more -> {
+              // A closed read may end early, which must not look like its end.
+              if (closed) {
+                end.fail(
+                    new ApiException(ApiException.Reason.UNAVAILABLE, "the request was cancelled"));
+              } else if (more == null) {
+                end.complete();
+              } else {
+                drain(answer, feed, end);
+              }
+            },
+            end::fail);
+  }
+
+  private record Feed(Aggregation aggregation) implements BatchConsumer<Boolean> {
+    @Override
+    public Boolean apply(AnswerBatch batch) {
+      aggregation.add(batch.rows());
+      return true;
+    }
+
+    @Override
+    public boolean isEmpty(Boolean result) {
+      return true;
+    }
+  }
+
+  /** The finished read, for its commit, sources and peers; available from the first rows on. */
+  public AnswerStream input() {
+    return Objects.requireNonNull(input, "no rows were requested yet");
+  }
+
+  /** Idempotent. */
+  public void close() {
+    closed = true;
+    workspace.close();
+    AnswerStream answer = input;
+    if (answer != null) {
+      answer.close();
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** The command {@code stats}. */
+@NullMarked
+package org.mesohub.cli.statistics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,81 @@
+package org.mesohub.grpc.service;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.analysis.StatisticsPlan;
+import org.mesohub.analysis.StatisticsStream;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.cache.Page;
+import org.mesohub.cache.Pages;
+import org.mesohub.cache.ResultCache;
+import org.mesohub.grpc.StatisticsCodec;
+import org.mesohub.grpc.call.Call;
+import org.mesohub.grpc.call.Outbound;
+import org.mesohub.grpc.call.ReadCalls;
+import org.mesohub.http.WebGuard;
+import org.mesohub.proto.v1.StatsRequest;
+import org.mesohub.statistics.StatisticsRequest;
+
+/** Serves {@code Stats}. */
+record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
+  void serve(Call call, NodeApi node, StatsRequest message) {
+    var request =
+        new StatisticsRequest(StatisticsCodec.options(message), System.currentTimeMillis() * 1_000);
+    StatisticsPlan.of(node, request)
+        .compose(plan -> plan.prepare().map(read -> pages(call, plan, read)))
+        .onComplete(pages -> Outbound.pump(call, pages, call::fail), call::fail);
+  }
+
+  private Pages pages(Call call, StatisticsPlan plan, PreparedRead read) {
+    if (!call.isDone() && read.commit() != 0) {
+      call.trailers().set(ObservationReads.COMMIT_TRAILER, Long.toString(read.commit()));
+    }
+    String caller = call.caller().name();
+    Supplier<Pages> make =
+        () ->
+            new StatsPages(
+                new StatisticsStream(vertx, plan, read, guard.workspace(caller)),
+                plan.request().columns());
+    PreparedRead.AnswerName name = read.name();
+    return name == null || !name.lasting() || ReadCalls.bypassesCache(call)
+        ? new Resuming(make.get(), read::close)
+        : new Resuming(results.open(name, "mesohub.v1.Stats", make, read::close), () -> {});
+  }
+
+  /** Skips the pages that were sent before a restart. */
+  private static final class Resuming implements Pages {
+    private final Pages pages;
+    private final Runnable onClose;
+    private long sent;
+    private long position;
+
+    Resuming(Pages pages, Runnable onClose) {
+      this.pages = pages;
+      this.onClose = onClose;
+    }
+
+    @Override
+    public Future<@Nullable Page> next() {
+      return pages.next().map(page -> page == null ? null : unsent(page));
+    }
+
+    private Page unsent(Page page) {
+      position = page.messages().isEmpty() ? 0 : position + 1;
+      if (position <= sent) {
+        return new Page(List.of(), 0);
+      }
+      sent = position;
+      return page;
+    }
+
+    @Override
+    public void close() {
+      pages.close();
+      onClose.run();
+    }
+  }
+}

@@ -1,0 +1,84 @@
+package org.mesohub.grpc.service;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.analysis.StatisticsStream;
+import org.mesohub.cache.Page;
+import org.mesohub.cache.Pages;
+import org.mesohub.grpc.StatisticsCodec;
+import org.mesohub.grpc.call.PeerFailures;
+import org.mesohub.grpc.wire.ResponseCodec;
+import org.mesohub.proto.v1.StatsResponse;
+import org.mesohub.statistics.Statistic;
+import org.mesohub.statistics.StatisticsRow;
+
+/**
+ * The messages of a {@code Stats} response, one to a page. An empty page comes first, by which a
+ * reader of the result cache sees that the response has restarted.
+ */
+final class StatsPages implements Pages {
+  /** Length from which a message takes no further row, so that it fits a page of the cache. */
+  private static final int MESSAGE_BYTES = 128 << 10;
+
+  private final StatisticsStream stream;
+  private final List<Statistic> columns;
+  private final Deque<Page> ready = new ArrayDeque<>(List.of(new Page(List.of(), 0)));
+  private boolean begun;
+  private boolean ended;
+
+  StatsPages(StatisticsStream stream, List<Statistic> columns) {
+    this.stream = stream;
+    this.columns = columns;
+  }
+
+  @Override
+  public Future<@Nullable Page> next() {
+    return ended || !ready.isEmpty()
+        ? Future.succeededFuture(ready.poll())
+        : stream.next(this::encode).map(page -> page);
+  }
+
+  private Page encode(List<StatisticsRow> rows) {
+    if (!begun) {
+      begun = true;
+      addHeader();
+    }
+    for (Iterator<StatisticsRow> left = rows.iterator(); left.hasNext(); ) {
+      var response = StatsResponse.newBuilder();
+      for (int bytes = 0; left.hasNext() && bytes < MESSAGE_BYTES; ) {
+        var row = StatisticsCodec.write(left.next(), columns);
+        response.getRowsBuilder().addRows(row);
+        bytes += row.getSerializedSize();
+      }
+      add(response);
+    }
+    if (rows.isEmpty()) {
+      ended = true;
+      add(StatsResponse.newBuilder().setEnd(ResponseCodec.end(stream.input()).getEnd()));
+    }
+    return ready.remove();
+  }
+
+  private void addHeader() {
+    var response = StatsResponse.newBuilder();
+    var header =
+        response.getHeaderBuilder().addAllPeers(PeerFailures.among(stream.input().peers()));
+    columns.forEach(
+        one -> header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));
+    add(response);
+  }
+
+  private void add(StatsResponse.Builder response) {
+    ready.add(new Page(List.of(Buffer.buffer(response.build().toByteArray())), 0));
+  }
+
+  @Override
+  public void close() {
+    stream.close();
+  }
+}

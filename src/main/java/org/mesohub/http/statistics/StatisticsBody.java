@@ -1,0 +1,68 @@
+package org.mesohub.http.statistics;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.analysis.StatisticsStream;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.format.ByteBuilder;
+import org.mesohub.http.body.BodyEncoder;
+import org.mesohub.http.body.BodySource;
+import org.mesohub.http.body.ResponseMetadata;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.web.statistics.StatisticsTable;
+import org.mesohub.web.table.TableWriter;
+
+/** A table of statistics as a response body. Without rows it has only its heading. */
+final class StatisticsBody implements BodySource {
+  private final StatisticsStream stream;
+  private final StatisticsTable table;
+  private final TableWriter writer;
+  private final BodyEncoder encoder;
+  private final ByteBuilder text = new ByteBuilder(1_024);
+  private Map<String, String> trailers = Map.of();
+  private boolean begun;
+  private boolean ended;
+
+  StatisticsBody(
+      StatisticsStream stream, StatisticsTable table, TableWriter writer, BodyEncoder encoder) {
+    this.stream = stream;
+    this.table = table;
+    this.writer = writer;
+    this.encoder = encoder;
+  }
+
+  @Override
+  public Future<@Nullable Buffer> next() {
+    return ended ? Future.succeededFuture(null) : stream.next(this::encode).map(piece -> piece);
+  }
+
+  private Buffer encode(List<StatisticsRow> rows) {
+    text.clear();
+    if (!begun) {
+      begun = true;
+      writer.head(text);
+    }
+    if (!rows.isEmpty()) {
+      writer.rows(table.rows(rows), text);
+      return encoder.pack(text);
+    }
+    ended = true;
+    AnswerStream input = stream.input();
+    trailers = ResponseMetadata.trailers(input.sources(), input.peers());
+    writer.tail(text, ResponseMetadata.attributes(input.sources(), input.peers()));
+    return encoder.last(text);
+  }
+
+  @Override
+  public Map<String, String> notes() {
+    return trailers;
+  }
+
+  @Override
+  public void close() {
+    stream.close();
+  }
+}

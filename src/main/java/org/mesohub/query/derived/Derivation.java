@@ -1,0 +1,220 @@
+package org.mesohub.query.derived;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnBuilder;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.Channels;
+import org.mesohub.query.Condition;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Quality;
+import org.mesohub.query.Query;
+import org.mesohub.query.ScanHint;
+import org.mesohub.query.UnitChoice;
+import org.mesohub.query.VariableNames;
+import org.mesohub.query.derived.Air.Input;
+import org.mesohub.query.filter.VariableResolver;
+import org.mesohub.query.result.Projection;
+import org.mesohub.query.result.ValueChecks;
+
+/**
+ * Fills derived variables into the rows of a result, wherever they were not observed. Immutable and
+ * thread-safe.
+ */
+public final class Derivation {
+  /** The last column: the variables of a row that were derived, separated by spaces. */
+  public static final Column MARKS = new Column("derived", "", 0, 0, "", ValueKind.TEXT);
+
+  private final List<Derived> derived;
+  private final Map<StationKey, Double> elevations;
+  private final List<Input> inputs;
+  private final Channels inputCells;
+  private final Channels observedCells;
+  private final List<Column> columns;
+
+  /** Per column, its position among those that are read followed by those that are derived. */
+  private final int[] positions;
+
+  /**
+   * @param header the columns of the result of {@link #inputQuery}
+   * @param elevations metres, for rows that have none
+   */
+  public Derivation(
+      Query query, List<Derived> derived, List<Column> header, Map<StationKey, Double> elevations) {
+    query.variables().stream()
+        .filter(name -> Derived.named(name).isEmpty() && readsAll(derived))
+        .filter(name -> header.stream().noneMatch(column -> column.variable().equals(name)))
+        .forEach(VariableResolver::resolve);
+    this.derived = derived;
+    this.elevations = elevations;
+    this.inputs = derived.stream().flatMap(one -> one.inputs().stream()).distinct().toList();
+    this.inputCells = Channels.withPlainNames(header, inputs.stream().map(Input::column).toList());
+    UnitChoice units = UnitChoice.parse(query.units());
+    List<Column> targets = derived.stream().map(one -> target(one, header, units)).toList();
+    this.observedCells = Channels.withPlainNames(header, targets);
+    List<Column> available =
+        Stream.concat(header.stream().map(column -> replacement(column, targets)), targets.stream())
+            .toList();
+    Set<Column> shown = Projection.named(query.variables(), available);
+    if (query.quality() == Quality.MARK) {
+      shown.remove(Quality.FAILED_CHECKS);
+      shown.add(Quality.FAILED_CHECKS);
+    }
+    shown.remove(MARKS);
+    this.positions = shown.stream().mapToInt(available::lastIndexOf).toArray();
+    shown.add(MARKS);
+    this.columns = List.copyOf(shown);
+  }
+
+  /** Throws {@link InvalidQueryException} for a query that cannot derive these variables. */
+  public static void check(Query query, List<Derived> derived) {
+    if (query.history()) {
+      throw new InvalidQueryException(
+          "derive: a version may lack the inputs of its row; leave out history");
+    }
+    for (Condition condition : query.selection().where()) {
+      if (Derived.named(condition.variable()).filter(derived::contains).isPresent()) {
+        throw new InvalidQueryException(
+            "where: a condition on %s would see only observed values; filter the result, or use a constraint of /erddap/tabledap with &.derive=true"
+                .formatted(condition.variable()));
+      }
+    }
+  }
+
+  /** The query that also reads the inputs. Throws as {@link #check}. */
+  public static Query inputQuery(Query query, List<Derived> derived) {
+    check(query, derived);
+    var variables = new LinkedHashSet<>(query.variables());
+    for (Derived one : derived) {
+      variables.addAll(one.inputVariables());
+    }
+    return new Query(
+            query.selection(),
+            query.variables().isEmpty() || readsAll(derived) ? List.of() : List.copyOf(variables),
+            query.units(),
+            query.asOfCommit(),
+            false,
+            query.limit())
+        .with(query.quality())
+        .hinting(query.hint() instanceof ScanHint.Extreme ? ScanHint.BY_STATION : query.hint());
+  }
+
+  /**
+   * Wind components are not in the dictionary, so a query may name them only if they are stored.
+   */
+  private static boolean readsAll(List<Derived> derived) {
+    return derived.stream().anyMatch(one -> VariableDictionary.variable(one.variable()).isEmpty());
+  }
+
+  private static List<String> units(List<Column> header, String variable, String like) {
+    return header.stream()
+        .filter(
+            column -> column.variable().equals(variable) && Units.convertible(column.unit(), like))
+        .map(Column::unit)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * The default unit is that of the observed values or of an input; of several, the dictionary's.
+   */
+  private static Column target(Derived derived, List<Column> header, UnitChoice units) {
+    Column plain = derived.column();
+    if (plain.kind() == ValueKind.TEXT) {
+      return plain;
+    }
+    String stored =
+        Stream.concat(Stream.of(plain.variable()), derived.inputVariables().stream())
+            .map(variable -> units(header, variable, plain.unit()))
+            .filter(found -> !found.isEmpty())
+            .findFirst()
+            .filter(found -> found.size() == 1)
+            .map(found -> found.get(0))
+            .orElse(plain.unit());
+    return Column.decimal(
+        plain.variable(), 0, units.unit(Derived.unitVariable(plain.variable()), stored));
+  }
+
+  private static Column replacement(Column column, List<Column> targets) {
+    return targets.stream()
+        .filter(target -> VariableNames.of(column).equals(target.variable()))
+        .filter(target -> Units.convertible(column.unit(), target.unit()))
+        .findFirst()
+        .orElse(column);
+  }
+
+  public List<Column> columns() {
+    return columns;
+  }
+
+  /** The rows with {@link #columns}. */
+  public ObservationBatch apply(ObservationBatch batch) {
+    int rows = batch.rows();
+    List<ColumnVector> given =
+        inputCells.apply(batch).columns().stream()
+            .map(cells -> ValueChecks.removed(none -> null, cells, rows))
+            .toList();
+    List<ColumnVector> observed = observedCells.apply(batch).columns();
+    var outputs = new DerivedCells[derived.size()];
+    Arrays.setAll(outputs, i -> new DerivedCells(derived.get(i), observed.get(i), rows));
+    var marks = new ColumnBuilder(MARKS, rows);
+    var texts = new HashMap<Integer, String>();
+    var air = new Air();
+    for (int row = 0; row < rows; row++) {
+      read(air, given, batch, row);
+      int filled = 0;
+      for (int i = 0; i < outputs.length; i++) {
+        filled |= outputs[i].fill(row, air) ? 1 << i : 0;
+      }
+      if (filled != 0) {
+        marks.text(row, texts.computeIfAbsent(filled, this::names));
+      }
+    }
+    var available = new ArrayList<>(batch.columns());
+    Stream.of(outputs).forEach(output -> available.add(output.vector(rows)));
+    List<ColumnVector> vectors =
+        Stream.concat(
+                IntStream.of(positions).mapToObj(available::get), Stream.of(marks.vector(rows)))
+            .toList();
+    return new ObservationBatch(
+        rows, batch.stations(), batch.station(), batch.timeMicros(), vectors);
+  }
+
+  private void read(Air air, List<ColumnVector> given, ObservationBatch batch, int row) {
+    for (int i = 0; i < inputs.size(); i++) {
+      var cells = (ColumnVector.Decimals) given.get(i);
+      Input input = inputs.get(i);
+      if (cells.isPresent(row)) {
+        air.set(input, Decimal.toDouble(cells.unscaled()[row], cells.states()[row]));
+      } else {
+        air.set(
+            input,
+            input == Input.ELEVATION
+                ? elevations.getOrDefault(batch.stationAt(row), Double.NaN)
+                : Double.NaN);
+      }
+    }
+  }
+
+  private String names(int bits) {
+    return IntStream.range(0, derived.size())
+        .filter(i -> (bits & (1 << i)) != 0)
+        .mapToObj(i -> derived.get(i).variable())
+        .collect(Collectors.joining(" "));
+  }
+}

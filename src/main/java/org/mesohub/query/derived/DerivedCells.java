@@ -1,0 +1,66 @@
+package org.mesohub.query.derived;
+
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.ColumnBuilder;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Compass;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueRange;
+import org.mesohub.observation.VariableDictionary;
+
+/** Builds the column of one variable from its observed and its derived values. */
+final class DerivedCells {
+  private final Derived variable;
+  private final ColumnVector observed;
+  private final ColumnBuilder cells;
+  private final Units.Conversion conversion;
+  private final @Nullable ValueRange possible;
+  private final int scale;
+
+  DerivedCells(Derived variable, ColumnVector observed, int rows) {
+    String unit = observed.column().unit();
+    this.variable = variable;
+    this.observed = observed;
+    this.cells = new ColumnBuilder(observed.column(), rows);
+    this.conversion = Units.conversion(variable.column().unit(), unit);
+    this.possible = VariableDictionary.range(variable.column()).orElse(null);
+    this.scale =
+        switch (unit) {
+          case "Pa" -> 0;
+          case "kPa", "[in_i'Hg]", "1" -> 4;
+          default -> 2;
+        };
+  }
+
+  /** Sets a cell, and returns whether it was derived. */
+  boolean fill(int row, Air air) {
+    if (observed.isPresent(row)) {
+      if (observed instanceof ColumnVector.Texts texts) {
+        cells.text(row, texts.dictionary()[texts.codes()[row]]);
+      } else {
+        cells.decimal(
+            row, ((ColumnVector.Decimals) observed).unscaled()[row], observed.states()[row]);
+      }
+      return false;
+    }
+    double value = air.derive(variable);
+    if (!Double.isFinite(value) || (possible != null && !possible.contains(value))) {
+      if (observed.states()[row] == CellState.MISSING) {
+        cells.missing(row);
+      }
+      return false;
+    }
+    if (variable == Derived.CARDINAL_DIRECTION) {
+      cells.text(row, Compass.POINTS.get((int) value));
+    } else {
+      cells.decimal(row, Math.round(conversion.apply(value) * Decimal.pow10(scale)), scale);
+    }
+    return true;
+  }
+
+  ColumnVector vector(int rows) {
+    return cells.vector(rows);
+  }
+}

@@ -1,0 +1,82 @@
+package org.mesohub.statistics;
+
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The kinds of statistics. */
+public enum Measure {
+  MIN,
+  MAX,
+  MEAN,
+  COUNT,
+  SUM,
+  STD,
+  PERCENTILE,
+  MIN_TIME,
+  MAX_TIME,
+  FIRST_TIME,
+  LAST_TIME,
+  MEAN_MIN,
+  MEAN_MAX,
+  DAYS,
+  HDD,
+  CDD,
+  GDD,
+  TRACE,
+  VECTOR_SPEED,
+  VECTOR_DIRECTION,
+  CALMS,
+  ROSE;
+
+  /** Whether its values are microseconds since 1970. */
+  public boolean isTime() {
+    return this == MIN_TIME || this == MAX_TIME || this == FIRST_TIME || this == LAST_TIME;
+  }
+
+  /** Whether it is computed day by day. */
+  public boolean isDaily() {
+    return this == MEAN_MIN || this == MEAN_MAX || this == DAYS || isDegreeDays();
+  }
+
+  public boolean isDegreeDays() {
+    return this == HDD || this == CDD || this == GDD;
+  }
+
+  /** Whether it needs both speed and direction. */
+  public boolean isWind() {
+    return this == VECTOR_SPEED || this == VECTOR_DIRECTION || this == CALMS || this == ROSE;
+  }
+
+  /** Whether it has a meaning for a kind of variable. */
+  public boolean appliesTo(Subject.Kind kind) {
+    boolean direction = kind == Subject.Kind.DIRECTION;
+    boolean amount = kind == Subject.Kind.AMOUNT;
+    boolean extremes = kind == Subject.Kind.DAILY_EXTREMES;
+    return switch (this) {
+      case COUNT, FIRST_TIME, LAST_TIME -> true;
+      case MEAN -> !amount;
+      case MIN, MAX, MIN_TIME, MAX_TIME, MEAN_MIN, MEAN_MAX, DAYS -> !direction && !amount;
+      case STD, PERCENTILE -> !direction && !amount && !extremes;
+      case SUM -> amount || kind == Subject.Kind.UNKNOWN;
+      case TRACE -> amount;
+      case HDD, CDD, GDD -> extremes || kind == Subject.Kind.TEMPERATURE;
+      case VECTOR_DIRECTION, CALMS, ROSE -> direction || kind == Subject.Kind.WIND_SPEED;
+      case VECTOR_SPEED -> kind == Subject.Kind.WIND_SPEED;
+    };
+  }
+
+  /** As requests write it. */
+  String word() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** For messages. */
+  static String list(Predicate<Measure> wanted) {
+    return Stream.of(values())
+        .filter(wanted)
+        .map(measure -> measure == PERCENTILE ? "median, p0 to p100" : measure.word())
+        .collect(Collectors.joining(", "));
+  }
+}

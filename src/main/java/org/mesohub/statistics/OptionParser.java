@@ -1,0 +1,93 @@
+package org.mesohub.statistics;
+
+import java.time.LocalTime;
+import java.util.List;
+import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.statistics.time.Bound;
+import org.mesohub.statistics.time.Every;
+import org.mesohub.statistics.time.Micros;
+import org.mesohub.statistics.time.ZoneChoice;
+
+/** Parses single options. Every method throws {@link InvalidQueryException}. */
+final class OptionParser {
+  private static final int NAMES_MAX = 100;
+
+  /** WMO-No. 1203 asks for four fifths of the data behind a normal. */
+  private static final double NORMALS_COVERAGE = 0.8;
+
+  private OptionParser() {}
+
+  static Timing timing(StatisticsOptions options, long nowMicros) {
+    var timing =
+        new Timing(
+            options.from.isEmpty() ? Bound.EARLIEST : Bound.parse("from", options.from, nowMicros),
+            options.to.isEmpty() ? Bound.LATEST : Bound.parse("to", options.to, nowMicros),
+            options.selection.range().intersect(TimeRange.ALL),
+            options.every.isEmpty() ? Every.DAY : Every.parse(options.every),
+            options.zone.isEmpty() ? ZoneChoice.UTC : ZoneChoice.parse(options.zone),
+            dayStart(options.dayStarts),
+            options.fromStart);
+    if (timing.isEmpty()) {
+      throw new InvalidQueryException("to: the end is exclusive and must be later than from");
+    }
+    return timing;
+  }
+
+  private static LocalTime dayStart(String text) {
+    if (text.isEmpty()) {
+      return LocalTime.MIDNIGHT;
+    }
+    if (!text.matches("([01]?[0-9]|2[0-3]):[0-5][0-9]")) {
+      throw new InvalidQueryException(
+          "day-starts: '" + text + "' is not a time of day such as 07:00");
+    }
+    return LocalTime.parse(text.length() == 4 ? "0" + text : text);
+  }
+
+  static List<Subject> subjects(List<String> names, List<Statistic> statistics) {
+    if (names.isEmpty() || names.size() > NAMES_MAX) {
+      throw new InvalidQueryException(
+          "var: name 1 to "
+              + NAMES_MAX
+              + " variables, such as air_temperature, precipitation or wind");
+    }
+    boolean totals =
+        statistics.isEmpty()
+            || statistics.stream()
+                .anyMatch(one -> one.measure() == Measure.SUM || one.measure() == Measure.TRACE);
+    return names.stream().map(name -> Subject.parse(name.strip(), totals)).distinct().toList();
+  }
+
+  static List<Statistic> statistics(List<String> names, WindRose rose) {
+    if (names.size() > NAMES_MAX) {
+      throw new InvalidQueryException("stat: name at most " + NAMES_MAX + " statistics");
+    }
+    return names.stream().flatMap(name -> Statistic.parse(name, rose).stream()).distinct().toList();
+  }
+
+  static double minCoverage(String text, boolean normals) {
+    if (text.isEmpty()) {
+      return normals ? NORMALS_COVERAGE : 0;
+    }
+    if (text.matches("[0-9]{0,3}\\.?[0-9]{1,20}%?")) {
+      double share = Double.parseDouble(text.replace("%", "e-2"));
+      if (share <= 1) {
+        return share;
+      }
+    }
+    throw new InvalidQueryException(
+        "min-coverage: '" + text + "' is not a share such as 0.8 or 80%");
+  }
+
+  /** Microseconds; 0 for an empty text. */
+  static long cadence(String text) {
+    long seconds = TimeExpression.seconds(text.replace("min", "m")).orElse(0);
+    if (!text.isEmpty() && (seconds == 0 || seconds > 366 * 86_400)) {
+      throw new InvalidQueryException(
+          "cadence: '" + text + "' is not a duration such as 5min or 1h");
+    }
+    return seconds * Micros.SECOND;
+  }
+}

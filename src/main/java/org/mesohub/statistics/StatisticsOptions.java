@@ -1,0 +1,46 @@
+package org.mesohub.statistics;
+
+import java.util.List;
+import org.mesohub.query.Quality;
+import org.mesohub.query.Selection;
+
+/** The options of a request as users write them. Empty texts and lists choose the defaults. */
+public final class StatisticsOptions {
+  /** Its range is absolute, and applies beside {@link #from} and {@link #to}. */
+  public Selection selection = Selection.ALL;
+
+  /** In the zone, unless it has an offset. */
+  public String from = "";
+
+  public String to = "";
+  public List<String> variables = List.of();
+  public List<String> statistics = List.of();
+  public String every = "";
+  public String zone = "";
+  public String dayStarts = "";
+
+  /** Whether periods count from the start of the range, as water years do. */
+  public boolean fromStart;
+
+  public String units = "";
+  public Quality quality = Quality.REMOVE;
+  public boolean derive;
+
+  /** A fraction or a percentage. */
+  public String minCoverage = "";
+
+  /** The expected time between reports. */
+  public String cadence = "";
+
+  /** Whether periods without values are listed. */
+  public boolean empty;
+
+  public boolean normals;
+  public String base = "";
+  public String cap = "";
+
+  /** 0 for the default. */
+  public int sectors;
+
+  public List<Double> speeds = List.of();
+}

@@ -1,0 +1,298 @@
+package org.mesohub.statistics;
+
+import java.time.ZoneOffset;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Quality;
+import org.mesohub.query.Query;
+import org.mesohub.query.ScanHint;
+import org.mesohub.query.Selection;
+import org.mesohub.query.UnitChoice;
+import org.mesohub.query.derived.Derived;
+import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.statistics.time.Every;
+import org.mesohub.statistics.time.Micros;
+import org.mesohub.statistics.time.Periods;
+
+/** A validated request for statistics. Immutable. */
+public final class StatisticsRequest {
+  private static final Threshold HEATING_BASE = new Threshold(65, "[degF]");
+  private static final Threshold GROWING_BASE = new Threshold(10, "Cel");
+  private static final int SECTORS = 16;
+  private static final long PERIODS_MAX = 200_000_000;
+
+  private final Selection selection;
+  private final Timing timing;
+  private final WindRose rose;
+  private final List<Subject> subjects;
+  private final List<Statistic> statistics;
+  private final List<Statistic> computed;
+  private final UnitChoice units;
+  private final Quality quality;
+  private final boolean derive;
+  private final double minCoverage;
+  private final long cadence;
+  private final boolean empty;
+  private final boolean normals;
+  private final @Nullable Threshold base;
+  private final @Nullable Threshold cap;
+
+  /** Throws {@link InvalidQueryException} that says what would work. */
+  public StatisticsRequest(StatisticsOptions options, long nowMicros) {
+    selection = options.selection;
+    timing = OptionParser.timing(options, nowMicros);
+    rose =
+        new WindRose(options.sectors == 0 ? SECTORS : options.sectors, List.copyOf(options.speeds));
+    List<Statistic> named = OptionParser.statistics(options.statistics, rose);
+    subjects = OptionParser.subjects(options.variables, named);
+    normals = options.normals;
+    statistics =
+        named.isEmpty() ? OptionParser.statistics(defaults(subjects, normals), rose) : named;
+    computed = normals ? Normals.inputs(statistics) : statistics;
+    units =
+        UnitChoice.parse(
+            options.units.isEmpty()
+                ? "source"
+                : options
+                    .units
+                    .replaceAll("\\bprecip(itation)?=", PlainNames.PRECIPITATION + "=")
+                    .replaceAll("\\bwind=", "wind_speed="));
+    quality = options.quality;
+    derive = options.derive;
+    minCoverage = OptionParser.minCoverage(options.minCoverage, normals);
+    cadence = OptionParser.cadence(options.cadence);
+    empty = options.empty;
+    base = Threshold.parse("base", options.base);
+    cap = Threshold.parse("cap", options.cap);
+    checkMeaning();
+    checkCombination();
+  }
+
+  private static List<String> defaults(List<Subject> subjects, boolean normals) {
+    Stream<String> names =
+        subjects.stream().flatMap(one -> one.defaultStatistics().stream()).distinct();
+    return normals
+        ? names
+            .filter(name -> !name.startsWith("vector_") && !name.equals("trace"))
+            .map(name -> name.equals("min") || name.equals("max") ? "mean_" + name : name)
+            .toList()
+        : Stream.concat(names, Stream.of("count")).toList();
+  }
+
+  /** Each statistic must apply to some variable, and some statistic to each variable. */
+  private void checkMeaning() {
+    for (Statistic statistic : statistics) {
+      if (subjects.stream().noneMatch(one -> statistic.measure().appliesTo(one.kind()))) {
+        throw meaningless(statistic, subjects.get(0));
+      }
+    }
+    for (Subject subject : subjects) {
+      if (!has(measure -> measure.appliesTo(subject.kind()))) {
+        throw meaningless(statistics.get(0), subject);
+      }
+    }
+  }
+
+  private static InvalidQueryException meaningless(Statistic statistic, Subject subject) {
+    return new InvalidQueryException(
+        "stat: %s has no meaning for %s; use %s"
+            .formatted(
+                statistic.name(),
+                subject.name(),
+                Measure.list(one -> one.appliesTo(subject.kind()))));
+  }
+
+  private void checkCombination() {
+    Every every = timing.every();
+    refuse(quality == Quality.MARK, "qc: statistics cannot mark values; use remove or keep");
+    refuse(
+        normals && (timing.fromStart() || !Normals.supports(every)),
+        "normals: periods must recur each year; use every day, month, season or year");
+    refuse(
+        normals
+            && (has(Subject.Kind.DIRECTION)
+                || has(one -> one.isTime() || one == Measure.VECTOR_DIRECTION)),
+        "normals: times and directions have no normal; leave them out, or use the rose of wind");
+    refuse(normals && empty, "empty: does not apply to normals; their column years shows gaps");
+    refuse(
+        has(Measure::isDaily) && every.unit() == Every.Unit.SECONDS,
+        "every: " + Measure.list(Measure::isDaily) + " need whole days; use day or longer");
+    refuse(
+        has(Subject.Kind.AMOUNT) && !selection.where().isEmpty(),
+        "where: totals need consecutive reports; remove the condition and filter the result");
+    refuse(
+        base != null && !has(Measure::isDegreeDays), "base: needs the statistic hdd, cdd or gdd");
+    refuse(cap != null && !has(one -> one == Measure.GDD), "cap: needs the statistic gdd");
+    refuse(
+        !rose.speeds().isEmpty()
+            && (has(Subject.Kind.DIRECTION) || !has(one -> one == Measure.ROSE)),
+        "speeds: needs the variable wind and the statistic rose");
+  }
+
+  private static void refuse(boolean wrong, String message) {
+    if (wrong) {
+      throw new InvalidQueryException(message);
+    }
+  }
+
+  private boolean has(Subject.Kind kind) {
+    return subjects.stream().anyMatch(subject -> subject.kind() == kind);
+  }
+
+  /** Whether some requested statistic is of a kind. */
+  public boolean has(Predicate<Measure> kind) {
+    return statistics.stream().map(Statistic::measure).anyMatch(kind);
+  }
+
+  /** The rows to aggregate, with a margin for values over an interval and for counters. */
+  public Query query() {
+    TimeRange range = timing.widest();
+    boolean amounts = has(Subject.Kind.AMOUNT);
+    var read =
+        new TimeRange(
+            range.fromMicros() - (amounts ? Reports.MARGIN : 0),
+            range.toMicros() + (amounts ? Reports.MARGIN : Micros.DAY / 2));
+    var variables = new LinkedHashSet<String>();
+    for (Subject subject : subjects) {
+      variables.addAll(subject.variables());
+      if (subject.kind() != Subject.Kind.WIND_SPEED || has(Measure::isWind)) {
+        variables.add(subject.companion());
+      }
+    }
+    variables.remove("");
+    var rows =
+        new Selection(
+            read.intersect(TimeRange.ALL),
+            selection.stations(),
+            selection.networks(),
+            selection.bbox(),
+            selection.where());
+    return new Query(rows, List.copyOf(variables), "source", 0, false, 0)
+        .with(quality)
+        .hinting(ScanHint.BY_STATION);
+  }
+
+  /** The variables to derive; those that no instrument measures always are. */
+  public List<Derived> derived() {
+    return subjects.stream()
+        .flatMap(subject -> Derived.named(subject.variable()).stream())
+        .filter(one -> derive || !one.isMeasured())
+        .distinct()
+        .toList();
+  }
+
+  /** Whether {@link StationFacts} are needed. */
+  public boolean needsStations() {
+    return empty || timing.zone().dependsOnStation() || timing.every().seconds() < 3_600;
+  }
+
+  /** Throws {@link InvalidQueryException} if these stations have too many periods. */
+  public void checkSize(List<StationFacts> stations) {
+    TimeRange range = timing.widest();
+    Periods bounds = timing.in(ZoneOffset.UTC);
+    double seconds = 0;
+    for (StationFacts station : stations) {
+      var own =
+          new TimeRange(
+              empty && bounds.hasStart() ? range.fromMicros() : station.firstMicros(),
+              empty && bounds.hasEnd() ? range.toMicros() : station.lastMicros());
+      seconds += Math.max(0, Micros.length(own.intersect(range)) / 1e6);
+    }
+    double periods = seconds * subjects.size() / timing.every().seconds();
+    refuse(
+        periods > PERIODS_MAX,
+        String.format(
+            Locale.ROOT,
+            "every: %,d stations have about %,.0f periods, and the limit is %,d; use a longer period, a shorter range or fewer stations",
+            stations.size(),
+            periods,
+            PERIODS_MAX));
+  }
+
+  /** The statistics of a result row. */
+  public List<Statistic> columns() {
+    return normals ? Normals.columns(statistics) : statistics;
+  }
+
+  /** The statistics of each period. */
+  @Internal
+  public List<Statistic> computed() {
+    return computed;
+  }
+
+  public Selection selection() {
+    return selection;
+  }
+
+  public UnitChoice units() {
+    return units;
+  }
+
+  public WindRose rose() {
+    return rose;
+  }
+
+  /** Microseconds between reports; 0 to detect it. */
+  public long cadence() {
+    return cadence;
+  }
+
+  public Threshold base(Measure degreeDays) {
+    return Objects.requireNonNullElse(
+        base, degreeDays == Measure.GDD ? GROWING_BASE : HEATING_BASE);
+  }
+
+  public @Nullable Threshold cap() {
+    return cap;
+  }
+
+  List<Subject> subjects() {
+    return subjects;
+  }
+
+  Timing timing() {
+    return timing;
+  }
+
+  double minCoverage() {
+    return minCoverage;
+  }
+
+  boolean listsEmpty() {
+    return empty;
+  }
+
+  boolean isNormals() {
+    return normals;
+  }
+
+  /** Everything that a result depends on beside its rows and stations. */
+  public String cacheKey() {
+    return Arrays.asList(
+            timing,
+            rose,
+            subjects,
+            statistics,
+            units.system(),
+            new TreeMap<>(units.byVariable()),
+            derive,
+            minCoverage,
+            cadence,
+            empty,
+            normals,
+            base,
+            cap)
+        .toString();
+  }
+}

@@ -1,0 +1,128 @@
+package org.mesohub.statistics;
+
+import java.util.List;
+import java.util.Set;
+import org.mesohub.observation.Calms;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Named;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.Variable;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.VariableNames;
+import org.mesohub.query.derived.Derived;
+import org.mesohub.statistics.precipitation.Reports;
+
+/**
+ * A variable as a request names it.
+ *
+ * @param variable dictionary id, or the name that a file gave it
+ * @param intervalSeconds only values of this interval; 0 for any
+ */
+public record Subject(String name, Kind kind, String variable, int intervalSeconds) {
+  /** The best of a station's precipitation variables. */
+  public static final String PRECIPITATION = "precipitation";
+
+  static final String DAILY_TEMPERATURE = "daily_temperature";
+
+  private static final String SPEED = "wind_speed";
+  private static final String DIRECTION = "wind_from_direction";
+  private static final Set<String> OTHER_AMOUNTS =
+      Set.of("thickness_of_snowfall_amount", "thickness_of_ice_accretion");
+
+  /** Decides which statistics have a meaning. */
+  public enum Kind {
+    NUMBER,
+    TEMPERATURE,
+    /** Daily maxima and minima as the source reports them. */
+    DAILY_EXTREMES,
+    WIND_SPEED,
+    DIRECTION,
+    AMOUNT,
+    /** Not in the dictionary. */
+    UNKNOWN
+  }
+
+  /**
+   * @param totals whether reports of precipitation stand for amounts, and not for plain numbers
+   */
+  static Subject parse(String name, boolean totals) {
+    return switch (name) {
+      case PRECIPITATION, "precip", "rain" ->
+          new Subject(PRECIPITATION, Kind.AMOUNT, PlainNames.PRECIPITATION, 0);
+      case DAILY_TEMPERATURE ->
+          new Subject(name, Kind.DAILY_EXTREMES, "air_temperature_maximum", 86_400);
+      case "wind" -> new Subject(name, Kind.WIND_SPEED, SPEED, 0);
+      default -> ofVariable(name, totals);
+    };
+  }
+
+  private static Subject ofVariable(String name, boolean totals) {
+    Named named = VariableNames.find(name).orElse(null);
+    Derived derived = Derived.named(name).orElse(null);
+    if (derived == Derived.CARDINAL_DIRECTION
+        || (named != null && named.variable().kind() == ValueKind.TEXT)) {
+      throw new InvalidQueryException(
+          "var: %s is text and has no statistics; choose a numeric variable".formatted(name));
+    }
+    if (named == null) {
+      return new Subject(name, derived == null ? Kind.UNKNOWN : Kind.NUMBER, name, 0);
+    }
+    Variable variable = named.variable();
+    return new Subject(
+        name, kind(variable, totals), variable.id(), named.column().intervalSeconds());
+  }
+
+  private static Kind kind(Variable variable, boolean totals) {
+    String id = variable.id();
+    if (totals && (Reports.VARIABLES.contains(id) || OTHER_AMOUNTS.contains(id))) {
+      return Kind.AMOUNT;
+    }
+    if (id.endsWith("_from_direction")) {
+      return Kind.DIRECTION;
+    }
+    if (id.equals(SPEED)) {
+      return Kind.WIND_SPEED;
+    }
+    return variable.unit().equals("Cel") ? Kind.TEMPERATURE : Kind.NUMBER;
+  }
+
+  /** Its name in results. */
+  public String label() {
+    return name.equals(PRECIPITATION) || name.equals(DAILY_TEMPERATURE)
+        ? name
+        : VariableNames.of(Column.decimal(variable, intervalSeconds, ""));
+  }
+
+  /** The variables whose values are aggregated. */
+  public List<String> variables() {
+    return name.equals(PRECIPITATION) ? Reports.VARIABLES : List.of(variable);
+  }
+
+  /** The variable that is read with each value; empty for none. */
+  public String companion() {
+    return switch (kind) {
+      case WIND_SPEED -> DIRECTION;
+      case DIRECTION -> Calms.speedOf(variable);
+      case DAILY_EXTREMES -> "air_temperature_minimum";
+      case AMOUNT -> matches(Reports.METAR_HOUR) ? Reports.METAR : "";
+      default -> "";
+    };
+  }
+
+  /** Whether a column holds values of it. */
+  public boolean matches(Column column) {
+    return column.kind() != ValueKind.TEXT
+        && variables().contains(column.variable())
+        && (intervalSeconds == 0 || intervalSeconds == column.intervalSeconds());
+  }
+
+  List<String> defaultStatistics() {
+    return switch (kind) {
+      case AMOUNT -> List.of("sum", "trace");
+      case DIRECTION -> List.of("mean", "calms");
+      case WIND_SPEED -> List.of("mean", "max", "vector_speed", "vector_direction");
+      default -> List.of("min", "max", "mean");
+    };
+  }
+}

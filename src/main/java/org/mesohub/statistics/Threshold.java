@@ -1,0 +1,37 @@
+package org.mesohub.statistics;
+
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Units;
+import org.mesohub.query.InvalidQueryException;
+
+/**
+ * A temperature for degree days.
+ *
+ * @param unit UCUM code; empty for the unit of the result
+ */
+public record Threshold(double value, String unit) {
+  private static final Pattern FORM = Pattern.compile("(-?[0-9]{1,3}(?:\\.[0-9]+)?) *(.*)");
+
+  /** Null for an empty text. Throws {@link InvalidQueryException}. */
+  static @Nullable Threshold parse(String name, String text) {
+    if (text.isEmpty()) {
+      return null;
+    }
+    Matcher parts = FORM.matcher(text);
+    if (!parts.matches() || !(parts.group(2).isEmpty() || Units.convertible(parts.group(2), "K"))) {
+      throw new InvalidQueryException(
+          "%s: '%s' is not a temperature such as 65F or 18C".formatted(name, text));
+    }
+    return new Threshold(Double.parseDouble(parts.group(1)), Units.code(parts.group(2)).orElse(""));
+  }
+
+  /** NaN if the other unit is not one of temperature. */
+  public double in(String other) {
+    if (unit.isEmpty()) {
+      return value;
+    }
+    return Units.convertible(unit, other) ? Units.convert(value, unit, other) : Double.NaN;
+  }
+}

@@ -1,0 +1,44 @@
+package org.mesohub.statistics;
+
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.statistics.time.Bound;
+import org.mesohub.statistics.time.Every;
+import org.mesohub.statistics.time.Periods;
+import org.mesohub.statistics.time.ZoneChoice;
+
+/**
+ * The times of a request, before a station's zone is known.
+ *
+ * @param fromStart whether periods count from {@code from}
+ */
+record Timing(
+    Bound from,
+    Bound to,
+    TimeRange within,
+    Every every,
+    ZoneChoice zone,
+    LocalTime dayStart,
+    boolean fromStart) {
+  Periods in(ZoneId chosen) {
+    return new Periods(every, chosen, dayStart, range(chosen, chosen), fromStart);
+  }
+
+  /** Contains the range of every station. */
+  TimeRange widest() {
+    ZoneId fixed = zone.fixed();
+    return fixed == null || zone.dependsOnStation()
+        ? range(ZoneOffset.MAX, ZoneOffset.MIN)
+        : range(fixed, fixed);
+  }
+
+  boolean isEmpty() {
+    return widest().isEmpty() || (from.kind() == to.kind() && from.micros() >= to.micros());
+  }
+
+  private TimeRange range(ZoneId ofFrom, ZoneId ofTo) {
+    return new TimeRange(from.in(ofFrom, dayStart), to.in(ofTo, dayStart)).intersect(within);
+  }
+}

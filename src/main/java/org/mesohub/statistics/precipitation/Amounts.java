@@ -1,0 +1,10 @@
+package org.mesohub.statistics.precipitation;
+
+/** Receives amounts of precipitation in time order. */
+public interface Amounts {
+  /** Stands for a trace: more than nothing, and less than any measurement. */
+  double TRACE = Double.MIN_NORMAL;
+
+  /** What fell after {@code start} and up to {@code end}, in microseconds since 1970. */
+  void add(long start, long end, double millimetres);
+}

@@ -1,0 +1,115 @@
+package org.mesohub.statistics.precipitation;
+
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import org.mesohub.statistics.time.Micros;
+
+/**
+ * A total since midnight. Loggers reset late, on standard time, or in a zone that is not known
+ * here, so a fall marks the reset. Only if there is none near midnight, because the new day began
+ * wetter than the old one ended, is the reset assumed.
+ */
+final class DailyCounter extends Counter {
+  private final ZoneId zone;
+  private final boolean stated;
+
+  /** Whether the zone is the station's, and not merely the default. */
+  private final boolean zoneKnown;
+
+  /** How far from midnight a reset may be. */
+  private final long window;
+
+  /** How long after midnight in the zone the counter was last seen to reset. */
+  private long lag;
+
+  private long first;
+  private long lastFall = Long.MIN_VALUE;
+
+  /** The day of the current reading, open at its start: a reading at midnight closes a day. */
+  private long midnight;
+
+  private long nextMidnight = Long.MIN_VALUE;
+
+  /**
+   * @param stated whether the variable itself names the zone
+   */
+  DailyCounter(ZoneId zone, boolean stated, Amounts out) {
+    super(out);
+    this.zone = zone;
+    this.stated = stated;
+    this.zoneKnown = stated || !zone.normalized().equals(ZoneOffset.UTC);
+    this.window = stated ? Micros.HOUR / 2 : Micros.DAY / 2;
+  }
+
+  @Override
+  boolean accept(long time, double value) {
+    if (time > nextMidnight) {
+      findDay(time);
+    }
+    if (Double.isNaN(mark)
+        || time - last >= 23 * Micros.HOUR + (last > midnight ? Micros.HOUR : 0)) {
+      begin(time, value);
+      return true;
+    }
+    boolean newDay = last <= midnight;
+    if (isFall(mark, value) || (newDay && value < mark && zoneKnown)) {
+      boolean expected = newDay || time == nextMidnight;
+      if (!expected && jumpsTo() >= mark && (stated || jumpsTo() == mark)) {
+        return false;
+      }
+      if (!expected && !stated && time - last <= Micros.HOUR) {
+        lag = (lag + last - midnight) % Micros.DAY;
+        findDay(time);
+      }
+      lastFall = time;
+      restart();
+    } else if (newDay && hasHiddenReset(value)) {
+      restart();
+    }
+    rise(time, value);
+    return true;
+  }
+
+  private void findDay(long time) {
+    LocalDate date = Micros.local(time - 1 - lag, zone).toLocalDate();
+    midnight = Micros.of(date.atStartOfDay(), zone) + lag;
+    nextMidnight = Micros.of(date.plusDays(1).atStartOfDay(), zone) + lag;
+  }
+
+  private void begin(long time, double value) {
+    first = time;
+    mark = value;
+    boolean daily = readings.size() == 1 || readings.time(1) - time >= 23 * Micros.HOUR;
+    // Among frequent readings, a zero at midnight may as well open a day as close one.
+    if (daily || value > 0 || time < nextMidnight) {
+      out.add(midnight, time, value);
+    }
+  }
+
+  private void restart() {
+    mark = 0;
+    last = zoneKnown ? Math.max(last, midnight) : last;
+  }
+
+  private static boolean isFall(double before, double after) {
+    return after < before - JITTER || after < before / 2;
+  }
+
+  private boolean hasHiddenReset(double value) {
+    if (mark == 0) {
+      return true;
+    }
+    if (lastFall > midnight - window) {
+      return false;
+    }
+    for (int i = 1; i < readings.size() && readings.time(i - 1) <= midnight + window; i++) {
+      if (readings.time(i) < nextMidnight && isFall(readings.value(i - 1), readings.value(i))) {
+        return false;
+      }
+    }
+    boolean seen =
+        first <= midnight - window && readings.time(readings.size() - 1) >= midnight + window;
+    return seen || (zoneKnown && value != mark);
+  }
+}

@@ -1,0 +1,52 @@
+package org.mesohub.statistics.precipitation;
+
+import org.mesohub.statistics.time.Micros;
+import org.mesohub.statistics.time.Periods;
+
+/**
+ * Amounts of a fixed interval. Where they are reported more often than that, as rolling 24-hour
+ * totals are, the last report before each multiple of the interval counts.
+ */
+final class FixedPeriods implements ReportDecoder {
+  private final long interval;
+  private final long tolerance;
+  private final Periods periods;
+  private final Amounts out;
+  private boolean held;
+  private long heldTime;
+  private double heldAmount;
+  private long boundary = Long.MIN_VALUE;
+
+  FixedPeriods(long interval, Periods periods, Amounts out) {
+    this.interval = interval;
+    // A day may be an hour short, and a time stamp a minute off.
+    this.tolerance = Math.max(interval / 24, Math.min(Micros.MINUTE, interval / 5));
+    this.periods = periods;
+    this.out = new OverlapFilter(tolerance, out);
+  }
+
+  @Override
+  public void add(long time, double millimetres) {
+    if (held && (time - heldTime >= interval - tolerance || time > boundary())) {
+      finish();
+    }
+    held = true;
+    heldTime = time;
+    heldAmount = millimetres;
+  }
+
+  private long boundary() {
+    if (boundary < heldTime) {
+      boundary = periods.part(heldTime - 1, interval).toMicros();
+    }
+    return boundary;
+  }
+
+  @Override
+  public void finish() {
+    if (held) {
+      out.add(heldTime - interval, heldTime, heldAmount);
+    }
+    held = false;
+  }
+}

@@ -1,0 +1,84 @@
+package org.mesohub.statistics.precipitation;
+
+import org.mesohub.statistics.time.Micros;
+
+/**
+ * Hourly amounts. In a METAR the amount grows until the routine report and then restarts, so
+ * special reports repeat part of it; other stations report a rolling hour. Both are read at one
+ * minute of each hour, which is found for each day because stations change it.
+ */
+final class HourlyCycles implements ReportDecoder {
+  /** How late a routine report may be. */
+  private static final long LATE = 5 * Micros.MINUTE;
+
+  private final Amounts out;
+  private final ReportQueue reports = new ReportQueue();
+  private final RoutineMinute routine = new RoutineMinute();
+  private long lastTime = Long.MIN_VALUE;
+  private long dayEnd = Long.MIN_VALUE;
+
+  HourlyCycles(Amounts out) {
+    this.out = new OverlapFilter(LATE, out);
+  }
+
+  @Override
+  public void add(long time, double millimetres) {
+    if (time > dayEnd) {
+      if (reports.size() > 0 && time - reports.time(0) > Micros.DAY / 2) {
+        emit(time);
+      }
+      dayEnd = time + Math.floorMod(-time, Micros.DAY);
+    }
+    reports.add(time, millimetres);
+  }
+
+  @Override
+  public void finish() {
+    emit(Long.MAX_VALUE);
+  }
+
+  /** Emits the cycles that a report at {@code next} cannot belong to. */
+  private void emit(long next) {
+    routine.learn(reports);
+    while (reports.size() > 0) {
+      long due = routine.due(reports.time(0));
+      if (isLate(0, due - Micros.HOUR)) {
+        due -= Micros.HOUR;
+      }
+      if (due + LATE >= next) {
+        return;
+      }
+      int count = 1;
+      while (count < reports.size()
+          && (routine.due(reports.time(count)) == due || isLate(count, due))) {
+        count++;
+      }
+      emitCycle(due, count);
+    }
+  }
+
+  /** Whether a report stands in for the missing routine report just before it. */
+  private boolean isLate(int index, long due) {
+    long time = reports.time(index);
+    long before = index == 0 ? lastTime : reports.time(index - 1);
+    return time > due
+        && time - due <= LATE
+        && before + LATE < due
+        && (index == 0 || reports.value(index) >= reports.value(index - 1));
+  }
+
+  private void emitCycle(long due, int count) {
+    lastTime = reports.time(count - 1);
+    double amount = reports.value(count - 1);
+    for (int i = 0; routine.hasSpecials() && i < count; i++) {
+      amount = Math.max(amount, reports.value(i));
+    }
+    out.add((routine.restarts() ? due : lastTime) - Micros.HOUR, lastTime, amount);
+    reports.remove(count);
+  }
+
+  @Override
+  public long bytes() {
+    return reports.bytes() + RoutineMinute.BYTES;
+  }
+}

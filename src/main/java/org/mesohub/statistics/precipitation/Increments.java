@@ -1,0 +1,74 @@
+package org.mesohub.statistics.precipitation;
+
+import java.time.LocalTime;
+import java.time.ZoneId;
+import org.mesohub.statistics.time.Micros;
+
+/**
+ * Amounts without a stated interval, which are taken to have fallen since the previous report. In a
+ * daily table, where the time is a bare date, they belong to that date.
+ */
+final class Increments implements ReportDecoder {
+  private static final long UNKNOWN = Long.MAX_VALUE / 4;
+
+  private final ZoneId zone;
+  private final Amounts out;
+  private boolean held;
+  private long heldTime;
+  private double heldAmount;
+  private long gap = UNKNOWN;
+  private long earlierGap = UNKNOWN;
+
+  Increments(ZoneId zone, Amounts out) {
+    this.zone = zone;
+    this.out = out;
+  }
+
+  @Override
+  public void add(long time, double millimetres) {
+    if (held) {
+      emit(time - heldTime);
+      earlierGap = gap;
+      gap = time - heldTime;
+    }
+    held = true;
+    heldTime = time;
+    heldAmount = millimetres;
+  }
+
+  @Override
+  public void finish() {
+    if (held) {
+      emit(UNKNOWN);
+    }
+  }
+
+  private void emit(long nextGap) {
+    long usual = Math.min(nextGap, earlierGap);
+    long span = Math.min(gap, usual);
+    if (span >= 23 * Micros.HOUR && isMidnight()) {
+      out.add(
+          heldTime, heldTime + (nextGap <= 25 * Micros.HOUR ? nextGap : Micros.DAY), heldAmount);
+      return;
+    }
+    // After missing reports, an amount covers only the usual interval. Without one, as in a log of
+    // bucket tips, it covers at most the hour before it.
+    boolean regular =
+        span <= 25 * Micros.HOUR
+            && (isNear(gap, nextGap)
+                || isNear(gap, earlierGap)
+                || isNear(earlierGap, nextGap)
+                || gap == UNKNOWN);
+    span = 2 * gap <= 3 * usual ? gap : span;
+    out.add(heldTime - (regular ? span : Math.min(span, Micros.HOUR)), heldTime, heldAmount);
+  }
+
+  private static boolean isNear(long a, long b) {
+    return Math.abs(a - b) <= Math.min(a, b) / 10;
+  }
+
+  private boolean isMidnight() {
+    return heldTime % Micros.DAY == 0
+        || Micros.local(heldTime, zone).toLocalTime().equals(LocalTime.MIDNIGHT);
+  }
+}

@@ -1,0 +1,29 @@
+package org.mesohub.statistics.precipitation;
+
+/**
+ * Drops an amount that may repeat part of the one before. An overlap that was dry repeats nothing.
+ */
+final class OverlapFilter implements Amounts {
+  private final long tolerance;
+  private final Amounts out;
+  private long lastEnd = Long.MIN_VALUE;
+  private long wetEnd = Long.MIN_VALUE;
+
+  /**
+   * @param tolerance the overlap that jitter of the time stamps explains
+   */
+  OverlapFilter(long tolerance, Amounts out) {
+    this.tolerance = tolerance;
+    this.out = out;
+  }
+
+  @Override
+  public void add(long start, long end, double millimetres) {
+    boolean wet = millimetres > TRACE;
+    if (end > lastEnd && !(wet && start + tolerance < wetEnd)) {
+      out.add(start - tolerance <= lastEnd ? lastEnd : start, end, millimetres);
+      lastEnd = end;
+      wetEnd = wet ? end : wetEnd;
+    }
+  }
+}

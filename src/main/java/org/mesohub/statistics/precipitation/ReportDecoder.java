@@ -1,0 +1,51 @@
+package org.mesohub.statistics.precipitation;
+
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.statistics.time.Every;
+import org.mesohub.statistics.time.Micros;
+import org.mesohub.statistics.time.Periods;
+
+/** Turns one station's reports of one kind into {@link Amounts}. It may hold back a day of them. */
+public interface ReportDecoder {
+  /**
+   * @param kind one of {@link Reports#kinds}
+   * @param periods with which overlapping reports are aligned
+   */
+  static ReportDecoder of(Column kind, Periods periods, Amounts out) {
+    long interval = kind.intervalSeconds() * Micros.SECOND;
+    return switch (kind.variable()) {
+      case Reports.GAUGE -> new RunningGauge(out);
+      case PlainNames.SINCE_0000_UTC -> new DailyCounter(ZoneOffset.UTC, true, out);
+      case PlainNames.SINCE_LOCAL_MIDNIGHT -> new DailyCounter(periods.zone(), false, out);
+      default -> {
+        if (interval == 0) {
+          yield new Increments(periods.zone(), out);
+        }
+        yield interval == Micros.HOUR
+            ? new HourlyCycles(out)
+            : new FixedPeriods(interval, periods, out);
+      }
+    };
+  }
+
+  /** The same, aligned with the days of a zone. */
+  static ReportDecoder of(Column kind, ZoneId zone, Amounts out) {
+    return of(kind, new Periods(Every.DAY, zone, LocalTime.MIDNIGHT, TimeRange.ALL, false), out);
+  }
+
+  /** Times must ascend. */
+  void add(long time, double millimetres);
+
+  /** After the last report. */
+  void finish();
+
+  /** Heap of the reports that are held back. */
+  default long bytes() {
+    return 0;
+  }
+}

@@ -1,0 +1,166 @@
+package org.mesohub.statistics.precipitation;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.statistics.time.Micros;
+
+/** The precipitation reports of a batch, by kind and in millimetres. Not thread-safe. */
+public final class Reports {
+  static final String GAUGE = "precipitation_gauge_total";
+
+  /** In order of preference. */
+  public static final List<String> VARIABLES =
+      List.of(
+          PlainNames.PRECIPITATION,
+          PlainNames.SINCE_0000_UTC,
+          PlainNames.SINCE_LOCAL_MIDNIGHT,
+          GAUGE);
+
+  /** The variable that shows which hours without a {@link #METAR_HOUR} were dry. */
+  public static final String METAR = "raw_report";
+
+  public static final Column METAR_HOUR = Column.decimal(PlainNames.PRECIPITATION, 3_600, "[in_i]");
+
+  /** Microseconds before and after a range whose reports the decoders need. */
+  public static final long MARGIN = 2 * Micros.DAY;
+
+  /** A stored trace, in any unit. */
+  private static final double STORED_TRACE = 0.0001;
+
+  /** The gauge is out of order, or the report has an amount or weather that contradicts zero. */
+  private static final Pattern NOT_DRY =
+      Pattern.compile(" (PNO|P[0-9/]{4}|[-+]?(SH|TS|FZ)?(RA|SN|DZ|PL|UP)+)\\b");
+
+  private static final Comparator<Column> PREFERENCE =
+      Comparator.comparingInt(Column::sensor)
+          .thenComparingInt(column -> VARIABLES.indexOf(column.variable()))
+          .thenComparing(column -> column.intervalSeconds() == 0)
+          .thenComparingInt(Column::intervalSeconds)
+          .thenComparing(Column::level);
+
+  private final List<Column> kinds;
+  private final List<Stored> stored = new ArrayList<>();
+  private final int metarPosition;
+  private final int metarKind;
+  private final double[][] millimetres;
+  private List<ColumnVector> vectors = List.of();
+  private long[] times = {};
+
+  private record Stored(int position, int kind, Units.Conversion conversion) {}
+
+  /**
+   * @param header columns in their stored units
+   */
+  public Reports(List<Column> header, Predicate<Column> wanted) {
+    Predicate<Column> usable =
+        wanted.and(
+            column -> column.kind() != ValueKind.TEXT && Units.convertible(column.unit(), "mm"));
+    metarPosition =
+        wanted.test(METAR_HOUR)
+            ? header.indexOf(new Column(METAR, "", 0, 0, "", ValueKind.TEXT))
+            : -1;
+    var distinct = new TreeSet<>(PREFERENCE);
+    header.stream().filter(usable).forEach(distinct::add);
+    if (metarPosition >= 0) {
+      distinct.add(METAR_HOUR);
+    }
+    kinds = List.copyOf(distinct);
+    metarKind = distinct.headSet(METAR_HOUR).size();
+    for (int position = 0; position < header.size(); position++) {
+      Column column = header.get(position);
+      if (usable.test(column)) {
+        stored.add(
+            new Stored(
+                position, distinct.headSet(column).size(), Units.conversion(column.unit(), "mm")));
+      }
+    }
+    millimetres = new double[kinds.size()][0];
+  }
+
+  /** A column of each variable, interval, sensor and level, in order of preference. */
+  public List<Column> kinds() {
+    return kinds;
+  }
+
+  public void read(ObservationBatch batch) {
+    vectors = batch.columns();
+    times = batch.timeMicros();
+    for (int kind = 0; kind < millimetres.length; kind++) {
+      if (millimetres[kind].length < batch.rows()) {
+        millimetres[kind] = new double[batch.rows()];
+      }
+      Arrays.fill(millimetres[kind], 0, batch.rows(), Double.NaN);
+    }
+    stored.forEach(column -> convert(column, batch.rows()));
+    if (metarPosition >= 0) {
+      addDryHours((ColumnVector.Texts) vectors.get(metarPosition), batch.rows());
+    }
+  }
+
+  private void convert(Stored column, int rows) {
+    ColumnVector cells = vectors.get(column.position);
+    byte[] states = cells.states();
+    double[] out = millimetres[column.kind];
+    for (int row = 0; row < rows; row++) {
+      if (states[row] >= 0 && Double.isNaN(out[row])) {
+        double value =
+            cells instanceof ColumnVector.Decimals decimals
+                ? Decimal.toDouble(decimals.unscaled()[row], states[row])
+                : Double.parseDouble(Float.toString(((ColumnVector.Floats) cells).values()[row]));
+        out[row] = value == STORED_TRACE ? Amounts.TRACE : column.conversion.apply(value);
+      }
+    }
+  }
+
+  /**
+   * An automatic station omits its hourly group when it is dry, and says PNO when it cannot tell.
+   */
+  private void addDryHours(ColumnVector.Texts metars, int rows) {
+    double[] hourly = millimetres[metarKind];
+    for (int row = 0; row < rows; row++) {
+      if (Double.isNaN(hourly[row]) && metars.isPresent(row)) {
+        String report = metars.dictionary()[metars.codes()[row]];
+        if (report.contains(" AO2") && !NOT_DRY.matcher(report).find()) {
+          hourly[row] = 0;
+        }
+      }
+    }
+  }
+
+  public long[] times() {
+    return times;
+  }
+
+  /** By row, NaN where there is no report; valid until the next {@link #read}. */
+  public double[] millimetres(int kind) {
+    return millimetres[kind];
+  }
+
+  /** The stored unit of the first report in some rows; null if they have none. */
+  public @Nullable String unitOfFirst(int from, int to) {
+    for (int row = from; row < to; row++) {
+      for (Stored column : stored) {
+        if (vectors.get(column.position).isPresent(row)) {
+          return vectors.get(column.position).column().unit();
+        }
+      }
+      if (metarPosition >= 0 && millimetres[metarKind][row] == 0) {
+        return METAR_HOUR.unit();
+      }
+    }
+    return null;
+  }
+}

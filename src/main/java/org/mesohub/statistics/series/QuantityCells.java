@@ -1,0 +1,111 @@
+package org.mesohub.statistics.series;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.query.Channels;
+import org.mesohub.query.VariableNames;
+
+/** The columns of a batch that differ only in unit and kind. */
+final class QuantityCells {
+  private final List<Column> header;
+  private final List<Integer> positions = new ArrayList<>();
+  private final Map<String, Channels> channels = new HashMap<>();
+  private final Map<String, ColumnVector.Decimals> converted = new HashMap<>();
+  private ObservationBatch batch =
+      new ObservationBatch(0, List.of(), new int[0], new long[0], List.of());
+
+  private QuantityCells(List<Column> header) {
+    this.header = header;
+  }
+
+  /** The wanted quantities of a header, in a fixed order. */
+  static List<QuantityCells> of(List<Column> header, Predicate<Column> wanted) {
+    var byName = new TreeMap<String, List<QuantityCells>>();
+    for (int position = 0; position < header.size(); position++) {
+      Column column = header.get(position);
+      if (column.kind() == ValueKind.TEXT || !wanted.test(column)) {
+        continue;
+      }
+      List<QuantityCells> named =
+          byName.computeIfAbsent(VariableNames.of(column), absent -> new ArrayList<>());
+      QuantityCells cells =
+          named.stream()
+              .filter(one -> Units.convertible(one.column().unit(), column.unit()))
+              .findFirst()
+              .orElse(null);
+      if (cells == null) {
+        cells = new QuantityCells(header);
+        named.add(cells);
+      }
+      cells.positions.add(position);
+    }
+    return byName.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Its first column. */
+  Column column() {
+    return header.get(positions.get(0));
+  }
+
+  void read(ObservationBatch next) {
+    batch = next;
+    converted.clear();
+  }
+
+  long[] times() {
+    return batch.timeMicros();
+  }
+
+  /** The unit of the first value in some rows; null if they have none. */
+  @Nullable String unitOfFirst(int from, int to) {
+    String unit = null;
+    int first = to;
+    for (int position : positions) {
+      byte[] states = batch.columns().get(position).states();
+      for (int row = from; row < first; row++) {
+        if (states[row] >= 0) {
+          first = row;
+          unit = header.get(position).unit();
+        }
+      }
+    }
+    return unit;
+  }
+
+  /** The cells in a unit; those stored in it keep their digits. */
+  ColumnVector.Decimals in(String unit) {
+    return converted.computeIfAbsent(unit, this::convert);
+  }
+
+  private ColumnVector.Decimals convert(String unit) {
+    Column like = column();
+    var target =
+        new Column(
+            like.variable(),
+            like.level(),
+            like.sensor(),
+            like.intervalSeconds(),
+            unit,
+            ValueKind.DECIMAL);
+    Channels channel =
+        channels.computeIfAbsent(unit, absent -> new Channels(header, List.of(target)));
+    return (ColumnVector.Decimals) channel.apply(batch).columns().get(0);
+  }
+
+  /** NaN for a cell without a value. */
+  static double value(ColumnVector.Decimals cells, int row) {
+    byte state = cells.states()[row];
+    return state < 0 ? Double.NaN : Decimal.toDouble(cells.unscaled()[row], state);
+  }
+}

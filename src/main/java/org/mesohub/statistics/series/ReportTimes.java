@@ -1,0 +1,80 @@
+package org.mesohub.statistics.series;
+
+import org.mesohub.statistics.time.Gaps;
+
+/** The times of a series' values: those of the open period, and the gaps of the whole series. */
+final class ReportTimes {
+  private final long requested;
+  private final long interval;
+  private final Gaps ofPeriod = new Gaps();
+  private final Gaps ofSeries = new Gaps();
+  private long count;
+  private long first;
+  private long last = Long.MIN_VALUE;
+
+  /** A run of equal gaps that is in neither histogram yet. */
+  private long gap;
+
+  private long repeats;
+
+  /**
+   * @param requested the cadence of the request, 0 to detect it
+   * @param interval the time that each value stands for, 0 for an instant
+   */
+  ReportTimes(long requested, long interval) {
+    this.requested = requested;
+    this.interval = interval;
+  }
+
+  void add(long time) {
+    if (count++ == 0) {
+      first = time;
+      if (last != Long.MIN_VALUE) {
+        ofSeries.add(time - last, 1);
+      }
+    } else {
+      if (time - last != gap) {
+        endRun();
+        gap = time - last;
+      }
+      repeats++;
+    }
+    last = time;
+  }
+
+  private void endRun() {
+    if (repeats > 0) {
+      ofPeriod.add(gap, repeats);
+      ofSeries.add(gap, repeats);
+      repeats = 0;
+    }
+  }
+
+  long count() {
+    return count;
+  }
+
+  long first() {
+    return first;
+  }
+
+  long last() {
+    return last;
+  }
+
+  /** Ends the period and returns its gaps. */
+  long[] drain() {
+    endRun();
+    count = 0;
+    return ofPeriod.drain();
+  }
+
+  /** The expected time between the values of a period, once the series has ended. */
+  long cadence(Gaps gaps) {
+    return requested > 0 ? requested : Math.max(interval, gaps.cadence(ofSeries.cadence()));
+  }
+
+  long bytes() {
+    return ofPeriod.bytes() + ofSeries.bytes();
+  }
+}

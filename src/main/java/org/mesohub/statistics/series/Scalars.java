@@ -1,0 +1,102 @@
+package org.mesohub.statistics.series;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Units;
+import org.mesohub.query.aggregate.Percentiles;
+import org.mesohub.query.aggregate.Sums;
+import org.mesohub.statistics.Measure;
+import org.mesohub.statistics.Statistic;
+import org.mesohub.statistics.StatisticsRequest;
+
+/** The extremes, moments and percentiles of one period. */
+final class Scalars {
+  private final Units.Conversion conversion;
+  private final Sums exact = new Sums();
+  private @Nullable Percentiles percentiles;
+  private long count;
+  private double min;
+  private double max;
+  private long minTime;
+  private long maxTime;
+
+  /** Moments are taken about the first value, which avoids cancellation. */
+  private double origin;
+
+  private double deviations;
+  private double squares;
+
+  Scalars(StatisticsRequest request, Units.Conversion conversion) {
+    this.conversion = conversion;
+    this.percentiles = request.has(one -> one == Measure.PERCENTILE) ? new Percentiles() : null;
+  }
+
+  /** Makes sum and mean exact; to be called for all values or for none. */
+  void addToSum(ColumnVector.Decimals cells, int from, int to) {
+    exact.add(0, cells.states(), cells.unscaled(), from, to);
+  }
+
+  void add(long time, double value) {
+    if (count++ == 0) {
+      origin = value;
+      min = Double.POSITIVE_INFINITY;
+      max = Double.NEGATIVE_INFINITY;
+    }
+    if (value < min) {
+      min = value;
+      minTime = time;
+    }
+    if (value > max) {
+      max = value;
+      maxTime = time;
+    }
+    deviations += value - origin;
+    squares += (value - origin) * (value - origin);
+    if (percentiles != null) {
+      percentiles.add(value);
+    }
+  }
+
+  double value(Statistic statistic) {
+    return switch (statistic.measure()) {
+      case MIN -> conversion.apply(min);
+      case MAX -> conversion.apply(max);
+      case MIN_TIME -> (double) minTime;
+      case MAX_TIME -> (double) maxTime;
+      case SUM -> conversion.apply(sum());
+      case MEAN -> conversion.apply(sum() / count);
+      case STD -> conversion.apply(Math.sqrt(variance())) - conversion.apply(0);
+      case PERCENTILE ->
+          conversion.apply(Objects.requireNonNull(percentiles).at(statistic.argument()));
+      default -> throw new IllegalArgumentException(statistic.name());
+    };
+  }
+
+  private double sum() {
+    if (exact.count(0) == 0) {
+      return origin * count + deviations;
+    }
+    return exact.carried(0) == null
+        ? Decimal.toDouble(exact.unscaled(0), exact.scale(0))
+        : exact.sum(0).doubleValue();
+  }
+
+  /** Of a sample; NaN for one value. */
+  private double variance() {
+    return Math.max(0, squares - deviations * deviations / count) / (count - 1);
+  }
+
+  void clear() {
+    count = 0;
+    deviations = 0;
+    squares = 0;
+    exact.clear();
+    percentiles = percentiles == null ? null : new Percentiles();
+  }
+
+  long bytes() {
+    return percentiles == null ? 0 : percentiles.bytes();
+  }
+}

@@ -1,0 +1,18 @@
+package org.mesohub.statistics.series;
+
+import java.util.Iterator;
+
+/** One variable at one station. */
+public interface Series {
+  /** Adds rows {@code from} to {@code to - 1} of the batch that its input has read. */
+  void add(int from, int to);
+
+  /** Heap in use, an estimate. */
+  long bytes();
+
+  /** UCUM code of the results. */
+  String unit();
+
+  /** The periods that have values, in time order. Once, after the last row. */
+  Iterator<PeriodResult> finish();
+}

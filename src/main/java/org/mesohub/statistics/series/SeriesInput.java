@@ -1,0 +1,36 @@
+package org.mesohub.statistics.series;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.Subject;
+import org.mesohub.statistics.time.Periods;
+
+/** The columns of the current batch from which one series of each station is fed. */
+public interface SeriesInput {
+  /** One for totals; otherwise one for each level, sensor and interval, which are never mixed. */
+  static List<SeriesInput> of(StatisticsRequest request, Subject subject, List<Column> columns) {
+    if (subject.kind() == Subject.Kind.AMOUNT) {
+      return List.of(new AmountInput(request, subject, columns));
+    }
+    return QuantityCells.of(columns, subject::matches).stream()
+        .<SeriesInput>map(cells -> new ValueInput(request, subject, cells, columns))
+        .toList();
+  }
+
+  Subject subject();
+
+  /** The variable of its result rows. */
+  String name();
+
+  /** Equal for inputs that a request names twice. */
+  List<String> identity();
+
+  void read(ObservationBatch batch);
+
+  /** Starts the series of a station; null if these rows of it have no value. */
+  @Nullable Series open(int from, int to, Supplier<Periods> periods, SummaryStore store);
+}

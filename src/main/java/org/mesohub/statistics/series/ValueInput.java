@@ -1,0 +1,136 @@
+package org.mesohub.statistics.series;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.Units;
+import org.mesohub.query.VariableNames;
+import org.mesohub.query.derived.Derivation;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.Subject;
+import org.mesohub.statistics.time.Periods;
+
+/** One quantity, with the companion of its subject and the marks of derived values. */
+final class ValueInput implements SeriesInput {
+  final StatisticsRequest request;
+  final QuantityCells cells;
+  private final Subject subject;
+
+  /** Of the same level and sensor; the nearest interval first, as loggers sample directions. */
+  private final List<QuantityCells> companions;
+
+  private final int marksPosition;
+  private ColumnVector.@Nullable Texts marks;
+
+  ValueInput(StatisticsRequest request, Subject subject, QuantityCells cells, List<Column> header) {
+    this.request = request;
+    this.subject = subject;
+    this.cells = cells;
+    Column own = cells.column();
+    boolean extremes = subject.kind() == Subject.Kind.DAILY_EXTREMES;
+    this.companions =
+        QuantityCells.of(
+                header,
+                other ->
+                    other.variable().equals(subject.companion())
+                        && other.level().equals(own.level())
+                        && other.sensor() == own.sensor()
+                        && (!extremes || other.intervalSeconds() == own.intervalSeconds()))
+            .stream()
+            .sorted(
+                Comparator.comparingInt(
+                    other -> Math.abs(other.column().intervalSeconds() - own.intervalSeconds())))
+            .toList();
+    this.marksPosition = name().equals(own.variable()) ? header.indexOf(Derivation.MARKS) : -1;
+  }
+
+  @Override
+  public Subject subject() {
+    return subject;
+  }
+
+  @Override
+  public String name() {
+    String name = VariableNames.of(cells.column());
+    return subject.kind() == Subject.Kind.DAILY_EXTREMES
+        ? name.replace(subject.variable() + "_1d", subject.label())
+        : name;
+  }
+
+  @Override
+  public List<String> identity() {
+    return List.of(name(), cells.column().unit());
+  }
+
+  @Override
+  public void read(ObservationBatch batch) {
+    cells.read(batch);
+    companions.forEach(companion -> companion.read(batch));
+    marks = marksPosition < 0 ? null : (ColumnVector.Texts) batch.columns().get(marksPosition);
+  }
+
+  /** The companion's value by row of the current batch; NaN where it has none. */
+  IntToDoubleFunction companion(String unit) {
+    var vectors = new ArrayList<ColumnVector.Decimals>();
+    for (QuantityCells companion : companions) {
+      if (Units.convertible(companion.column().unit(), unit)) {
+        vectors.add(companion.in(unit));
+      }
+    }
+    return row -> {
+      for (ColumnVector.Decimals vector : vectors) {
+        if (vector.isPresent(row)) {
+          return QuantityCells.value(vector, row);
+        }
+      }
+      return Double.NaN;
+    };
+  }
+
+  /** The unit in which the companion is stored in some rows; null if they have no value of it. */
+  @Nullable String companionUnit(int from, int to) {
+    return companions.stream()
+        .map(one -> one.unitOfFirst(from, to))
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  boolean hasDerived(int from, int to) {
+    ColumnVector.Texts texts = marks;
+    for (int row = from; texts != null && row < to; row++) {
+      if (texts.isPresent(row)
+          && texts.dictionary()[texts.codes()[row]].contains(subject.variable())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public @Nullable Series open(int from, int to, Supplier<Periods> periods, SummaryStore store) {
+    String stored = cells.unitOfFirst(from, to);
+    if (stored == null && subject.kind() == Subject.Kind.DIRECTION && hasCalm(from, to)) {
+      stored = cells.column().unit();
+    }
+    return stored == null ? null : new ValueSeries(this, stored, periods.get(), store.new Log());
+  }
+
+  /** A calm may come without a direction. */
+  private boolean hasCalm(int from, int to) {
+    if (companions.isEmpty()
+        || companions.get(0).column().intervalSeconds() != cells.column().intervalSeconds()) {
+      return false;
+    }
+    ColumnVector.Decimals speeds = companions.get(0).in(companions.get(0).column().unit());
+    return IntStream.range(from, to).anyMatch(row -> QuantityCells.value(speeds, row) == 0);
+  }
+}

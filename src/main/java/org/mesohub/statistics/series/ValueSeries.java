@@ -1,0 +1,209 @@
+package org.mesohub.statistics.series;
+
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
+import org.mesohub.query.derived.Derived;
+import org.mesohub.statistics.Measure;
+import org.mesohub.statistics.Statistic;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.Subject;
+import org.mesohub.statistics.time.Gaps;
+import org.mesohub.statistics.time.Micros;
+import org.mesohub.statistics.time.Periods;
+
+/** A series of sampled values. It is aggregated in its stored unit, and results are converted. */
+final class ValueSeries implements Series {
+  private static final int BYTES = 900;
+
+  private final ValueInput input;
+  private final Subject.Kind kind;
+  private final String storedUnit;
+  private final String unit;
+  private final Units.Conversion conversion;
+  private final Periods periods;
+  private final SummaryStore.Log log;
+
+  /** From the time of a row back to the instant that decides its period. */
+  private final long shift;
+
+  private final ReportTimes times;
+  private final Scalars scalars;
+  private final @Nullable DailyExtremes days;
+  private final @Nullable WindVectors wind;
+  private @Nullable String speedUnit;
+  private TimeRange period = new TimeRange(0, Long.MIN_VALUE);
+  private boolean derived;
+
+  ValueSeries(ValueInput input, String storedUnit, Periods periods, SummaryStore.Log log) {
+    StatisticsRequest request = input.request;
+    Column column = input.cells.column();
+    long interval = column.intervalSeconds() * Micros.SECOND;
+    this.input = input;
+    this.kind = input.subject().kind();
+    this.storedUnit = storedUnit;
+    this.unit = request.units().unit(Derived.unitVariable(column.variable()), storedUnit);
+    this.conversion = Units.conversion(storedUnit, unit);
+    this.periods = periods;
+    this.log = log;
+    this.shift = -Micros.anchor(-interval, 0);
+    this.times = new ReportTimes(request.cadence(), interval);
+    this.scalars = new Scalars(request, conversion);
+    this.days =
+        request.has(Measure::isDaily)
+            ? new DailyExtremes(request, periods, conversion, unit)
+            : null;
+    this.wind =
+        kind == Subject.Kind.DIRECTION
+                || (kind == Subject.Kind.WIND_SPEED && request.has(Measure::isWind))
+            ? new WindVectors(request.rose())
+            : null;
+  }
+
+  @Override
+  public void add(int from, int to) {
+    long[] time = input.cells.times();
+    ColumnVector.Decimals cells = input.cells.in(storedUnit);
+    int end = firstAt(time, from, to, periods.range().toMicros());
+    for (int row = firstAt(time, from, end, periods.range().fromMicros()), next;
+        row < end;
+        row = next) {
+      if (time[row] - shift >= period.toMicros()) {
+        close();
+        period = periods.at(time[row] - shift);
+      }
+      next = firstAt(time, row + 1, end, period.toMicros());
+      switch (kind) {
+        case DIRECTION -> addDirections(time, cells, row, next);
+        case DAILY_EXTREMES -> addExtremes(time, cells, row, next);
+        default -> addNumbers(time, cells, row, next);
+      }
+      derived = derived || input.hasDerived(row, next);
+    }
+  }
+
+  private int firstAt(long[] time, int from, int to, long instant) {
+    int found = Arrays.binarySearch(time, from, to, instant + shift);
+    return found < 0 ? -found - 1 : found;
+  }
+
+  private void addNumbers(long[] time, ColumnVector.Decimals cells, int from, int to) {
+    scalars.addToSum(cells, from, to);
+    IntToDoubleFunction directions = wind == null ? row -> Double.NaN : input.companion("deg");
+    for (int row = from; row < to; row++) {
+      double value = QuantityCells.value(cells, row);
+      if (!Double.isNaN(value)) {
+        times.add(time[row]);
+        addValue(time[row], value);
+        if (wind != null) {
+          wind.add(directions.applyAsDouble(row), conversion.apply(value));
+        }
+      }
+    }
+  }
+
+  private void addValue(long time, double value) {
+    scalars.add(time, value);
+    if (days != null) {
+      days.add(time - shift, value);
+    }
+  }
+
+  private void addDirections(long[] time, ColumnVector.Decimals cells, int from, int to) {
+    speedUnit = speedUnit == null ? input.companionUnit(from, to) : speedUnit;
+    IntToDoubleFunction speeds = speedUnit == null ? row -> Double.NaN : input.companion(speedUnit);
+    for (int row = from; row < to; row++) {
+      double speed = speeds.applyAsDouble(row);
+      if (cells.isPresent(row) || speed == 0) {
+        times.add(time[row]);
+        Objects.requireNonNull(wind).add(QuantityCells.value(cells, row), speed);
+      }
+    }
+  }
+
+  private void addExtremes(long[] time, ColumnVector.Decimals maxima, int from, int to) {
+    IntToDoubleFunction minima = input.companion(storedUnit);
+    for (int row = from; row < to; row++) {
+      double minimum = minima.applyAsDouble(row);
+      if (maxima.isPresent(row) && !Double.isNaN(minimum)) {
+        times.add(time[row]);
+        addValue(time[row], minimum);
+        addValue(time[row], QuantityCells.value(maxima, row));
+      }
+    }
+  }
+
+  private void close() {
+    if (times.count() == 0) {
+      return;
+    }
+    List<Statistic> statistics = input.request.computed();
+    var values = new double[statistics.size()];
+    Arrays.setAll(values, i -> Digits.round(value(statistics.get(i))));
+    log.append(new Summary(period, times.first(), times.last(), derived, times.drain(), values));
+    derived = false;
+    scalars.clear();
+    if (days != null) {
+      days.clear();
+    }
+    if (wind != null) {
+      wind.clear();
+    }
+  }
+
+  private double value(Statistic statistic) {
+    Measure measure = statistic.measure();
+    if (!measure.appliesTo(kind)) {
+      return Double.NaN;
+    }
+    if (measure == Measure.FIRST_TIME || measure == Measure.LAST_TIME) {
+      return (double) (measure == Measure.FIRST_TIME ? times.first() : times.last());
+    }
+    if (wind != null && (measure.isWind() || kind == Subject.Kind.DIRECTION)) {
+      return wind.value(statistic);
+    }
+    if (days != null && measure.isDaily()) {
+      return days.value(measure);
+    }
+    return measure == Measure.COUNT ? (double) times.count() : scalars.value(statistic);
+  }
+
+  @Override
+  public long bytes() {
+    return BYTES + times.bytes() + scalars.bytes() + (wind == null ? 0 : wind.bytes());
+  }
+
+  @Override
+  public String unit() {
+    return unit;
+  }
+
+  @Override
+  public Iterator<PeriodResult> finish() {
+    close();
+    return Stream.generate(log.read())
+        .takeWhile(Objects::nonNull)
+        .map(one -> result(Objects.requireNonNull(one)))
+        .iterator();
+  }
+
+  private PeriodResult result(Summary summary) {
+    var gaps = new Gaps(summary.timing());
+    long cadence = times.cadence(gaps);
+    TimeRange closed = periods.closed(summary.period(), summary.first(), summary.last() + cadence);
+    long covered = summary.last() - summary.first() + cadence - gaps.uncovered(cadence);
+    long length = Micros.length(closed);
+    // Less than half an interval is jitter or a clock change, and no missing report.
+    double coverage = 2 * (length - covered) < cadence ? 1 : (double) covered / length;
+    return new PeriodResult(
+        closed, summary.values(), Digits.share(coverage), summary.derived() ? "derived" : "");
+  }
+}

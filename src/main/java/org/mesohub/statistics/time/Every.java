@@ -1,0 +1,79 @@
+package org.mesohub.statistics.time;
+
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.query.InvalidQueryException;
+
+/** The length of periods. */
+public record Every(Unit unit, long count) {
+  public static final Every DAY = new Every(Unit.DAYS, 1);
+  public static final Every MONTH = new Every(Unit.MONTHS, 1);
+
+  private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,5})? *([a-z]+?)s?");
+  private static final long SECONDS_MAX = 400 * 366 * 86_400L;
+
+  /** What is counted. */
+  public enum Unit {
+    SECONDS,
+    DAYS,
+    MONTHS,
+    /** Three months from December, March, June or September. */
+    SEASON,
+    /** The whole range. */
+    ALL
+  }
+
+  /** Throws {@link InvalidQueryException}. */
+  public static Every parse(String text) {
+    // pandas means months by M, and other options mean minutes by m.
+    Matcher parts = FORM.matcher(text.endsWith("M") ? text : text.toLowerCase(Locale.ROOT));
+    Every every = null;
+    if (parts.matches() && !text.endsWith("ms")) {
+      every = of(parts.group(1) == null ? 1 : Long.parseLong(parts.group(1)), parts.group(2));
+    }
+    if (every == null || every.seconds() > SECONDS_MAX) {
+      throw new InvalidQueryException(
+          "every: '%s' is not a period; use hour, day, week, month, season, year, all, or a duration such as 10min, 6h, 5d or 3months"
+              .formatted(text));
+    }
+    if (every.seconds() < 60) {
+      throw new InvalidQueryException(
+          "every: '%s' is too short; use 1min or more, or read the rows themselves"
+              .formatted(text));
+    }
+    return every;
+  }
+
+  private static @Nullable Every of(long count, String unit) {
+    return switch (unit) {
+      case "s", "sec", "second" -> ofSeconds(count);
+      case "m", "min", "minute" -> ofSeconds(60 * count);
+      case "h", "hour" -> ofSeconds(3_600 * count);
+      case "d", "day" -> new Every(Unit.DAYS, count);
+      case "w", "week" -> new Every(Unit.DAYS, 7 * count);
+      case "mo", "month" -> new Every(Unit.MONTHS, count);
+      case "y", "year" -> new Every(Unit.MONTHS, 12 * count);
+      case "season" -> count == 1 ? new Every(Unit.SEASON, 3) : null;
+      case "all" -> count == 1 ? new Every(Unit.ALL, 1) : null;
+      default -> null;
+    };
+  }
+
+  private static Every ofSeconds(long seconds) {
+    return seconds % 86_400 == 0
+        ? new Every(Unit.DAYS, seconds / 86_400)
+        : new Every(Unit.SECONDS, seconds);
+  }
+
+  /** The approximate length. */
+  public long seconds() {
+    return switch (unit) {
+      case SECONDS -> count;
+      case DAYS -> count * 86_400;
+      case MONTHS, SEASON -> count * 30 * 86_400;
+      case ALL -> SECONDS_MAX;
+    };
+  }
+}

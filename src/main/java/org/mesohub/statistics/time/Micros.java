@@ -1,0 +1,43 @@
+package org.mesohub.statistics.time;
+
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import org.mesohub.observation.TimeRange;
+
+/** Durations in microseconds, and conversions to and from {@code java.time}. */
+public final class Micros {
+  public static final long SECOND = 1_000_000;
+  public static final long MINUTE = 60 * SECOND;
+  public static final long HOUR = 60 * MINUTE;
+  public static final long DAY = 24 * HOUR;
+
+  private Micros() {}
+
+  /** The clock time in a zone, to the second. */
+  public static ZonedDateTime local(long micros, ZoneId zone) {
+    return Instant.ofEpochSecond(Math.floorDiv(micros, SECOND)).atZone(zone);
+  }
+
+  /** A repeated clock time means its first occurrence, a skipped one the end of the gap. */
+  public static long of(LocalDateTime time, ZoneId zone) {
+    ZonedDateTime zoned = time.atZone(zone);
+    return zoned.toLocalDateTime().equals(time)
+        ? zoned.toEpochSecond() * SECOND + time.getNano() / 1_000
+        : zone.getRules().getTransition(time).toEpochSecond() * SECOND;
+  }
+
+  public static long length(TimeRange range) {
+    return range.toMicros() - range.fromMicros();
+  }
+
+  /**
+   * The instant that decides to which period a value over {@code (start, end]} belongs: the last of
+   * up to an hour, else the middle. A daily summary at 23:59 standard time thus keeps its date in
+   * summer.
+   */
+  public static long anchor(long start, long end) {
+    return end - start > HOUR ? start + (end - start) / 2 : Math.max(start, end - 1);
+  }
+}

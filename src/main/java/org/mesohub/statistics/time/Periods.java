@@ -1,0 +1,158 @@
+package org.mesohub.statistics.time;
+
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.mesohub.observation.TimeRange;
+
+/** Divides time into periods and days in one zone. Immutable. */
+public final class Periods {
+  private static final LocalDate MONDAY = LocalDate.of(1970, 1, 5);
+  private static final List<String> SEASONS = List.of("DJF", "MAM", "JJA", "SON");
+
+  private final Every every;
+  private final ZoneId zone;
+  private final LocalTime dayStart;
+  private final TimeRange range;
+  private final boolean fromStart;
+  private final LocalDate firstDate;
+
+  /**
+   * @param fromStart whether periods count from the start of the range, and not from midnight,
+   *     Monday or January; those that fit no day, week or year always do
+   */
+  public Periods(Every every, ZoneId zone, LocalTime dayStart, TimeRange range, boolean fromStart) {
+    this.every = every;
+    this.zone = zone;
+    this.dayStart = dayStart;
+    this.range = range;
+    this.fromStart = hasStart() && (fromStart || !fitsCalendar());
+    this.firstDate = this.fromStart ? date(range.fromMicros()) : calendarOrigin();
+  }
+
+  private boolean fitsCalendar() {
+    return switch (every.unit()) {
+      case SECONDS -> 86_400 % every.count() == 0;
+      case DAYS -> 7 % every.count() == 0;
+      case MONTHS, SEASON, ALL -> 12 % every.count() == 0;
+    };
+  }
+
+  private LocalDate calendarOrigin() {
+    return switch (every.unit()) {
+      case DAYS -> MONDAY;
+      case SEASON -> LocalDate.EPOCH.minusMonths(1);
+      default -> LocalDate.EPOCH;
+    };
+  }
+
+  public ZoneId zone() {
+    return zone;
+  }
+
+  /** The requested times. */
+  public TimeRange range() {
+    return range;
+  }
+
+  public boolean hasStart() {
+    return range.fromMicros() > TimeRange.TIME_MIN_MICROS;
+  }
+
+  public boolean hasEnd() {
+    return range.toMicros() < TimeRange.TIME_END_MICROS;
+  }
+
+  /** The period that contains a time. */
+  public TimeRange at(long time) {
+    long count = every.count();
+    return switch (every.unit()) {
+      case ALL -> range;
+      case SECONDS -> part(time, count * Micros.SECOND);
+      case DAYS -> {
+        LocalDate date = date(time);
+        LocalDate first =
+            date.minusDays(Math.floorMod(date.toEpochDay() - firstDate.toEpochDay(), count));
+        yield new TimeRange(start(first), start(first.plusDays(count)));
+      }
+      case MONTHS, SEASON -> {
+        long months = YearMonth.from(firstDate).until(date(time), ChronoUnit.MONTHS);
+        months -= start(firstDate.plusMonths(months)) > time ? 1 : 0;
+        months -= Math.floorMod(months, count);
+        yield new TimeRange(
+            start(firstDate.plusMonths(months)), start(firstDate.plusMonths(months + count)));
+      }
+    };
+  }
+
+  /** The period of a fixed length that contains a time, aligned with the requested periods. */
+  public TimeRange part(long time, long length) {
+    if ((fromStart && every.unit() == Every.Unit.SECONDS) || Micros.DAY % length != 0) {
+      long start = time - Math.floorMod(time - (hasStart() ? range.fromMicros() : 0), length);
+      return new TimeRange(start, start + length);
+    }
+    TimeRange day = day(time);
+    if (length <= Micros.HOUR || Micros.length(day) == Micros.DAY) {
+      long start = time - (time - day.fromMicros()) % length;
+      return new TimeRange(start, Math.min(start + length, day.toMicros()));
+    }
+    // Parts longer than an hour keep their clock times when the clocks change.
+    LocalDateTime clock = date(time).atTime(dayStart);
+    for (long start = day.fromMicros(), end; ; start = end) {
+      clock = clock.plusSeconds(length / Micros.SECOND);
+      end = Micros.of(clock, zone);
+      if (end > time) {
+        return new TimeRange(start, end);
+      }
+    }
+  }
+
+  /** The day that contains a time. */
+  public TimeRange day(long time) {
+    LocalDate date = date(time);
+    return new TimeRange(start(date), start(date.plusDays(1)));
+  }
+
+  /** The date on which the day of a time starts. */
+  public LocalDate date(long time) {
+    ZonedDateTime clock = Micros.local(time, zone);
+    LocalDate date = clock.toLocalDate();
+    return clock.toLocalTime().isBefore(dayStart) && time < start(date) ? date.minusDays(1) : date;
+  }
+
+  private long start(LocalDate date) {
+    return Micros.of(date.atTime(dayStart), zone);
+  }
+
+  /** A period, with the open ends of a whole range replaced by those of its data. */
+  public TimeRange closed(TimeRange period, long first, long last) {
+    return every.unit() != Every.Unit.ALL
+        ? period
+        : new TimeRange(
+            hasStart() ? period.fromMicros() : first, hasEnd() ? period.toMicros() : last);
+  }
+
+  /** The local name of a period: {@code 2018-03-16T22:00-06:00}, {@code 2018-03}. */
+  public String label(TimeRange period) {
+    long start = period.fromMicros();
+    return switch (every.unit()) {
+      case ALL -> "all";
+      case SECONDS -> Micros.local(start, zone).toOffsetDateTime().toString();
+      case DAYS -> date(start).toString();
+      case SEASON -> {
+        LocalDate middle = date(start).plusMonths(1);
+        yield middle.getYear() + "-" + SEASONS.get((middle.getMonthValue() - 1) / 3);
+      }
+      case MONTHS -> {
+        boolean years = every.count() % 12 == 0 && firstDate.getDayOfYear() == 1;
+        int months = firstDate.getDayOfMonth() == 1 ? 7 : 10;
+        yield date(start).toString().substring(0, years ? 4 : months);
+      }
+    };
+  }
+}

@@ -1,0 +1,86 @@
+package org.mesohub.statistics.time;
+
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.StationKey;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Suggestions;
+
+/**
+ * Which time zone a station's periods are in: the first of these that it has.
+ *
+ * @param listed that of its station list
+ * @param solar the whole hours nearest to its longitude
+ */
+public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) {
+  public static final ZoneChoice UTC = new ZoneChoice(false, false, ZoneId.of("UTC"));
+
+  /** Parses {@code station}, {@code solar} and a zone, or several in this order. */
+  public static ZoneChoice parse(String text) {
+    var parts = new ArrayDeque<>(List.of(text.strip().split(" *, *", -1)));
+    boolean listed = "station".equals(parts.peek()) && parts.remove("station");
+    boolean solar = "solar".equals(parts.peek()) && parts.remove("solar");
+    return new ZoneChoice(listed, solar, parts.isEmpty() ? null : zone(String.join(",", parts)));
+  }
+
+  private static ZoneId zone(String name) {
+    try {
+      // A plus sign in a URL arrives as a space.
+      return ZoneId.of(name.matches("[0-9]{2}:[0-9]{2}") ? "+" + name : name);
+    } catch (DateTimeException e) {
+      List<String> known = ZoneId.getAvailableZoneIds().stream().sorted().toList();
+      String city = "/" + name.toLowerCase(Locale.ROOT).replace(' ', '_');
+      String nearest =
+          known.stream()
+              .filter(id -> id.toLowerCase(Locale.ROOT).endsWith(city))
+              .findFirst()
+              .orElseGet(
+                  () ->
+                      name.contains("/")
+                          ? Suggestions.nearest(name, known).get(0)
+                          : "America/Denver");
+      throw new InvalidQueryException(
+          "zone: '%s' is not a time zone; use a name such as %s, an offset such as -07:00, UTC, station or solar"
+              .formatted(name, nearest));
+    }
+  }
+
+  public boolean dependsOnStation() {
+    return listed || solar;
+  }
+
+  /**
+   * Throws {@link InvalidQueryException} if none applies.
+   *
+   * @param listedZone empty if unknown
+   * @param longitude NaN if unknown
+   */
+  public ZoneId of(StationKey station, String listedZone, double longitude) {
+    ZoneId own = listed ? valid(listedZone) : null;
+    if (own != null) {
+      return own;
+    }
+    if (solar && Math.abs(longitude) <= 180) {
+      return ZoneOffset.ofHours((int) Math.round(longitude / 15));
+    }
+    if (fixed == null) {
+      throw new InvalidQueryException(
+          "zone: station %s has no %s; put a station list that has it, or add a fallback as in station,America/Denver or station,solar,UTC"
+              .formatted(station, solar ? "longitude" : "time zone"));
+    }
+    return fixed;
+  }
+
+  private static @Nullable ZoneId valid(String name) {
+    try {
+      return name.isEmpty() ? null : ZoneId.of(name);
+    } catch (DateTimeException e) {
+      return null;
+    }
+  }
+}

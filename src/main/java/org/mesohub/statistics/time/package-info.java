@@ -1,0 +1,5 @@
+/** Periods in local time, and how much of one a series covers. */
+@NullMarked
+package org.mesohub.statistics.time;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,44 @@
+package org.mesohub.web.erddap;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.derived.Derivation;
+import org.mesohub.query.derived.Derived;
+import org.mesohub.web.table.TableColumn;
+import org.mesohub.web.table.TableColumns;
+
+/** The columns that {@code &.derive=true} adds to a dataset. */
+final class DerivedColumns {
+  static final TableColumn MARKS = TableColumns.of(Derivation.MARKS, false);
+
+  private DerivedColumns() {}
+
+  static boolean isRequested(List<String> parts) {
+    String value = DapText.option(parts, ".derive");
+    return switch (value) {
+      case "true", "on", "1" -> true;
+      case "false", "off", "0" -> false;
+      case "" -> parts.contains(".derive");
+      default ->
+          throw new InvalidQueryException(".derive: '" + value + "' is neither true nor false");
+    };
+  }
+
+  static List<TableColumn> with(List<TableColumn> stored) {
+    var all = new ArrayList<>(stored);
+    for (Derived derived : Derived.values()) {
+      if (stored.stream().noneMatch(column -> column.name().equals(derived.variable()))) {
+        all.add(TableColumns.of(derived.column(), false));
+      }
+    }
+    all.remove(MARKS);
+    all.add(MARKS);
+    return all;
+  }
+
+  static Optional<Derived> of(TableColumn column) {
+    return Derived.named(column.name()).filter(one -> one.variable().equals(column.name()));
+  }
+}

@@ -1,0 +1,109 @@
+package org.mesohub.web.statistics;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.function.ToLongFunction;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.statistics.Statistic;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.web.table.Cells;
+import org.mesohub.web.table.Rows;
+import org.mesohub.web.table.TableColumn;
+
+/** Statistics as a table, with the same columns in every format and on the command line. */
+public final class StatisticsTable {
+  private final List<Field> fields = new ArrayList<>();
+
+  /** A column of statistics. */
+  public record Heading(String name, boolean isTime) {
+    public static Heading of(Statistic statistic) {
+      return new Heading(statistic.name(), statistic.measure().isTime());
+    }
+  }
+
+  private record Field(TableColumn column, Function<List<StatisticsRow>, Cells> cells) {}
+
+  public StatisticsTable(List<Heading> statistics) {
+    text("network", row -> row.station().network());
+    text("station", row -> row.station().station());
+    text("period", StatisticsRow::period);
+    text("variable", StatisticsRow::variable);
+    text("unit", StatisticsRow::unit);
+    for (int i = 0; i < statistics.size(); i++) {
+      int at = i;
+      if (statistics.get(i).isTime) {
+        time(
+            statistics.get(i).name,
+            row -> Double.isNaN(row.values()[at]) ? Cells.Times.MISSING : (long) row.values()[at]);
+      } else {
+        number(statistics.get(i).name, row -> row.values()[at]);
+      }
+    }
+    number("coverage", StatisticsRow::coverage);
+    text("basis", StatisticsRow::basis);
+    time("start", row -> row.range().fromMicros());
+    time("end", row -> row.range().toMicros());
+    text("zone", StatisticsRow::zone);
+  }
+
+  public List<TableColumn> columns() {
+    return fields.stream().map(Field::column).toList();
+  }
+
+  public Rows rows(List<StatisticsRow> rows) {
+    return new Rows(rows.size(), fields.stream().map(field -> field.cells.apply(rows)).toList());
+  }
+
+  private static TableColumn column(String name, ValueKind kind) {
+    return new TableColumn(
+        name, TableColumn.Source.VALUE, new Column(name, "", 0, 0, "", kind), "");
+  }
+
+  private void text(String name, Function<StatisticsRow, String> value) {
+    fields.add(new Field(column(name, ValueKind.TEXT), rows -> texts(rows, value)));
+  }
+
+  private void number(String name, ToDoubleFunction<StatisticsRow> value) {
+    fields.add(new Field(column(name, ValueKind.DECIMAL), rows -> numbers(rows, value)));
+  }
+
+  private void time(String name, ToLongFunction<StatisticsRow> value) {
+    fields.add(
+        new Field(
+            new TableColumn(name, TableColumn.Source.TIME, null, "UTC"),
+            rows -> new Cells.Times(rows.stream().mapToLong(value).toArray())));
+  }
+
+  private static Cells texts(List<StatisticsRow> rows, Function<StatisticsRow, String> value) {
+    var codes = new int[rows.size()];
+    var runs = new ArrayList<String>();
+    for (int row = 0; row < codes.length; row++) {
+      String text = value.apply(rows.get(row));
+      if (runs.isEmpty() || !text.equals(runs.get(runs.size() - 1))) {
+        runs.add(text);
+      }
+      codes[row] = text.isEmpty() ? -1 : runs.size() - 1;
+    }
+    return new Cells.Texts(codes, runs.toArray(String[]::new));
+  }
+
+  private static Cells numbers(List<StatisticsRow> rows, ToDoubleFunction<StatisticsRow> value) {
+    var states = new byte[rows.size()];
+    var unscaled = new long[rows.size()];
+    for (int row = 0; row < states.length; row++) {
+      double number = value.applyAsDouble(rows.get(row));
+      int scale = Math.abs(number) < 1e-3 ? 12 : 6;
+      while (scale > 0 && Math.abs(number) * Decimal.pow10(scale) >= 1e15) {
+        scale--;
+      }
+      states[row] = Math.abs(number) < 1e18 ? (byte) scale : CellState.MISSING;
+      unscaled[row] = Math.round(number * Decimal.pow10(scale));
+    }
+    return new Cells.Numbers(states, unscaled);
+  }
+}

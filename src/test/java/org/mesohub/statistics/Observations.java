@@ -1,0 +1,156 @@
+package org.mesohub.statistics;
+
+import java.io.ByteArrayOutputStream;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnBuilder;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.web.statistics.StatisticsParams;
+
+/** Rows for tests, aggregated in batches of any size and with any buffer. */
+final class Observations {
+  record Row(StationKey station, long time, Map<Column, String> cells) {}
+
+  static final StationKey STATION = new StationKey("n", "S");
+
+  final List<Row> rows = new ArrayList<>();
+  final List<StationFacts> stations = new ArrayList<>();
+  int batchRows = 50;
+  long bufferBytes = 1 << 20;
+  boolean byStation;
+  long heldMax;
+  int spills;
+
+  static long micros(String time) {
+    return Timestamps.parse(time);
+  }
+
+  /**
+   * Reports as {@code TIME=VALUE}, where a time is {@code DAY HH:MM} without its space: {@code
+   * 2T07:00} in March 2020.
+   */
+  Observations add(String label, String reports) {
+    for (String report : reports.split(" ", -1)) {
+      String[] parts = report.split("=", -1);
+      add(
+          STATION,
+          micros("2020-03-" + "0".repeat(8 - parts[0].length()) + parts[0] + ":00Z"),
+          label,
+          parts[1]);
+    }
+    return this;
+  }
+
+  void add(StationKey station, long time, String label, String value) {
+    rows.add(
+        new Row(station, time, Map.of(VariableDictionary.byLabel(label).orElseThrow(), value)));
+  }
+
+  static StatisticsRequest request(String query) {
+    return new StatisticsRequest(StatisticsParams.options(StatisticsParams.parse(query)), 0);
+  }
+
+  List<StatisticsRow> run(String query) {
+    StatisticsRequest request = request(query);
+    TimeRange range = request.query().selection().range();
+    var merged =
+        new TreeMap<Row, Map<Column, String>>(
+            Comparator.<Row>comparingInt(row -> byStation ? 0 : Day.epochDayOf(row.time))
+                .thenComparing(Row::station)
+                .thenComparingLong(Row::time));
+    rows.stream()
+        .filter(row -> range.contains(row.time))
+        .forEach(row -> merged.computeIfAbsent(row, absent -> new HashMap<>()).putAll(row.cells));
+    List<Row> sorted =
+        merged.entrySet().stream()
+            .map(e -> new Row(e.getKey().station, e.getKey().time, e.getValue()))
+            .toList();
+    List<Column> columns =
+        rows.stream().flatMap(row -> row.cells.keySet().stream()).distinct().toList();
+    var aggregation = new Aggregation(request, columns, stations, new Heap());
+    for (int from = 0; from < sorted.size(); from += batchRows) {
+      aggregation.add(
+          batch(columns, sorted.subList(from, Math.min(sorted.size(), from + batchRows))));
+    }
+    var result = new ArrayList<StatisticsRow>();
+    for (List<StatisticsRow> page; !(page = aggregation.next(7)).isEmpty(); ) {
+      result.addAll(page);
+    }
+    return result;
+  }
+
+  /** Each row as its period, its values and its coverage. */
+  List<String> lines(String query) {
+    return run(query).stream()
+        .map(row -> row.period() + " " + Arrays.toString(row.values()) + " " + row.coverage())
+        .toList();
+  }
+
+  private static ObservationBatch batch(List<Column> columns, List<Row> rows) {
+    List<StationKey> keys = rows.stream().map(Row::station).distinct().toList();
+    var vectors = new ArrayList<ColumnVector>();
+    for (Column column : columns) {
+      var cells = new ColumnBuilder(column, rows.size());
+      for (int row = 0; row < rows.size(); row++) {
+        String text = rows.get(row).cells.get(column);
+        if (text != null) {
+          switch (column.kind()) {
+            case TEXT -> cells.text(row, text.replace('_', ' '));
+            case FLOAT32 -> cells.float32(row, Float.parseFloat(text));
+            case DECIMAL ->
+                cells.decimal(
+                    row,
+                    new BigDecimal(text).unscaledValue().longValue(),
+                    new BigDecimal(text).scale());
+          }
+        }
+      }
+      vectors.add(cells.vector(rows.size()));
+    }
+    return new ObservationBatch(
+        rows.size(),
+        keys,
+        rows.stream().mapToInt(row -> keys.indexOf(row.station)).toArray(),
+        rows.stream().mapToLong(Row::time).toArray(),
+        vectors);
+  }
+
+  private final class Heap extends ByteArrayOutputStream implements Workspace {
+    @Override
+    public long bufferBytes() {
+      return bufferBytes;
+    }
+
+    @Override
+    public void hold(long bytes) {
+      heldMax = Math.max(heldMax, bytes);
+    }
+
+    @Override
+    public void append(byte[] bytes) {
+      spills++;
+      writeBytes(bytes);
+    }
+
+    @Override
+    public byte[] read(long offset, int length) {
+      return Arrays.copyOfRange(buf, (int) offset, (int) offset + length);
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,229 @@
+package org.mesohub.statistics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Each kind of report is simulated from known rain, which the totals must recover. */
+class PrecipitationTest {
+  private static final String AMOUNT = "lwe_thickness_of_precipitation_amount[mm]";
+  private static final String HOURLY = "lwe_thickness_of_precipitation_amount[[in_i]]/3600s";
+  private static final String GAUGE = "precipitation_gauge_total[mm]";
+  private static final String LOCAL = "precipitation_since_local_midnight[mm]";
+  private static final int DAY = 1_440;
+  private static final int DAYS = 12;
+
+  private final Observations data = new Observations();
+
+  /** Tenths of a millimetre up to each minute. */
+  private final int[] fallen = new int[DAYS * DAY + 1];
+
+  static IntStream seeds() {
+    return IntStream.range(0, 25);
+  }
+
+  private Random rain(int seed) {
+    var random = new Random(seed);
+    boolean wet = false;
+    for (int minute = 1; minute < fallen.length; minute++) {
+      wet ^= random.nextInt(wet ? 120 : 700) == 0;
+      fallen[minute] = fallen[minute - 1] + (wet && random.nextInt(3) == 0 ? 2 : 0);
+    }
+    data.batchRows = 1 + random.nextInt(99);
+    data.bufferBytes = random.nextInt(999);
+    return random;
+  }
+
+  private void report(String label, int minute, int since) {
+    data.add(
+        Observations.STATION,
+        Observations.micros("2020-01-01") + minute * 60_000_000L,
+        label,
+        "" + (fallen[minute] - fallen[Math.max(0, since)]) / 10.0);
+  }
+
+  /**
+   * Compares eight days that begin {@code offset} minutes after 00 UTC, and removes the reports.
+   */
+  private void assertDays(String what, String zone, int offset) {
+    List<StatisticsRow> rows =
+        data.run("var=precipitation&from=2020-01-03&to=2020-01-11&zone=" + zone);
+    double[] expected =
+        IntStream.range(2, 10)
+            .mapToDouble(
+                day -> (fallen[(day + 1) * DAY + offset] - fallen[day * DAY + offset]) / 10.0)
+            .toArray();
+    assertThat(rows.stream().mapToDouble(row -> row.values()[0]).toArray())
+        .as(what)
+        .containsExactly(expected, within(1e-6));
+    assertThat(rows).as(what).allMatch(row -> row.coverage() > 0.98);
+    data.rows.clear();
+  }
+
+  private void every(int step, IntConsumer report) {
+    IntStream.rangeClosed(1, DAYS * DAY / step).forEach(i -> report.accept(i * step));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void fixedAndRollingPeriods(int seed) {
+    rain(seed);
+    for (int[] pair :
+        new int[][] {{5, 5}, {15, 5}, {60, 60}, {60, 5}, {60, 15}, {180, 60}, {DAY, 15}}) {
+      every(pair[1], minute -> report(AMOUNT + "/" + 60 * pair[0] + "s", minute, minute - pair[0]));
+      assertDays(Arrays.toString(pair), "-07:00", 420);
+    }
+    every(10, minute -> report(AMOUNT, minute, minute - 10));
+    assertDays("no interval", "UTC", 0);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void metarHoursWithSpecialsAndLongerAmounts(int seed) {
+    Random random = rain(seed);
+    int routine = 50 + random.nextInt(9);
+    for (int step : new int[] {0, 5, 20}) {
+      every(
+          1,
+          minute -> {
+            boolean regular =
+                step == 5 ? minute % 5 == 0 : step == 20 && (minute - routine) % 20 == 0;
+            if (minute % 60 == routine
+                || regular
+                || (fallen[minute] > fallen[minute - 1] && random.nextInt(6) == 0)) {
+              report(
+                  AMOUNT + "/3600s", minute, minute - 1 - Math.floorMod(minute - 1 - routine, 60));
+            }
+            if (minute % DAY == 660 + routine) {
+              report(AMOUNT + "/86400s", minute, minute - DAY);
+            }
+          });
+      assertDays("step " + step, "UTC", routine - 60);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void counters(int seed) {
+    rain(seed);
+    for (int step : new int[] {5, 60, 360, DAY}) {
+      every(
+          step,
+          minute -> report("precipitation_since_0000_utc[mm]", minute, (minute - 1) / DAY * DAY));
+      assertDays("since 00 UTC, step " + step, "UTC", 0);
+      every(step, minute -> report(GAUGE, minute, 0));
+      assertDays("gauge, step " + step, "UTC", 0);
+    }
+    for (int offset : new int[] {0, 360, 420}) {
+      every(15, minute -> report(LOCAL, minute, minute - 1 - Math.floorMod(minute - 421, DAY)));
+      assertDays("since local midnight, offset " + offset, "-0" + offset / 60 + ":00", offset);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      specials | 1T09:53=0 1T10:15=0.10 1T10:35=0.20 1T10:53=0.30 1T11:53=0 | 7.62
+      one cycle | 1T10:15=0.10 1T10:35=0.20 1T10:53=0.30 | 7.62
+      no routine report | 1T08:53=0 1T09:53=0.10 1T10:20=0.10 1T10:49=0.20 1T11:53=0.10 | 10.16
+      late routine report | 1T08:53=0 1T09:53=0.10 1T10:20=0.10 1T10:55=0.20 1T11:53=0.10 | 10.16
+      special after the routine report | 1T09:53=0.10 1T09:56=0.10 1T10:53=0.20 | 7.62
+      hour in progress | 1T08:53=0 1T09:53=0.10 1T10:20=0.20 | 7.62
+      routine report at 20 | 1T08:20=0.10 1T08:50=0.10 1T09:20=0.20 1T10:20=0 | 7.62
+      traces | 1T08:53=0.0001 1T09:53=0.0001 1T10:53=0.10 | 2.54
+      """)
+  void metarCases(String name, String reports, double millimetres) {
+    assertThat(total(HOURLY, reports)).as(name).isEqualTo(millimetres);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      jitter | 100 99.9 100 99.8 100 99.9 102 101.9 102 | 2
+      jitter near zero | 0.1 0 0.1 0 0.1 0 | 0
+      reset | 100 103 0 0 1 2 | 5
+      reset in heavy rain | 1 3 0 1 4 6 | 8
+      emptied bucket | 400 401 50 50 52 52 | 3
+      dip | 100 100 0 0 101 101 | 1
+      spike | 100 100 180 100 101 101 | 1
+      replaced | 10 11 900 900 901 901 | 2
+      """)
+  void gaugeCases(String name, String readings, double millimetres) {
+    String[] values = readings.split(" ", -1);
+    String reports =
+        IntStream.range(0, values.length)
+            .mapToObj(i -> "1T1" + i + ":00=" + values[i])
+            .collect(Collectors.joining(" "));
+    assertThat(total(GAUGE, reports)).as(name).isEqualTo(millimetres);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      reset before the midnight reading | 1T22:00=1 1T23:00=3 2T00:00=0 2T01:00=4 | 7
+      late reset | 1T23:57=3 2T00:02=3 2T00:07=0 2T00:12=1 | 4
+      dip | 1T10:00=5 1T11:00=0 1T12:00=5 | 5
+      missing day | 1T20:00=5 3T20:00=5 | 10
+      unknown zone | 1T22:00=3 1T23:00=3 2T00:00=3 2T01:00=4 | 4
+      """)
+  void dailyCounterCases(String name, String reports, double millimetres) {
+    assertThat(total(LOCAL, reports)).as(name).isEqualTo(millimetres);
+  }
+
+  private double total(String label, String reports) {
+    return data.add(label, reports)
+        .run("var=precipitation&every=all&units=metric")
+        .get(0)
+        .values()[0];
+  }
+
+  @Test
+  void aTraceIsMarkedAndDryMetarsCount() {
+    data.add(HOURLY, "1T10:53=0.0001");
+    data.add(
+        "raw_report[]!text",
+        "1T10:53=X_RMK_AO2_P0000 1T11:53=X_RMK_AO2 1T12:53=X_RMK_AO2 1T13:53=X_RMK_AO2_PNO 1T14:53=X_-RA_RMK_AO2");
+    assertThat(data.lines("var=precipitation")).containsExactly("2020-03-01 [0.0, 1.0, 3.0] 0.125");
+  }
+
+  @Test
+  void aDailyTableKeepsItsDates() {
+    assertThat(
+            data.add(AMOUNT, "1T00:00=1 2T00:00=2 5T00:00=5").lines("var=precipitation&stat=sum"))
+        .containsExactly("2020-03-01 [1.0] 1.0", "2020-03-02 [2.0] 1.0", "2020-03-05 [5.0] 1.0");
+  }
+
+  @Test
+  void rainIsNotRepeatedByAnotherVariableOnTheNextDay() {
+    data.add(HOURLY, "1T20:53=0.50").add("P24I", "2T12:00=0.50 5T12:00=0.20");
+    assertThat(data.run("var=precipitation"))
+        .map(row -> row.period() + " " + row.values()[0] + " " + row.basis())
+        .containsExactly(
+            "2020-03-01 0.5 lwe_thickness_of_precipitation_amount_1h",
+            "2020-03-05 0.2 lwe_thickness_of_precipitation_amount_1d");
+  }
+
+  @Test
+  void anAmountOverSeveralDaysCountsOnlyForLongerPeriods() {
+    data.add(GAUGE, "2T00:00=10 6T00:00=50 7T00:00=51");
+    assertThat(data.lines("var=precipitation&stat=sum")).containsExactly("2020-03-06 [1.0] 1.0");
+    assertThat(data.lines("var=precipitation&stat=sum&every=month"))
+        .containsExactly("2020-03 [41.0] 0.1613");
+  }
+}
