@@ -118,14 +118,14 @@ install_mongod() {
   [ -x /usr/bin/mongod ] || install_forged mongodb bin/mongod MESOHUB_MONGOD mongodb=8.0
 }
 
-# What meteorologists read data with: erddapy, pandas and xarray; SynopticPy where the channel has it. And a client made of openapi.json.
+# What meteorologists read data with: erddapy, pandas, xarray and MetPy; SynopticPy where the channel has it. And a client made of openapi.json.
 install_erddapy() {
   local home="$PWD/target/tools/erddapy"
   if [ -x "$home/bin/python" ]; then
     return 0
   fi
   install_forged erddapy bin/python MESOHUB_PYTHON \
-    python=3.12 erddapy xarray netcdf4 openapi-core=0.22 openapi-spec-validator requests
+    python=3.12 erddapy xarray netcdf4 openapi-core=0.22 openapi-spec-validator requests metpy
   if [ -x "$home/bin/python" ]; then
     micromamba install -q -y -p "$home" -c conda-forge synopticpy=2025.9 >/dev/null 2>&1 ||
       echo "$(basename "$0"): could not install SynopticPy; its test is skipped" >&2

@@ -8,10 +8,13 @@ import { createGunzip } from "node:zlib";
  * @typedef {object} Query
  * @property {string} name
  * @property {string} url Mesohub's path and query
- * @property {(bucket: (unit: string) => string) => string} [sql] the other systems' query, given their expression for a truncated time
+ * @property {(bucket: (unit: string) => string) => string} [sql] the other systems' query, given their expression for a truncated time;
+ *   a unit with a slash is a zone, and gives the local date
  * @property {number} keys number of leading columns that identify a row
  * @property {((stored: number) => number)[]} values conversion of each further column from the stored unit to Mesohub's
- * @property {number} target highest ratio to the faster peer; without `sql`, milliseconds
+ * @property {number} target highest ratio to the faster peer; without `sql`, milliseconds or the ratio to `baseline`
+ * @property {number} [baseline] index of another of Mesohub's queries
+ * @property {string[]} [columns] the keys and values among Mesohub's columns, if its answer has a heading
  */
 
 const celsius = (/** @type {number} */ fahrenheit) => (fahrenheit - 32) / 1.8;
@@ -103,5 +106,16 @@ export async function queries(data, work) {
       target: 1.5,
     },
     { name: "`/v2/stations/latest`, one station", url: `/v2/stations/latest?stid=${station}`, keys: 0, values: [], target: 5 },
+    {
+      name: "daily extremes of one station in local time",
+      url: `/stats.csv?station=${station}&var=TMPF&stat=min,max&zone=America/Denver&units=metric`,
+      sql: (bucket) => `SELECT ${bucket("America/Denver")} AS t, min(TMPF), max(TMPF) FROM obs
+        WHERE station = '${station}' AND TMPF IS NOT NULL GROUP BY t ORDER BY t`,
+      columns: ["period", "min", "max"],
+      keys: 1,
+      values: [celsius, celsius],
+      target: 1.5,
+    },
+    { name: `precipitation of all stations by ${period}`, url: `/stats.csv?var=precipitation&every=${period}`, keys: 0, values: [], target: 2, baseline: 2 },
   ];
 }

@@ -30,12 +30,16 @@ const number = (/** @type {number} */ value) =>
  */
 function answer(id, index, query) {
   const text = readFileSync(join(work, "results", `${id}-${index}.csv`), "utf8").replaceAll('"', "");
+  const heading = text.slice(0, text.indexOf("\n")).split(",");
+  const picks = id === "mesohub" ? query.columns?.map((name) => heading.indexOf(name)) : undefined;
   return text
     .replace(/T(\d\d:\d\d:\d\d)Z/g, " $1")
     .split("\n")
     .filter(Boolean)
+    .slice(picks ? 1 : 0)
     .map((line) => {
-      const cells = line.split(",");
+      const all = line.split(",");
+      const cells = picks?.map((pick) => all[pick]) ?? all;
       const values = cells.slice(query.keys).map((cell) => Number.parseFloat(cell));
       return { key: cells.slice(0, query.keys).join(), values: id === "mesohub" ? values : values.map((value, i) => query.values[i](value)) };
     })
@@ -91,6 +95,10 @@ for (const [index, query] of (await queries(data, work)).entries()) {
     const times = peers.length > 0 ? warm[0] / Math.min(...peers) : NaN;
     const answered = systems.filter((_, i) => Number.isFinite(warm[i])).map(({ id }) => id);
     print(query.name, ...cells, ratio(times), `≤ ${query.target}`, verdict(times, query.target), agreement(answered, index, query));
+  } else if (query.baseline !== undefined) {
+    const baseline = systems[0].timings[query.baseline];
+    const times = baseline && "warm" in baseline ? warm[0] / baseline.warm : NaN;
+    print(query.name, ...cells, `${ratio(times)} × the means`, `≤ ${query.target}`, verdict(times, query.target), "");
   } else {
     print(query.name, ...cells, "", `≤ ${query.target} ms`, verdict(warm[0], query.target), "");
   }

@@ -73,7 +73,8 @@ export const SYSTEMS = {
         await connection.run("CHECKPOINT");
       },
       async run(query) {
-        await connection.run(`COPY (${query.sql?.((unit) => `date_trunc('${unit}', time)`)}) TO '${answer}' (HEADER false)`);
+        const sql = query.sql?.((unit) => (unit.includes("/") ? `timezone('${unit}', timezone('UTC', time))::DATE` : `date_trunc('${unit}', time)`));
+        await connection.run(`COPY (${sql}) TO '${answer}' (HEADER false)`);
         return () => readFileSync(answer);
       },
       close() {
@@ -99,7 +100,7 @@ export const SYSTEMS = {
       },
       async run(query) {
         // The condition cache would remember which granules matched in the run before.
-        const sql = query.sql?.((unit) => `toDateTime(date_trunc('${unit}', time), 'UTC')`);
+        const sql = query.sql?.((unit) => (unit.includes("/") ? `toDate(time, '${unit}')` : `toDateTime(date_trunc('${unit}', time), 'UTC')`));
         const text = session.query(`${sql} SETTINGS use_query_condition_cache = 0`, "CSV");
         return () => text;
       },

@@ -1,5 +1,6 @@
 package org.mesohub.statistics;
 
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.series.Digits;
 import org.mesohub.statistics.time.Every;
+import org.mesohub.statistics.time.Periods;
 
 /** Averages each statistic of a recurring period over the years, and finds its records. */
 final class Normals {
@@ -65,7 +67,10 @@ final class Normals {
    * @param rows all periods of one series, empty ones too, with the values of {@link #inputs}
    */
   static List<StatisticsRow> of(Iterator<StatisticsRow> rows, double minCoverage) {
-    var byLabel = new TreeMap<String, Normals>();
+    var byLabel =
+        new TreeMap<String, Normals>(
+            Comparator.<String>comparingInt(Periods.SEASONS::indexOf)
+                .thenComparing(Comparator.naturalOrder()));
     rows.forEachRemaining(
         row -> {
           String label = row.period().length() > 4 ? row.period().substring(5) : "year";

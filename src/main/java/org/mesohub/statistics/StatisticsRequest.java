@@ -124,6 +124,9 @@ public final class StatisticsRequest {
             && (has(Subject.Kind.DIRECTION)
                 || has(one -> one.isTime() || one == Measure.VECTOR_DIRECTION)),
         "normals: times and directions have no normal; leave them out, or use the rose of wind");
+    refuse(
+        normals && !selection.where().isEmpty(),
+        "where: a normal would omit the years without a match; leave out normals, and average the result");
     refuse(normals && empty, "empty: does not apply to normals; their column years shows gaps");
     refuse(
         has(Measure::isDaily) && every.unit() == Every.Unit.SECONDS,
@@ -171,6 +174,9 @@ public final class StatisticsRequest {
       }
     }
     variables.remove("");
+    if (amounts) {
+      variables.add(Reports.FLAGS);
+    }
     var rows =
         new Selection(
             read.intersect(TimeRange.ALL),

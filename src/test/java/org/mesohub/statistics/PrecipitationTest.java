@@ -203,6 +203,13 @@ class PrecipitationTest {
   }
 
   @Test
+  void madisAmountsOfAnUnknownPeriodGiveNoTotal() {
+    data.add(AMOUNT, "1T08:10=1.8 1T08:20=1.8")
+        .add("lwe_thickness_of_precipitation_amount_qc[]!text", "1T08:10=C 1T08:20=C");
+    assertThat(data.run("var=precipitation")).isEmpty();
+  }
+
+  @Test
   void aDailyTableKeepsItsDates() {
     assertThat(
             data.add(AMOUNT, "1T00:00=1 2T00:00=2 5T00:00=5").lines("var=precipitation&stat=sum"))

@@ -125,6 +125,16 @@ class StatisticsTest {
   }
 
   @Test
+  void aStationWithoutAVaneHasNoMeanVector() {
+    assertThat(
+            data.add("SKNT", "1T01:00=0 1T02:00=9")
+                .run("var=wind&stat=vector_speed")
+                .get(0)
+                .values()[0])
+        .isNaN();
+  }
+
+  @Test
   void heapDoesNotGrowWithTheRange() {
     regular("2000-01-01", "2005-01-01", 60, "50");
     data.bufferBytes = 10_000;

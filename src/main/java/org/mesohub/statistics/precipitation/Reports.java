@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -15,6 +16,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.statistics.time.Micros;
 
 /** The precipitation reports of a batch, by kind and in millimetres. Not thread-safe. */
@@ -34,8 +36,14 @@ public final class Reports {
 
   public static final Column METAR_HOUR = Column.decimal(PlainNames.PRECIPITATION, 3_600, "[in_i]");
 
+  /** The variable that shows which amounts without an interval are from MADIS. */
+  public static final String FLAGS = PlainNames.PRECIPITATION + VariableDictionary.FLAGS;
+
   /** Microseconds before and after a range whose reports the decoders need. */
   public static final long MARGIN = 2 * Micros.DAY;
+
+  private static final Set<String> MADIS_FLAGS =
+      Set.of("Z", "C", "S", "V", "X", "Q", "K", "k", "G", "B");
 
   /** A stored trace, in any unit. */
   private static final double STORED_TRACE = 0.0001;
@@ -59,7 +67,10 @@ public final class Reports {
   private List<ColumnVector> vectors = List.of();
   private long[] times = {};
 
-  private record Stored(int position, int kind, Units.Conversion conversion) {}
+  /**
+   * @param flags position of the quality flags of an amount without an interval; else -1
+   */
+  private record Stored(int position, int flags, int kind, Units.Conversion conversion) {}
 
   /**
    * @param header columns in their stored units
@@ -82,9 +93,14 @@ public final class Reports {
     for (int position = 0; position < header.size(); position++) {
       Column column = header.get(position);
       if (usable.test(column)) {
+        Column flags = VariableDictionary.flags(column);
+        boolean vague = column.intervalSeconds() == 0 && flags.variable().equals(FLAGS);
         stored.add(
             new Stored(
-                position, distinct.headSet(column).size(), Units.conversion(column.unit(), "mm")));
+                position,
+                vague ? header.indexOf(flags) : -1,
+                distinct.headSet(column).size(),
+                Units.conversion(column.unit(), "mm")));
       }
     }
     millimetres = new double[kinds.size()][0];
@@ -115,7 +131,7 @@ public final class Reports {
     byte[] states = cells.states();
     double[] out = millimetres[column.kind];
     for (int row = 0; row < rows; row++) {
-      if (states[row] >= 0 && Double.isNaN(out[row])) {
+      if (states[row] >= 0 && Double.isNaN(out[row]) && !hasUnknownPeriod(column, row)) {
         double value =
             cells instanceof ColumnVector.Decimals decimals
                 ? Decimal.toDouble(decimals.unscaled()[row], states[row])
@@ -138,6 +154,14 @@ public final class Reports {
         }
       }
     }
+  }
+
+  /** MADIS, whose flags are single letters, has providers that accumulate over unstated periods. */
+  private boolean hasUnknownPeriod(Stored column, int row) {
+    return column.flags >= 0
+        && vectors.get(column.flags) instanceof ColumnVector.Texts flags
+        && flags.isPresent(row)
+        && MADIS_FLAGS.contains(flags.dictionary()[flags.codes()[row]]);
   }
 
   public long[] times() {

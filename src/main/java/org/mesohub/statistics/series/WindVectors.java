@@ -11,6 +11,7 @@ final class WindVectors {
 
   private final WindRose rose;
   private final long[] cells;
+  private boolean undirected;
   private long calms;
   private long directions;
   private long vectors;
@@ -29,7 +30,9 @@ final class WindVectors {
     if (speed == 0) {
       calms++;
       vectors++;
-    } else if (!Double.isNaN(degrees)) {
+    } else if (Double.isNaN(degrees)) {
+      undirected = true;
+    } else {
       double sine = Math.sin(Math.toRadians(degrees));
       double cosine = Math.cos(Math.toRadians(degrees));
       directions++;
@@ -51,7 +54,9 @@ final class WindVectors {
       case ROSE -> (double) cells[(int) statistic.argument()];
       case MEAN -> direction(unitEast, unitNorth);
       case VECTOR_DIRECTION -> direction(east, north);
-      case VECTOR_SPEED -> Math.hypot(east, north) / vectors;
+      // Without a vane only the calms are vectors.
+      case VECTOR_SPEED ->
+          undirected && directions == 0 ? Double.NaN : Math.hypot(east, north) / vectors;
       default -> throw new IllegalArgumentException(statistic.name());
     };
   }
@@ -67,6 +72,7 @@ final class WindVectors {
 
   void clear() {
     Arrays.fill(cells, 0);
+    undirected = false;
     calms = 0;
     directions = 0;
     vectors = 0;

@@ -34,10 +34,10 @@ public final class Micros {
 
   /**
    * The instant that decides to which period a value over {@code (start, end]} belongs: the last of
-   * up to an hour, else the middle. A daily summary at 23:59 standard time thus keeps its date in
-   * summer.
+   * up to an hour, else just after the middle, so that reports around noon do not split between two
+   * days. A daily summary at 23:59 standard time thus keeps its date in summer.
    */
   public static long anchor(long start, long end) {
-    return end - start > HOUR ? start + (end - start) / 2 : Math.max(start, end - 1);
+    return end - start > HOUR ? start + (end - start) / 48 * 25 : Math.max(start, end - 1);
   }
 }

@@ -13,7 +13,7 @@ import org.mesohub.observation.TimeRange;
 /** Divides time into periods and days in one zone. Immutable. */
 public final class Periods {
   private static final LocalDate MONDAY = LocalDate.of(1970, 1, 5);
-  private static final List<String> SEASONS = List.of("DJF", "MAM", "JJA", "SON");
+  public static final List<String> SEASONS = List.of("DJF", "MAM", "JJA", "SON");
 
   private final Every every;
   private final ZoneId zone;
