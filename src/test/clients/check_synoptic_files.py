@@ -93,7 +93,7 @@ def check_values():
         }
         assert len(counts) == 1, (service, counts)
     assert_error("no variable 'air_tmp'", stid="wbb", vars="air_tmp", **MARCH)
-    assert_error("derived precipitation", stid="wbb", precip=1, **MARCH)
+    assert_error("applies only to", stid="wbb", all_reports=1, **MARCH)
 
 
 def check_outage():

@@ -25,8 +25,8 @@ assert meso.variables()["VARIABLES"] and meso.networks()["MNET"] and len(meso.ne
 
 assert meso.latest(stid="nope") is None
 try:
-    meso.climatology(stid="kslc", startclim="04260000", endclim="04270000")
-    raise AssertionError("climatology is not served")
+    meso.climatology(stid="kslc", startclim="04310000", endclim="04270000")
+    raise AssertionError("April has 30 days")
 except MesoPyError:
     pass
 print(f"MesoPy: {len(latest)} stations")

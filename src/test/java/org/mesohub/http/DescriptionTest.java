@@ -48,7 +48,10 @@ class DescriptionTest {
             .filter(route -> route.getPath() != null && !route.getPath().startsWith(PAGES))
             .toList();
     Set<String> exact =
-        served.stream().filter(Route::isExactPath).map(Route::getPath).collect(Collectors.toSet());
+        served.stream()
+            .filter(Route::isExactPath)
+            .map(route -> route.getPath().replaceAll(":(\\w+)", "{$1}"))
+            .collect(Collectors.toSet());
     List<String> open =
         served.stream()
             .filter(route -> !route.isExactPath())

@@ -154,7 +154,7 @@ final class MesonetBody implements BodySource {
                 opened.close();
               } else {
                 answer = opened;
-                json.begin(opened.header().columns(), steps.element().isTogether());
+                json.begin(opened.header().columns(), steps.element());
               }
               return Buffer.buffer();
             });
@@ -165,7 +165,7 @@ final class MesonetBody implements BodySource {
     RowSources sources = batch.sources();
     nextRow =
         json.rows(
-            batch.rows(),
+            json.rowsOf(batch),
             from,
             row -> {
               List<Source> own = sources == null ? List.of() : sources.of(row);

@@ -68,6 +68,13 @@ public final class MesonetRoutes {
     path(router, "/v2/stations/timeseries", (e, p) -> observations(e, p, Kind.TIMESERIES));
     path(router, "/v2/stations/latest", (e, p) -> observations(e, p, Kind.LATEST));
     path(router, "/v2/stations/nearesttime", (e, p) -> observations(e, p, Kind.NEAREST));
+    path(router, "/v2/stations/precip", (e, p) -> observations(e, p, Kind.PRECIPITATION));
+    path(router, "/v2/stations/precipitation", (e, p) -> observations(e, p, Kind.PRECIPITATION));
+    path(router, "/v2/stations/statistics", (e, p) -> observations(e, p, Kind.STATISTICS));
+    path(router, "/v2/stations/climatology", (e, p) -> observations(e, p, Kind.CLIMATOLOGY));
+    path(router, "/v2/stations/latency", (e, p) -> observations(e, p, Kind.LATENCY));
+    path(router, "/v2/stations/qcsegments", (e, p) -> observations(e, p, Kind.QC_SEGMENTS));
+    path(router, "/v2/qcsegments", (e, p) -> observations(e, p, Kind.QC_SEGMENTS));
     path(router, "/v2/stations/metadata", this::metadata);
     path(router, "/v2/variables", (e, p) -> e.reply(JSON, MesonetText.variables(p)));
     path(router, "/v2/networks", this::networks);
@@ -102,7 +109,8 @@ public final class MesonetRoutes {
         ApiException.Reason.NOT_FOUND,
         rc.request().path()
             + " is not served; the available paths are /v2/stations/timeseries, latest,"
-            + " nearesttime and metadata, /v2/variables, /v2/networks, /v2/networktypes and"
+            + " nearesttime, precip, statistics, climatology, latency, qcsegments"
+            + " and metadata, /v2/variables, /v2/networks, /v2/networktypes and"
             + " /v2/qctypes");
   }
 
@@ -192,7 +200,7 @@ public final class MesonetRoutes {
 
   private void observations(Exchange exchange, Params params, Kind kind) {
     MesonetRequest request = MesonetRequest.parse(kind, params, exchange.nowMicros());
-    Scope scope = scope(params);
+    Scope scope = kind == Kind.LATENCY ? localOnly(exchange, params) : scope(params);
     exchange.then(
         new MesonetStations(web, book).of(exchange, scope, request),
         sites ->
@@ -202,10 +210,19 @@ public final class MesonetRoutes {
                 () -> request.candidates(sites),
                 found ->
                     exchange.unlessUnchanged(
-                        request.readRange(),
+                        request.dependsOn(),
                         scope,
-                        List.of(found.hashCode()),
+                        List.of(found.hashCode(), request.clockKey()),
                         () -> observations(exchange, request, scope, found))));
+  }
+
+  /** Clusters do not share the history of their rows. */
+  private static Scope localOnly(Exchange exchange, Params params) {
+    if (exchange.asksOthers(scope(params))) {
+      throw new InvalidQueryException(
+          "scope: arrival times are known only for the rows of this cluster; add scope=local");
+    }
+    return Scope.LOCAL;
   }
 
   /** Continues with the selected stations once there is memory for a request of so many. */
@@ -290,7 +307,7 @@ public final class MesonetRoutes {
   private static String told(MesonetRequest request, List<Found> found) {
     return TextHash.of(
         Stream.concat(
-            Stream.of(request.range() + " " + request.attimeMicros()),
+            Stream.of(request.range() + " " + request.attimeMicros() + " " + request.clockKey()),
             found.stream().map(Found::toString)));
   }
 

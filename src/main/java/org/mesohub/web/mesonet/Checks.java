@@ -78,6 +78,11 @@ public record Checks(Set<Check> applied, Failed failed, boolean told) {
     };
   }
 
+  /** The bits of the checks whose failures are left out of computations. */
+  int removedBits() {
+    return failed == Failed.VALUE ? 0 : applied.stream().mapToInt(check -> check.bit).sum();
+  }
+
   /** Whether values that cannot be are left out. */
   boolean removeImpossible() {
     return failed == Failed.MISSING && applied.contains(Check.RANGE);

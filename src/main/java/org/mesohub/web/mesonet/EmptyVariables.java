@@ -34,6 +34,9 @@ final class EmptyVariables {
     for (int i = 0; i < series.sensors.size(); i++) {
       if (series.hasCells(i)) {
         own.add(i);
+        if (series.sensors.get(i).hasDerivedKey()) {
+          continue;
+        }
         covered.add(series.sensors.get(i).name());
         covered.add(series.sensors.get(i).column().variable());
       }
@@ -44,7 +47,9 @@ final class EmptyVariables {
     var empty = new ArrayList<Sensor>();
     for (String name : expected) {
       for (Sensor sensor : sensorsByName.computeIfAbsent(name, this::sensors)) {
-        if (!covered.contains(name) && covered.add(sensor.name())) {
+        if (request.product().shows(sensor)
+            && !covered.contains(name)
+            && covered.add(sensor.name())) {
           empty.add(sensor);
         }
       }

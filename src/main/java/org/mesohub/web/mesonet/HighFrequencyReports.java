@@ -3,6 +3,7 @@ package org.mesohub.web.mesonet;
 import java.util.List;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.web.Site;
 
 /**
@@ -63,15 +64,25 @@ final class HighFrequencyReports {
   /** Removes them, and the rows that were only read to recognise them. */
   static void remove(Series series, MesonetRequest request) {
     var keep = new boolean[series.rows];
+    TimeRange range = request.inputRange();
     boolean oneRow = request.isAnyAge() && request.wanted().asked().isEmpty();
     for (int row = series.rows - 1; row >= 0; row--) {
       long age = series.time[series.rows - 1] - series.time[row];
       boolean requested =
-          request.isAnyAge() ? age <= LOOKBACK_MICROS : request.range().contains(series.time[row]);
+          request.isAnyAge() ? age <= LOOKBACK_MICROS : range.contains(series.time[row]);
       keep[row] = requested && !isHighFrequency(series, row);
       if (keep[row] && oneRow) {
         break;
       }
+    }
+    series.retain(keep);
+  }
+
+  /** Removes them whatever their time. */
+  static void remove(Series series) {
+    var keep = new boolean[series.rows];
+    for (int row = 0; row < series.rows; row++) {
+      keep[row] = !isHighFrequency(series, row);
     }
     series.retain(keep);
   }

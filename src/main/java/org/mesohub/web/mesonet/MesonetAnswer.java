@@ -1,19 +1,23 @@
 package org.mesohub.web.mesonet;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.Channels;
@@ -28,6 +32,9 @@ import org.mesohub.web.mesonet.StationFilter.Found;
 public final class MesonetAnswer {
   /** Cells held at once, of 9 bytes each; a query that needs more is refused. */
   private static final long CELLS_MAX = 8_000_000;
+
+  /** Cells charged for the result and the text of one period of a summary. */
+  private static final long PERIOD_CELLS = 24;
 
   private final MesonetRequest request;
   private final Map<StationKey, Found> sites = new LinkedHashMap<>();
@@ -50,6 +57,16 @@ public final class MesonetAnswer {
   private @Nullable Channels channels;
   private @Nullable Channels positions;
   private @Nullable FailedValues failed;
+  private @Nullable Inputs inputs;
+
+  /** Whether the current result is read for {@code minmax}. */
+  private boolean readsExtremes;
+
+  private final Map<StationKey, Extremes> extremes = new HashMap<>();
+  private long extremesCells;
+
+  private record Extremes(Map<Sensor, String> json, List<Source> sources) {}
+
   private boolean byStation;
   private final Map<StationKey, Series> held = new LinkedHashMap<>();
 
@@ -72,6 +89,7 @@ public final class MesonetAnswer {
     this.remaining = found.iterator();
     this.quality = new QualitySummary(request.checks());
     this.isOfEach = request.latestOfEach(found).size() > 1;
+    units.putAll(request.product().units(request.units()));
     found.forEach(one -> sites.put(one.site().key(), one));
   }
 
@@ -90,12 +108,30 @@ public final class MesonetAnswer {
    * @param together whether all rows of a station come one after the other
    */
   public void begin(List<Column> columns, boolean together) {
-    sensors = Sensor.of(columns, request.units(), request.wanted(), named);
-    sensors.forEach(sensor -> units.put(sensor.name(), sensor.unitLabel()));
+    List<Sensor> requested =
+        Sensor.of(columns, request.units(), request.wanted(), named).stream()
+            .filter(request.product()::shows)
+            .toList();
+    requested.forEach(sensor -> units.put(sensor.name(), sensor.unitLabel()));
+    inputs = new Inputs(request, columns, requested);
+    sensors = Stream.concat(requested.stream(), inputs.sensors().stream()).toList();
     channels = Channels.withPlainNames(columns, sensors.stream().map(Sensor::column).toList());
     failed = new FailedValues(columns, sensors, channels, request.checks());
     positions = new Channels(columns, ObservedSites.POSITION);
     byStation = together;
+  }
+
+  /** The result of a step begins. */
+  public void begin(List<Column> columns, MesonetPlan.Step step) {
+    begin(columns, step.isTogether());
+    readsExtremes = step.extremes();
+  }
+
+  /** The rows of a batch, with what the service needs of their origins. */
+  public ObservationBatch rowsOf(AnswerBatch batch) {
+    return request.product().inputs() == Inputs.Kind.ARRIVAL
+        ? Inputs.withArrival(batch)
+        : batch.rows();
   }
 
   /** Takes rows, and appends the stations that they complete. */
@@ -121,13 +157,20 @@ public final class MesonetAnswer {
       int bytesMax) {
     Channels wanted = channels;
     FailedValues failures = failed;
-    if (wanted == null || failures == null) {
+    Inputs extra = inputs;
+    if (wanted == null || extra == null || failures == null) {
       throw new IllegalStateException("no response has begun");
     }
-    ObservationBatch cellsOf = wanted.apply(batch);
+    ObservationBatch cellsOf = extra.fill(wanted.apply(batch), batch);
+    Product product = request.product();
+    long periods = product instanceof Product.Summary summary ? summary.periods() : 0;
+    int requested = sensors.size() - extra.sensors().size();
     int start = out.size();
     int row = from;
     for (; row < batch.rows() && out.size() - start < bytesMax; row++) {
+      if (!product.needs(batch.timeMicros()[row])) {
+        continue;
+      }
       StationKey key = batch.stationAt(row);
       Series series = held.get(key);
       if (series == null) {
@@ -141,12 +184,16 @@ public final class MesonetAnswer {
         }
       }
       cells += series.add(cellsOf, row, rowSources.apply(row));
+      if (series.rows <= periods) {
+        cells += PERIOD_CELLS * Math.max(1, requested);
+      }
       if (!request.options().highFrequency()) {
         series.evidence.add(HighFrequencyReports.evidence(batch, row));
       }
       failures.mark(series, batch, row);
     }
-    if (cells > CELLS_MAX) {
+    // Inputs count against the memory budget, but do not shorten the longest series.
+    if (cells > CELLS_MAX * (1 + sensors.size()) / (1 + requested)) {
       throw InvalidQueryException.tooLarge(
           "this response is too large to buffer; request fewer days, stations or vars");
     }
@@ -160,10 +207,11 @@ public final class MesonetAnswer {
 
   /** The answer's rows are complete; stations are when no other answer tells more of them. */
   public void flush(ByteBuilder out) {
-    if (!request.options().highFrequency()) {
-      held.values().forEach(series -> HighFrequencyReports.remove(series, request));
-    }
-    if (isOfEach) {
+    held.replaceAll(this::resolve);
+    if (readsExtremes) {
+      held.forEach(this::addExtremes);
+      cells = 0;
+    } else if (isOfEach) {
       held.forEach(
           (key, series) ->
               latestCells += latest.computeIfAbsent(key, any -> new LatestValues()).add(series));
@@ -178,6 +226,35 @@ public final class MesonetAnswer {
     held.clear();
   }
 
+  /** Applies {@code hfmetars}, and derives variables. */
+  private Series resolve(StationKey key, Series read) {
+    if (!request.options().highFrequency()) {
+      if (readsExtremes) {
+        HighFrequencyReports.remove(read);
+      } else {
+        HighFrequencyReports.remove(read, request);
+      }
+    }
+    Series series = Objects.requireNonNull(inputs).resolve(request, found(key).site(), read);
+    for (Sensor sensor : series.sensors) {
+      if (sensor.derived()) {
+        units.put(sensor.name(), sensor.unitLabel());
+      }
+    }
+    return series;
+  }
+
+  private void addExtremes(StationKey key, Series series) {
+    Map<Sensor, String> own =
+        Objects.requireNonNull(request.options().minMax()).of(request, found(key).site(), series);
+    extremes.put(key, new Extremes(own, sourcesOf(series)));
+    extremesCells += own.values().stream().mapToLong(String::length).sum() / Long.BYTES;
+  }
+
+  private static List<Source> sourcesOf(Series series) {
+    return series.sources.stream().flatMap(List::stream).distinct().toList();
+  }
+
   /** Appends all stations that are held: no later answer has rows of this group. */
   public void complete(List<Found> group, ByteBuilder out) {
     flush(out);
@@ -186,6 +263,8 @@ public final class MesonetAnswer {
     }
     latest.forEach((key, values) -> write(key, values.series(), out));
     waiting.forEach((key, series) -> write(key, series, out));
+    extremes.clear();
+    extremesCells = 0;
     latest.clear();
     waiting.clear();
     places.clear();
@@ -232,23 +311,37 @@ public final class MesonetAnswer {
   }
 
   private void write(StationKey key, Series series, ByteBuilder out) {
+    write(found(key), series, out);
+  }
+
+  private Found found(StationKey key) {
     Found found = sites.get(key);
     if (found == null) {
       String[] place = places.getOrDefault(key, new String[] {"", "", ""});
       found = new Found(Site.of(key).at(place[0], place[1], place[2]), Double.NaN);
     }
-    write(found, series, out);
+    return found;
   }
 
-  private void write(Found found, Series read, ByteBuilder out) {
+  private void write(Found found, Series rows, ByteBuilder out) {
     Site site = found.site();
     if (isFull() || !json.tells(site) || told.contains(site.key())) {
       return;
     }
-    read.number();
+    rows.number();
+    if (request.product() instanceof Product.Summary summary) {
+      summarize(summary, found, rows, out);
+      return;
+    }
+    Series read = request.product().observations(request, site, rows);
     quality.add(read);
     List<Integer> present = StationJson.present(read);
-    List<Sensor> reporting = present.stream().map(read.sensors::get).toList();
+    var reporting = new ArrayList<>(reporting(read));
+    if (request.product() instanceof PrecipitationSeries) {
+      // The replaced reports still count for quality and for varsoperator.
+      quality.add(read.inputs());
+      reporting.addAll(reporting(read.inputs()));
+    }
     if (!(present.isEmpty() ? request.showEmpty() : request.wanted().isMet(reporting))) {
       return;
     }
@@ -264,8 +357,46 @@ public final class MesonetAnswer {
       new StationTable(request).append(site, series, json.shown(series), out);
     } else {
       out.append(objects == 0 ? "" : ",\n");
-      json.station(found, series.rows == 0 && series.sensors.isEmpty() ? null : series, out);
+      json.station(
+          found,
+          series.rows == 0 && series.sensors.isEmpty() ? null : series,
+          minMax(site, series),
+          out);
     }
+    objects++;
+  }
+
+  private static List<Sensor> reporting(Series series) {
+    return StationJson.present(series).stream().map(series.sensors::get).toList();
+  }
+
+  private @Nullable String minMax(Site site, Series series) {
+    if (request.options().minMax() == null) {
+      return null;
+    }
+    Extremes own = extremes.getOrDefault(site.key(), new Extremes(Map.of(), List.of()));
+    if (!own.json.isEmpty()) {
+      sources.add(site.key().network(), own.sources);
+    }
+    return MinMax.member(own.json, json.shown(series).stream().map(series.sensors::get).toList());
+  }
+
+  private void summarize(Product.Summary summary, Found found, Series rows, ByteBuilder out) {
+    Site site = found.site();
+    String members = summary.members(request, site, rows);
+    List<Source> used = sourcesOf(rows);
+    Series series = summary.observations(request, site, rows);
+    quality.add(series);
+    Sensor.Wanted wanted = request.wanted();
+    if (members == null ? !request.showEmpty() : wanted.all() && !wanted.isMet(reporting(series))) {
+      return;
+    }
+    told.add(site.key());
+    if (members != null) {
+      sources.add(site.key().network(), used);
+    }
+    out.append(objects == 0 ? "" : ",\n");
+    json.station(found, series, members == null ? summary.emptyMembers() : members, out);
     objects++;
   }
 
@@ -304,6 +435,9 @@ public final class MesonetAnswer {
     MesonetText.summary(out, objects, notes);
     out.append(',');
     quality.append(out);
+    if (request.product() instanceof Product.Summary summary) {
+      out.append(summary.legend());
+    }
     out.append(",\"UNITS\":");
     MesonetText.units(out, units);
     out.append("}\n");
@@ -332,7 +466,7 @@ public final class MesonetAnswer {
 
   /** Rows times sensors that are held, or what takes as much memory. */
   public long cells() {
-    return cells;
+    return cells + extremesCells;
   }
 
   /** Stations written. */

@@ -2,7 +2,9 @@ package org.mesohub.web.mesonet;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -15,6 +17,7 @@ import org.mesohub.query.Condition;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
 
@@ -66,8 +69,15 @@ public final class MesonetPlan {
    * @param latest whether only each station's latest row is read
    * @param completes the stations, in output order, that no later step reads; null while the next
    *     step continues the same group
+   * @param extremes whether its rows are for {@code minmax} only
    */
-  public record Step(Query query, boolean latest, @Nullable List<Found> completes) {
+  public record Step(
+      Query query, boolean latest, @Nullable List<Found> completes, boolean extremes) {
+    /** A step that reads observations. */
+    public Step(Query query, boolean latest, @Nullable List<Found> completes) {
+      this(query, latest, completes, false);
+    }
+
     /** Whether each station's rows are consecutive. */
     public boolean isTogether() {
       return latest || isOneDay(query.selection().range());
@@ -115,7 +125,11 @@ public final class MesonetPlan {
   public static List<Step> steps(MesonetRequest request, List<Found> found) {
     StationFilter filter = request.filter();
     List<Sensor.Wanted> each = request.latestOfEach(found);
-    boolean everything = filter.isPlain() && filter.stations().isEmpty();
+    boolean everything =
+        filter.isPlain()
+            && filter.stations().isEmpty()
+            && request.product() instanceof Product.Plain
+            && request.options().minMax() == null;
     if (everything && each.isEmpty() && !request.isOrdered() && !looksBack(request)) {
       return List.of(new Step(request.query(of(request, List.of())), request.isAnyAge(), found));
     }
@@ -123,6 +137,13 @@ public final class MesonetPlan {
     for (Group group : groups(request, found)) {
       List<Step> own = steps(request, group, each);
       if (!own.isEmpty()) {
+        MinMax minMax = request.options().minMax();
+        if (minMax != null) {
+          var days =
+              new Selection(
+                  minMax.range(), group.selectors(site -> true), Set.of(), null, List.of());
+          steps.add(new Step(request.query(days), false, null, true));
+        }
         Step last = own.remove(own.size() - 1);
         steps.addAll(own);
         steps.add(new Step(last.query, last.latest, group.stations));
@@ -145,7 +166,20 @@ public final class MesonetPlan {
       List<StationSelector> stations =
           group.selectors(airport.negate().and(site -> one.isMet(site.variables())));
       if (!stations.isEmpty()) {
-        steps.add(latestValue(request, stations, one));
+        steps.add(latestValue(request, stations, one, List.of(one)));
+      }
+      for (Derived derived : one.derived()) {
+        byInputs(group, derived, airport.negate())
+            .forEach(
+                (inputs, deriving) ->
+                    steps.add(
+                        latestValue(
+                            request,
+                            deriving,
+                            one,
+                            inputs.stream()
+                                .map(id -> Sensor.Wanted.of(List.of(id), false))
+                                .toList())));
       }
     }
     group.stations.stream()
@@ -159,10 +193,29 @@ public final class MesonetPlan {
     return steps;
   }
 
+  /** The stations that never observed a variable, by the inputs from which they derive it. */
+  private static Map<List<String>, List<StationSelector>> byInputs(
+      Group group, Derived derived, Predicate<Site> wanted) {
+    var stations = new LinkedHashMap<List<String>, List<StationSelector>>();
+    for (Found one : group.stations) {
+      List<String> had = one.site().variables();
+      List<String> inputs = DerivedSensors.sufficient(derived, had);
+      if (wanted.test(one.site()) && !had.contains(derived.variable()) && !inputs.isEmpty()) {
+        stations.computeIfAbsent(inputs, absent -> new ArrayList<>()).add(selector(one));
+      }
+    }
+    return stations;
+  }
+
+  /** Reads a variable from the latest row that has all the required ones. */
   private static Step latestValue(
-      MesonetRequest request, List<StationSelector> stations, Sensor.Wanted variable) {
+      MesonetRequest request,
+      List<StationSelector> stations,
+      Sensor.Wanted variable,
+      List<Sensor.Wanted> required) {
     Checks checks = request.checks();
-    List<Condition> present = variable.present(checks.removeImpossible());
+    List<Condition> present =
+        required.stream().flatMap(one -> one.present(checks.removeImpossible()).stream()).toList();
     Query query =
         request.query(new Selection(request.range(), stations, Set.of(), null, present), variable);
     return new Step(checks.removeRejected() ? query.with(Quality.REMOVE) : query, true, null);
@@ -188,11 +241,15 @@ public final class MesonetPlan {
     long sizeMax = ordered ? ORDERED_STATIONS_MAX : STATIONS_MAX;
     long size = filter.limit() > 0 ? Math.min(filter.limit(), sizeMax) : sizeMax;
     boolean streams = !ordered && isTogether(request);
+    MinMax minMax = request.options().minMax();
     var groups = new ArrayList<Group>();
     int from = 0;
     long rows = 0;
     for (int i = 0; i < found.size(); i++) {
       long more = streams ? 0 : rows(found.get(i).site(), request);
+      if (minMax != null) {
+        more += rows(found.get(i).site(), (minMax.days() + 1) * Times.DAY);
+      }
       if (i > from && (rows + more > rowsMax || i - from >= size)) {
         groups.add(new Group(found.subList(from, i), List.of(), rows));
         from = i;
@@ -243,6 +300,10 @@ public final class MesonetPlan {
         request.isAnyAge()
             ? HighFrequencyReports.LOOKBACK_MICROS
             : range.toMicros() - range.fromMicros();
+    return rows(site, span);
+  }
+
+  private static long rows(Site site, long span) {
     double all = Math.max(1.0, (double) (site.lastMicros() - site.firstMicros()));
     double wanted = Math.max(1.0, (double) span);
     return 1 + (long) (site.rows() * Math.min(1, wanted / all));

@@ -1,7 +1,9 @@
 package org.mesohub.web.mesonet;
 
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -103,23 +105,39 @@ public record MesonetRequest(
           "units",
           "within",
           "obrange",
+          "accum_hours",
+          "type",
+          "statistic",
+          "stats",
           "qc_checks",
           "fields",
           "sort",
           "id",
           "shortname");
 
-  /** What is asked for. */
+  /** The service. A request for one that is computed from a time series has that as its kind. */
   public enum Kind {
     TIMESERIES("start", "end", "recent"),
-    LATEST("within"),
+    LATEST("within", "minmax", "minmaxtype", "minmaxtimezone"),
     NEAREST("attime", "within"),
-    METADATA("obrange");
+    METADATA("obrange"),
+    PRECIPITATION("start", "end", "recent", "pmode", "interval", "interval_window", "accum_hours"),
+    STATISTICS("start", "end", "recent", "type", "period", "statistic"),
+    CLIMATOLOGY("startclim", "endclim", "type"),
+    LATENCY("start", "end", "recent", "stats"),
+    QC_SEGMENTS("start", "end", "recent", "inside");
 
     private final Set<String> known;
 
     Kind(String... own) {
       known = Stream.concat(COMMON.stream(), Stream.of(own)).collect(Collectors.toSet());
+    }
+
+    boolean isComputed() {
+      return switch (this) {
+        case TIMESERIES, LATEST, NEAREST, METADATA -> false;
+        case PRECIPITATION, STATISTICS, CLIMATOLOGY, LATENCY, QC_SEGMENTS -> true;
+      };
     }
   }
 
@@ -164,34 +182,39 @@ public record MesonetRequest(
   public static MesonetRequest parse(Kind kind, Params params, long nowMicros) {
     params.allow(kind.known);
     Output output = Output.parse(kind, params);
-    if (kind == Kind.TIMESERIES) {
+    Kind read = kind.isComputed() ? Kind.TIMESERIES : kind;
+    if (read == Kind.TIMESERIES && kind != Kind.PRECIPITATION) {
       StationFilter.demandSelector(params);
     }
-    TimeRange range =
+    Product product = Products.parse(kind, params, nowMicros);
+    TimeRange range = product.range();
+    Checks checks =
         switch (kind) {
-          case TIMESERIES -> series(params, nowMicros);
-          case LATEST -> latest(params, nowMicros);
-          case NEAREST -> params.has("attime") ? nearest(params) : latest(params, nowMicros);
-          case METADATA -> period(params);
+          case QC_SEGMENTS ->
+              new Checks(EnumSet.allOf(Checks.Check.class), Checks.Failed.VALUE, true);
+          case LATENCY -> new Checks(Set.of(), Checks.Failed.VALUE, false);
+          default -> Checks.parse(params);
         };
-    Checks checks = Checks.parse(params);
     return new MesonetRequest(
-        kind == Kind.NEAREST && !params.has("attime") ? Kind.LATEST : kind,
+        kind == Kind.NEAREST && !params.has("attime") ? Kind.LATEST : read,
         StationFilter.parse(params),
         range.intersect(TimeRange.ALL),
         kind == Kind.NEAREST && params.has("attime")
             ? time("attime", params.get("attime"))
             : range.toMicros(),
         Sensor.Wanted.of(
-            params.list("vars"), params.choice("varsoperator", "or", "and").equals("and")),
+            kind == Kind.PRECIPITATION ? Inputs.PRECIPITATION_VARIABLES : params.list("vars"),
+            params.choice("varsoperator", "or", "and").equals("and")),
         MesonetUnits.parse(params),
         TimeText.of(
             params.get("timeformat"), params.choice("obtimezone", "utc", "local").equals("local")),
         params.isOn("showemptystations"),
         params.isOn("sensorvars"),
-        range.equals(TimeRange.ALL) && params.has("vars") ? checks.forLatestValues() : checks,
+        !kind.isComputed() && range.equals(TimeRange.ALL) && params.has("vars")
+            ? checks.forLatestValues()
+            : checks,
         output,
-        ResponseOptions.parse(params, output));
+        ResponseOptions.parse(params, output, product, nowMicros));
   }
 
   /**
@@ -259,19 +282,46 @@ public record MesonetRequest(
     return options.order() != null || filter.limit() > 0;
   }
 
+  Product product() {
+    return options.product();
+  }
+
+  /** The requested times with the context that the product needs. */
+  TimeRange inputRange() {
+    return Times.widen(range, product().marginMicros());
+  }
+
   /** The times to read: five-minute reports are recognised by their neighbours. */
   public TimeRange readRange() {
-    long margin =
-        options.highFrequency() || range.isEmpty() ? 0 : HighFrequencyReports.NEIGHBOUR_MICROS;
-    return new TimeRange(range.fromMicros() - margin, range.toMicros() + margin)
-        .intersect(TimeRange.ALL);
+    return Times.widen(
+        inputRange(), options.highFrequency() ? 0 : HighFrequencyReports.NEIGHBOUR_MICROS);
+  }
+
+  /** All times that the response depends on. */
+  public TimeRange dependsOn() {
+    MinMax minMax = options.minMax();
+    TimeRange read = readRange();
+    return minMax == null
+        ? read
+        : new TimeRange(
+            Math.min(read.fromMicros(), minMax.range().fromMicros()),
+            Math.max(read.toMicros(), minMax.range().toMicros()));
+  }
+
+  /** What the response takes from the clock beside its range, for cache keys and entity tags. */
+  public String clockKey() {
+    return product() instanceof CalendarStatistics calendar
+        ? calendar.clockKey()
+        : Objects.toString(options.minMax(), "");
   }
 
   private boolean isTold(Site site) {
     boolean reported =
         range.equals(TimeRange.ALL)
             || (site.rows() > 0 && range.overlapsClosed(site.firstMicros(), site.lastMicros()));
-    return reported && wanted.isMet(site.variables());
+    return reported
+        && wanted.isMet(
+            kind == Kind.METADATA ? site.variables() : DerivedSensors.available(wanted, site));
   }
 
   /**
@@ -320,6 +370,7 @@ public record MesonetRequest(
     }
     var all = new HashSet<>(Sensor.POSITION); // for stations that no list describes
     all.addAll(wanted.asked());
+    all.addAll(Inputs.variables(this));
     if (!options.highFrequency()) {
       all.addAll(HighFrequencyReports.VARIABLES);
     }
@@ -333,10 +384,13 @@ public record MesonetRequest(
 
   /** The same of some variables. */
   Query query(Selection selection, Sensor.Wanted some) {
+    if (product().inputs() == Inputs.Kind.ARRIVAL) {
+      return new Query(selection, Query.KEYS_ONLY, "source", 0, true, 0);
+    }
     return new Query(selection, variables(some), "source", 0, false, 0).with(checks.quality());
   }
 
-  private static TimeRange series(Params params, long nowMicros) {
+  static TimeRange series(Params params, long nowMicros) {
     boolean span = params.has("start") || params.has("end");
     if (span == params.has("recent")) {
       throw new InvalidQueryException(
@@ -353,13 +407,13 @@ public record MesonetRequest(
     return new TimeRange(start, end + 1);
   }
 
-  private static TimeRange latest(Params params, long nowMicros) {
+  static TimeRange latest(Params params, long nowMicros) {
     return params.has("within")
         ? new TimeRange(nowMicros - minutes("within", params.get("within")), nowMicros + 1)
         : TimeRange.ALL;
   }
 
-  private static TimeRange nearest(Params params) {
+  static TimeRange nearest(Params params) {
     long at = time("attime", params.get("attime"));
     List<String> within = params.list("within");
     if (within.size() > 2) {
@@ -374,7 +428,7 @@ public record MesonetRequest(
     return new TimeRange(at - before, at + after + 1);
   }
 
-  private static TimeRange period(Params params) {
+  static TimeRange period(Params params) {
     List<String> range = params.list("obrange");
     if (range.isEmpty()) {
       return TimeRange.ALL;

@@ -19,6 +19,9 @@ public enum Output {
   }
 
   static Output parse(Kind kind, Params params) {
+    Products.refuse(
+        kind.isComputed() && params.has("output") && !params.get("output").equalsIgnoreCase("json"),
+        "output: this service has only json; /stats.csv has statistics and totals as a table");
     Output output =
         switch (params.choice("output", "json", "csv", "xml", "geojson")) {
           case "csv" -> csv(kind, params);

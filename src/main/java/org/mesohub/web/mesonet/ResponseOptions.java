@@ -2,11 +2,11 @@ package org.mesohub.web.mesonet;
 
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormulaGuard;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.FormulaGuardParam;
 import org.mesohub.web.Params;
@@ -20,6 +20,7 @@ import org.mesohub.web.mesonet.StationFilter.Found;
  * @param emptyVariables whether variables without values are written as nulls
  * @param highFrequency whether the five-minute reports of airports are included
  * @param order of stations; null when none is requested
+ * @param minMax null when no daily extremes are requested
  */
 record ResponseOptions(
     Set<String> fields,
@@ -27,25 +28,22 @@ record ResponseOptions(
     boolean emptyVariables,
     boolean highFrequency,
     @Nullable Comparator<Found> order,
-    FormulaGuard formulaGuard) {
-  static final ResponseOptions DEFAULT = parse(Params.parse(null), Output.JSON);
+    FormulaGuard formulaGuard,
+    Product product,
+    @Nullable MinMax minMax) {
+  static final ResponseOptions DEFAULT =
+      parse(Params.parse(null), Output.JSON, new Product.Plain(TimeRange.ALL), 0);
 
-  static ResponseOptions parse(Params params, Output output) {
-    for (String name : List.of("precip", "all_reports")) {
-      if (params.isOn(name)) {
-        throw new InvalidQueryException(
-            name
-                + ": derived precipitation is not supported; remove the parameter to get the"
-                + " reported amounts, such as precip_accum_one_hour");
-      }
-    }
+  static ResponseOptions parse(Params params, Output output, Product product, long nowMicros) {
     return new ResponseOptions(
         fields(params, output),
         params.isOn("complete"),
         params.isOn("showemptyvars"),
         !params.has("hfmetars") || params.isOn("hfmetars"),
         StationOrder.parse(params),
-        FormulaGuardParam.parse(params.get("formulaguard")));
+        FormulaGuardParam.parse(params.get("formulaguard")),
+        product,
+        MinMax.parse(params, output, nowMicros));
   }
 
   private static Set<String> fields(Params params, Output output) {

@@ -23,6 +23,7 @@ import org.mesohub.query.Condition;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Suggestions;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
 
@@ -33,8 +34,9 @@ import org.mesohub.web.mesonet.StationFilter.Found;
  * @param number among the sensors of that variable, from 1
  * @param derived whether the API computes it from others, as it does the dew point
  * @param column quantity and unit
+ * @param derivedFrom the sensors behind a derived variable; empty for stored values
  */
-record Sensor(String name, int number, boolean derived, Column column) {
+record Sensor(String name, int number, boolean derived, Column column, List<Sensor> derivedFrom) {
   static final String SOURCE = "synoptic";
 
   /** Dew points are computed by the original, and scripts ask for them by that name. */
@@ -64,8 +66,17 @@ record Sensor(String name, int number, boolean derived, Column column) {
             });
   }
 
+  Sensor(String name, int number, boolean derived, Column column) {
+    this(name, number, derived, column, List.of());
+  }
+
+  /** Whether it was computed, and its key differs from that of an observed sensor. */
+  boolean hasDerivedKey() {
+    return derived && !name.equals(DERIVED);
+  }
+
   Sensor numbered(int other) {
-    return other == number ? this : new Sensor(name, other, derived, column);
+    return other == number ? this : new Sensor(name, other, derived, column, derivedFrom);
   }
 
   /** {@code air_temp_set_1}. */
@@ -177,8 +188,18 @@ record Sensor(String name, int number, boolean derived, Column column) {
    *     only the files which bring them know
    * @param asked ids of all of them, for a query
    * @param all whether a station must have every one of them, rather than any
+   * @param derived those that can be derived
    */
-  record Wanted(Set<String> names, Set<String> variables, List<String> asked, boolean all) {
+  record Wanted(
+      Set<String> names,
+      Set<String> variables,
+      List<String> asked,
+      boolean all,
+      List<Derived> derived) {
+    Wanted(Set<String> names, Set<String> variables, List<String> asked, boolean all) {
+      this(names, variables, asked, all, asked.isEmpty() ? List.of() : Derived.among(asked));
+    }
+
     static Wanted of(List<String> vars, boolean all) {
       var names = new TreeSet<String>();
       var variables = new TreeSet<String>();
@@ -204,6 +225,7 @@ record Sensor(String name, int number, boolean derived, Column column) {
       for (String id : variables) {
         if (VariableDictionary.variable(id).isEmpty()
             && !OtherVariables.has(id)
+            && Derived.named(id).isEmpty()
             && all.stream().noneMatch(site -> site.variables().contains(id))) {
           throw unknown(id);
         }
@@ -264,6 +286,8 @@ record Sensor(String name, int number, boolean derived, Column column) {
           each.add(new Wanted(Set.of(), Set.of(id), List.of(id), all));
         } else if (stations.stream().anyMatch(one -> one.site().variables().contains(id))) {
           return List.of();
+        } else if (Derived.named(id).isPresent()) {
+          each.add(new Wanted(Set.of(), Set.of(id), List.of(id), all));
         }
       }
       return each;

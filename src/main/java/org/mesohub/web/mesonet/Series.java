@@ -4,17 +4,25 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.AnswerSources.Source;
+import org.mesohub.web.Site;
 import org.mesohub.web.table.RowFunction;
 
 /** The rows of one station, column by column. */
 final class Series {
   private static final int ROWS_FIRST = 2;
+
+  /** Decimal places of computed values, as in statistics. */
+  private static final int SCALE = 6;
 
   List<Sensor> sensors;
   int rows;
@@ -31,6 +39,8 @@ final class Series {
 
   /** By row. */
   final List<List<Source>> sources = new ArrayList<>();
+
+  private @Nullable Series inputs;
 
   Series(List<Sensor> sensors) {
     this(sensors, new long[ROWS_FIRST]);
@@ -69,6 +79,92 @@ final class Series {
       selected.failures[i] = failures[from];
     }
     return selected;
+  }
+
+  /** The sensors from one position up to another. */
+  Series slice(int from, int to) {
+    return select(IntStream.range(from, to).boxed().toList(), List.of());
+  }
+
+  /** With a computed sensor in place of those of its name. */
+  Series with(Sensor sensor, ColumnVector cells) {
+    List<Integer> others =
+        IntStream.range(0, sensors.size())
+            .filter(i -> !sensors.get(i).name().equals(sensor.name()))
+            .boxed()
+            .toList();
+    Series series = select(others, List.of(sensor));
+    int last = others.size();
+    series.states[last] = Arrays.copyOf(cells.states(), rows);
+    if (cells instanceof ColumnVector.Texts words) {
+      var own = new String[rows];
+      Arrays.setAll(own, row -> words.isPresent(row) ? words.dictionary()[words.codes()[row]] : "");
+      series.texts[last] = own;
+    } else {
+      series.unscaled[last] = Arrays.copyOf(((ColumnVector.Decimals) cells).unscaled(), rows);
+    }
+    return series;
+  }
+
+  /** The {@link Product#inputs} of the same rows. */
+  Series inputs() {
+    return inputs == null ? slice(0, 0) : inputs;
+  }
+
+  /** Attaches them to this series. */
+  Series withInputs(Series attached) {
+    inputs = attached;
+    return this;
+  }
+
+  /** A sensor's numbers, without those that failed any of some checks, given as bits. */
+  ColumnVector.Decimals vector(int sensor, int checks) {
+    byte[] passed = Arrays.copyOf(states[sensor], rows);
+    long[] digits = Arrays.copyOf(unscaled[sensor], rows);
+    for (int row = 0; row < rows; row++) {
+      if ((failures(sensor, row) & checks) != 0) {
+        passed[row] = CellState.MISSING;
+        digits[row] = 0;
+      }
+    }
+    return new ColumnVector.Decimals(sensors.get(sensor).column(), rows, passed, digits);
+  }
+
+  /** The numbers of all sensors, after quality control. */
+  List<ColumnVector> vectors(Checks checks) {
+    return IntStream.range(0, sensors.size())
+        .<ColumnVector>mapToObj(i -> vector(i, checks.removedBits()))
+        .toList();
+  }
+
+  ObservationBatch batch(Site site, List<ColumnVector> columns) {
+    return new ObservationBatch(rows, List.of(site.key()), new int[rows], time, columns);
+  }
+
+  /** Computed values as cells; NaN is absent. */
+  static ColumnVector decimals(Column column, double[] values, int rows) {
+    var scales = new byte[rows];
+    var digits = new long[rows];
+    for (int row = 0; row < rows; row++) {
+      double scaled = values[row] * Decimal.pow10(SCALE);
+      boolean fits = Math.abs(scaled) < 1e18;
+      scales[row] = fits ? (byte) SCALE : CellState.ABSENT;
+      digits[row] = fits ? Math.round(scaled) : 0;
+    }
+    return new ColumnVector.Decimals(column, rows, scales, digits);
+  }
+
+  /** Removes the rows of other times from this series and its inputs. */
+  Series retainTimes(LongPredicate wanted) {
+    var keep = new boolean[rows];
+    for (int row = 0; row < rows; row++) {
+      keep[row] = wanted.test(time[row]);
+    }
+    retain(keep);
+    if (inputs != null) {
+      inputs.retain(keep);
+    }
+    return this;
   }
 
   /** Removes the other rows; none may be added afterwards. */

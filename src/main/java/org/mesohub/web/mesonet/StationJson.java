@@ -2,6 +2,7 @@ package org.mesohub.web.mesonet;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -51,9 +52,15 @@ final class StationJson {
 
   /** Positions of the sensors to write. */
   List<Integer> shown(Series series) {
-    return request.options().emptyVariables()
-        ? IntStream.range(0, series.sensors.size()).boxed().toList()
-        : present(series);
+    if (!request.options().emptyVariables()) {
+      return present(series);
+    }
+    // A derived sensor and the empty one of its variable must be adjacent.
+    List<String> order = series.sensors.stream().map(Sensor::name).toList();
+    return IntStream.range(0, order.size())
+        .boxed()
+        .sorted(Comparator.comparingInt(i -> order.indexOf(order.get(i))))
+        .toList();
   }
 
   /** What comes before the first station. */
@@ -71,6 +78,11 @@ final class StationJson {
   }
 
   void station(Found found, @Nullable Series series, ByteBuilder out) {
+    station(found, series, null, out);
+  }
+
+  /** The same with further members, which in a summary replace the observations. */
+  void station(Found found, @Nullable Series series, @Nullable String members, ByteBuilder out) {
     Site site = found.site();
     if (isFeature()) {
       feature(found, series, out);
@@ -82,7 +94,9 @@ final class StationJson {
       out.append(",\"SENSOR_VARIABLES\":");
       out.append(sensors.computeIfAbsent(site.variables(), StationJson::sensors));
     }
-    if (request.kind() != Kind.METADATA) {
+    if (request.product() instanceof Product.Summary) {
+      summarized(series, out);
+    } else if (request.kind() != Kind.METADATA) {
       observations(series, site, out);
       boolean flagged = false;
       if (series != null && request.checks().told() && isFlagged(series)) {
@@ -92,6 +106,10 @@ final class StationJson {
         }
       }
       out.append(",\"QC_FLAGGED\":" + flagged);
+    }
+    if (members != null) {
+      out.append(',');
+      out.append(members);
     }
     out.append('}');
   }
@@ -162,6 +180,18 @@ final class StationJson {
         .collect(Collectors.joining(",", "{", "}"));
   }
 
+  private void summarized(@Nullable Series series, ByteBuilder out) {
+    out.append(",\"SENSOR_VARIABLES\":{");
+    if (series != null) {
+      List<Integer> shown = present(series);
+      shown.removeIf(i -> !request.product().shows(series.sensors.get(i)));
+      if (!shown.isEmpty()) {
+        sensors(series, shown, out);
+      }
+    }
+    out.append('}');
+  }
+
   private void observations(@Nullable Series series, Site site, ByteBuilder out) {
     List<Integer> present = series == null ? List.of() : shown(series);
     out.append(",\"SENSOR_VARIABLES\":{");
@@ -195,7 +225,13 @@ final class StationJson {
         out.append(',');
       }
       out.append(name(sensor));
-      out.append(":{\"position\":\"" + sensor.column().level() + "\"}");
+      out.append(":{\"position\":\"" + sensor.column().level() + "\"");
+      if (!sensor.derivedFrom().isEmpty()) {
+        out.append(",\"derived_from\":");
+        list(
+            sensor.derivedFrom().size(), at -> out.append(name(sensor.derivedFrom().get(at))), out);
+      }
+      out.append('}');
     }
     out.append('}');
   }

@@ -268,7 +268,7 @@ class MesonetApiIT {
   void nothingFoundAndABadRequestHaveTheNumbersThatClientsLookFor() throws Exception {
     assertThat(code(get("/v2/stations/latest?stid=nope&token=x"))).isEqualTo(2);
     assertThat(code(get("/v2/stations/timeseries?stid=kslc&token=x"))).isEqualTo(400);
-    assertThat(code(get("/v2/stations/climatology?stid=kslc&token=x"))).isEqualTo(400);
+    assertThat(code(get("/v2/stations/percentiles?stid=kslc&token=x"))).isEqualTo(400);
   }
 
   @Test

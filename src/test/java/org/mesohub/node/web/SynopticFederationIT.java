@@ -53,6 +53,12 @@ class SynopticFederationIT {
             get("latest?stid=both&vars=air_temp,relative_humidity")
                 .observed("relative_humidity_value_1"))
         .contains("30.0");
+    String statistics = SERIES.replace("timeseries", "statistics");
+    assertThat(get(statistics + "stid=both&type=mean&vars=air_temp").body())
+        .contains("\"average\":12.5,\"count\":2");
+    String latency = SERIES.replace("timeseries", "latency") + "network=1";
+    assertThat(get(latency).body()).contains("add scope=local");
+    assertThat(get(latency + "&scope=local").ids()).containsExactly("BOTH");
     String nearest = "nearesttime?radius=40,-111,20&limit=1&within=5&attime=20180316";
     assertThat(get(nearest + "1100").ids()).containsExactly("FAR");
     assertThat(get(nearest + "1200").ids()).containsExactly("BOTH");
@@ -103,6 +109,8 @@ class SynopticFederationIT {
         List.of(
             SERIES + "network=1",
             SERIES + "stid=far",
+            SERIES.replace("timeseries", "precip") + "network=1",
+            SERIES.replace("timeseries", "statistics") + "network=1",
             "latest?bbox=0,0,1,1",
             "metadata?stid=both",
             "../networks?id=1")) {

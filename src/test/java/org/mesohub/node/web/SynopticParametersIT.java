@@ -221,7 +221,7 @@ class SynopticParametersIT {
   void whatIsNotImplementedIsRefusedByName() {
     for (String bad :
         List.of(
-            "precip=1",
+            "precip=2",
             "all_reports=1",
             "sort=colour",
             "sort=distance",

@@ -1,0 +1,167 @@
+package org.mesohub.web.mesonet;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Calms;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.segment.Origin;
+import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.web.Site;
+
+/**
+ * The columns of one result that are buffered only to compute others. They follow the requested
+ * sensors in a {@link Series}, so that quality control and {@code hfmetars} apply to them too.
+ */
+final class Inputs {
+  /** What a product needs. */
+  enum Kind {
+    NONE,
+    /** Each kind of report in millimetres, with the dry hours that METAR texts imply. */
+    PRECIPITATION,
+    /** The speeds that tell which directions are calms. */
+    SPEEDS,
+    /** When each version of a row was committed. */
+    ARRIVAL
+  }
+
+  static final List<String> PRECIPITATION_VARIABLES =
+      Stream.concat(Reports.VARIABLES.stream(), Stream.of(Reports.METAR)).toList();
+
+  private static final Column ARRIVAL = Column.decimal("arrival_micros", 0, "");
+
+  private final Kind kind;
+  private final List<Sensor> sensors;
+  private final int productCount;
+  private final @Nullable Reports reports;
+
+  Inputs(MesonetRequest request, List<Column> header, List<Sensor> requested) {
+    kind = request.product().inputs();
+    reports =
+        kind == Kind.PRECIPITATION
+            ? new Reports(header, column -> Reports.VARIABLES.contains(column.variable()))
+            : null;
+    var columns = new ArrayList<Column>();
+    if (reports != null) {
+      reports.kinds().forEach(column -> columns.add(decimal(column, "mm")));
+    } else if (kind == Kind.ARRIVAL) {
+      columns.add(ARRIVAL);
+    } else if (kind == Kind.SPEEDS) {
+      List<String> speeds = speeds(requested.stream().map(one -> one.column().variable()));
+      header.stream()
+          .filter(column -> speeds.contains(column.variable()))
+          .map(column -> decimal(column, "m/s"))
+          .distinct()
+          .forEach(columns::add);
+    }
+    productCount = columns.size();
+    for (String id : DerivedSensors.inputs(request.wanted())) {
+      // Conversion rounds, so the stored unit is kept where there is only one.
+      String usual = VariableDictionary.variable(id).orElseThrow().unit();
+      List<String> stored =
+          header.stream()
+              .filter(column -> column.variable().equals(id))
+              .map(Column::unit)
+              .filter(unit -> Units.convertible(unit, usual))
+              .distinct()
+              .toList();
+      if (!stored.isEmpty()) {
+        columns.add(Column.decimal(id, 0, stored.size() == 1 ? stored.get(0) : usual));
+      }
+    }
+    sensors = columns.stream().map(one -> new Sensor(Sensor.name(one), 1, false, one)).toList();
+  }
+
+  /** The variables that a query must read beside the requested ones. */
+  static List<String> variables(MesonetRequest request) {
+    var variables = new ArrayList<>(DerivedSensors.inputs(request.wanted()));
+    variables.addAll(
+        switch (request.product().inputs()) {
+          case PRECIPITATION -> PRECIPITATION_VARIABLES;
+          case SPEEDS -> speeds(request.wanted().asked().stream());
+          case NONE, ARRIVAL -> List.<String>of();
+        });
+    return variables;
+  }
+
+  private static List<String> speeds(Stream<String> variables) {
+    return variables
+        .filter(SeriesStatistics::isDirection)
+        .map(Calms::speedOf)
+        .filter(id -> !id.isEmpty())
+        .toList();
+  }
+
+  private static Column decimal(Column like, String unit) {
+    return new Column(
+        like.variable(),
+        like.level(),
+        like.sensor(),
+        like.intervalSeconds(),
+        unit,
+        ValueKind.DECIMAL);
+  }
+
+  /** Those of the product, then those of derived variables. */
+  List<Sensor> sensors() {
+    return sensors;
+  }
+
+  /** The rows with a last column for the commit time of each version, where it is known. */
+  static ObservationBatch withArrival(AnswerBatch batch) {
+    ObservationBatch rows = batch.rows();
+    int[] origin = Objects.requireNonNull(batch.origin(), "history has origins");
+    var states = new byte[rows.rows()];
+    var micros = new long[rows.rows()];
+    for (int row = 0; row < micros.length; row++) {
+      micros[row] = batch.origins().get(origin[row]).originTimeMicros();
+      states[row] = micros[row] > Origin.UNKNOWN ? 0 : CellState.MISSING;
+    }
+    var columns = new ArrayList<>(rows.columns());
+    columns.add(new ColumnVector.Decimals(ARRIVAL, micros.length, states, micros));
+    return with(rows, columns);
+  }
+
+  /** Fills in the inputs that are more than a conversion of the rows that were read. */
+  ObservationBatch fill(ObservationBatch cells, ObservationBatch read) {
+    var columns = new ArrayList<>(cells.columns());
+    int first = columns.size() - sensors.size();
+    if (reports != null) {
+      reports.read(read);
+      for (int i = 0; i < productCount; i++) {
+        columns.set(
+            first + i,
+            Series.decimals(sensors.get(i).column(), reports.millimetres(i), read.rows()));
+      }
+    } else if (kind == Kind.ARRIVAL) {
+      columns.set(first, read.columns().get(read.columns().size() - 1));
+    }
+    return with(cells, columns);
+  }
+
+  private static ObservationBatch with(ObservationBatch rows, List<ColumnVector> columns) {
+    return new ObservationBatch(
+        rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns);
+  }
+
+  /** The requested and derived sensors of a complete series, with the product's inputs attached. */
+  Series resolve(MesonetRequest request, Site site, Series all) {
+    if (sensors.isEmpty()) {
+      return all;
+    }
+    int end = all.sensors.size();
+    int first = end - sensors.size();
+    return DerivedSensors.add(
+            request, site, all.slice(0, first), all.slice(first + productCount, end))
+        .withInputs(all.slice(first, first + productCount));
+  }
+}

@@ -1,0 +1,72 @@
+package org.mesohub.web.mesonet;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.web.Site;
+
+/**
+ * What a service makes of one station's rows. Station selection, quality control, limits and
+ * federation are the same for all. Implementations are immutable.
+ */
+interface Product {
+  /** The requested times. */
+  TimeRange range();
+
+  /** How far to each side of the range rows are needed as context. */
+  default long marginMicros() {
+    return 0;
+  }
+
+  /** Whether a row that was read must be buffered. */
+  default boolean needs(long micros) {
+    return true;
+  }
+
+  /** What it reads beside the requested variables; it finds them in {@link Series#inputs()}. */
+  default Inputs.Kind inputs() {
+    return Inputs.Kind.NONE;
+  }
+
+  /** Whether a requested sensor is in the response. */
+  default boolean shows(Sensor sensor) {
+    return true;
+  }
+
+  /** Further entries of {@code UNITS}. */
+  default Map<String, String> units(MesonetUnits units) {
+    return Map.of();
+  }
+
+  /** The observations of the response. May modify its argument. */
+  default Series observations(MesonetRequest request, Site site, Series series) {
+    return series;
+  }
+
+  /** The observations as they are. */
+  record Plain(TimeRange range) implements Product {}
+
+  /** A product that is written instead of the observations, which only count for quality. */
+  interface Summary extends Product {
+    /** Members of the station's JSON object; null if it has nothing to report. */
+    @Nullable String members(MesonetRequest request, Site site, Series series);
+
+    /** The members for {@code showemptystations=1}. */
+    String emptyMembers();
+
+    /** Members of the response, each after a comma. */
+    default String legend() {
+      return "";
+    }
+
+    /** About the most objects that it writes for a sensor, for the memory budget. */
+    default long periods() {
+      return 1;
+    }
+
+    @Override
+    default Series observations(MesonetRequest request, Site site, Series series) {
+      return series.retainTimes(range()::contains);
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package org.mesohub.web.mesonet;
+
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.web.Site;
+
+/**
+ * The older statistics service: one object per sensor, over the observations of another product.
+ */
+record RangeStatistics(Product rows, StatisticFields fields) implements Product.Summary {
+  @Override
+  public TimeRange range() {
+    return rows.range();
+  }
+
+  @Override
+  public boolean needs(long micros) {
+    return rows.needs(micros);
+  }
+
+  @Override
+  public Inputs.Kind inputs() {
+    return Inputs.Kind.SPEEDS;
+  }
+
+  @Override
+  public @Nullable String members(MesonetRequest request, Site site, Series read) {
+    Series series = rows.observations(request, site, read);
+    var json = new JsonMembers();
+    for (int i = 0; i < series.sensors.size(); i++) {
+      JsonMembers statistics = fields.of(request, site, series, i);
+      if (!statistics.isEmpty()) {
+        json.json(series.sensors.get(i).series(), statistics);
+      }
+    }
+    return json.isEmpty() ? null : "\"STATISTICS\":" + json;
+  }
+
+  @Override
+  public String emptyMembers() {
+    return "\"STATISTICS\":{}";
+  }
+}

@@ -1,0 +1,81 @@
+package org.mesohub.web.mesonet;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.web.Params;
+import org.mesohub.web.Site;
+
+/** The statistics of a whole series, as the services of 2018 name them. */
+record StatisticFields(Set<String> wanted) {
+  private static final List<String> ALL =
+      List.of("min", "min_time", "max", "max_time", "mean", "median", "std", "count");
+
+  /** All if the parameter is absent. */
+  static StatisticFields parse(Params params, String name) {
+    var wanted = new HashSet<String>();
+    for (String word : params.has(name) ? params.list(name) : List.of("all")) {
+      wanted.addAll(
+          switch (Choice.fold(word)) {
+            case "all" -> ALL;
+            case "min", "minimum" -> List.of("min", "min_time");
+            case "max", "maximum" -> List.of("max", "max_time");
+            case "avg", "average", "mean" -> List.of("mean");
+            case "med", "median" -> List.of("median");
+            case "std", "stdev", "standarddeviation" -> List.of("std");
+            case "count" -> List.of("count");
+            default ->
+                throw new InvalidQueryException(
+                    "%s: '%s' is not one of min, max, mean, median, stdev, count, all"
+                        .formatted(name, word));
+          });
+    }
+    return new StatisticFields(wanted);
+  }
+
+  /** Empty for a sensor without numbers. */
+  JsonMembers of(MesonetRequest request, Site site, Series series, int sensor) {
+    var json = new JsonMembers();
+    List<String> names =
+        ALL.stream().filter(one -> wanted.contains(one) || one.equals("count")).toList();
+    var options = SeriesStatistics.options(TimeRange.ALL, "all", Times.UTC, names);
+    for (var period : SeriesStatistics.of(site, series, sensor, request.checks(), options)) {
+      for (String name : names) {
+        double value = period.get(name);
+        switch (name) {
+          case "min" -> json.number("minimum", value);
+          case "max" -> json.number("maximum", value);
+          case "mean" -> json.number("average", value);
+          case "median" -> json.number("median", value);
+          case "std" -> json.number("standard_deviation", populationDeviation(period));
+          case "count" -> json.json("count", (long) value);
+          default ->
+              json.json(name.replace("_", ""), JsonMembers.time(request.times(), site, value));
+        }
+      }
+      json.text(
+          "start",
+          request
+              .times()
+              .text(series.time[series.nearest(sensor, series.time[0])], site.timeZone()));
+      json.text(
+          "end",
+          request
+              .times()
+              .text(
+                  series.time[series.nearest(sensor, series.time[series.rows - 1])],
+                  site.timeZone()));
+    }
+    return json;
+  }
+
+  /** Synoptic divides by n, the engine by n - 1. */
+  private static double populationDeviation(SeriesStatistics.Period period) {
+    double count = period.get("count");
+    return count == 1 && period.names().contains("std")
+        ? 0
+        : Math.rint(period.get("std") * Math.sqrt((count - 1) / count) * 1e6) / 1e6;
+  }
+}
