@@ -77,9 +77,10 @@ def check_derived():
     check("air_pressure_at_mean_sea_level", calc.altimeter_to_sea_level_pressure(altimeter, height, temperature), "Pa", 10)
     # MetPy's wet bulb is the pseudo-adiabatic one, which is lower than a psychrometer's in dry air.
     check("wet_bulb_temperature", calc.wet_bulb_temperature(pressure, temperature, dew_point), "degC", 1)
-    wet, coefficient = column("wet_bulb_temperature", "degC"), units.Quantity(6.6e-4, "1/K")
+    wet = column("wet_bulb_temperature", "degC")
+    coefficient = units.Quantity(6.53e-4 * (1 + 0.000944 * wet.m), "1/K")
     inverse = calc.relative_humidity_wet_psychrometric(pressure, temperature, wet, psychrometer_coefficient=coefficient)
-    check("relative_humidity", inverse, "percent", 1.5)
+    check("relative_humidity", inverse, "percent", 1)
     check("heat_index_of_air_temperature", calc.heat_index(temperature, humidity), "degC", 0.1)
     check("wind_chill_of_air_temperature", calc.windchill(temperature, speed), "degC", 0.1)
     for name, component in zip(("eastward_wind", "northward_wind"), calc.wind_components(speed, direction)):

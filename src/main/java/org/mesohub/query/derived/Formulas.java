@@ -57,7 +57,7 @@ final class Formulas {
       return Double.NaN;
     }
     double index = (t + 61 + 1.2 * (t - 68) + 0.094 * r) / 2;
-    if ((index + t) / 2 >= 80) {
+    if (index >= 79) {
       index =
           (-42.379 + 2.04901523 * t - 0.00683783 * t * t)
               + (10.14333127 - 0.22475541 * t + 0.00122874 * t * t) * r

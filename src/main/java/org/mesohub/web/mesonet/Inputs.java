@@ -35,7 +35,7 @@ final class Inputs {
   }
 
   static final List<String> PRECIPITATION_VARIABLES =
-      Stream.concat(Reports.VARIABLES.stream(), Stream.of(Reports.METAR)).toList();
+      Stream.concat(Reports.VARIABLES.stream(), Stream.of(Reports.METAR, Reports.FLAGS)).toList();
 
   private static final Column ARRIVAL = Column.decimal("arrival_micros", 0, "");
 

@@ -114,7 +114,7 @@ class StatisticsIT {
         network,station,time,TMPF,RELH,DWPF,SKNT,DRCT
         few,A,2005-01-01T00:00Z,68,50,40,0,0
         few,A,2005-01-01T01:00Z,68,999,,0,0
-        few,A,2005-01-01T02:00Z,68,50,,5,180
+        few,A,2005-01-01T02:00Z,68,50,,10,180
         """
             .getBytes(UTF_8));
     assertThat(client.mesohub("get", "-n", "few", "-v", "DWPF", "--derive").lines().skip(1))
@@ -123,7 +123,7 @@ class StatisticsIT {
             "few,A,2005-01-01T01:00:00Z,,",
             "few,A,2005-01-01T02:00:00Z,48.69,dew_point_temperature");
     assertThat(client.mesohub("latest", "-n", "few", "-v", "northward_wind", "--derive"))
-        .contains(",5.00,northward_wind");
+        .contains(",10.00,northward_wind");
     assertThat(client.mesohub("get", "-n", "few")).doesNotContain("48.69", "derived");
     assertThat(client.table("few", "time&dew_point_temperature>9&.derive=true"))
         .containsExactly("2005-01-01T02:00:00Z,dew_point_temperature");
