@@ -166,9 +166,12 @@ http:
   # When another cluster does not respond: false fails the request with 503; true returns the remaining rows with status 200, marked
   # only by a header or trailer that most clients ignore. A request overrides this with partial=allow or partial=deny.
   allowPartial: false
-  # Disk space for Parquet, netCDF and Arrow files, which are written out first so that they have a length and byte ranges.
+  # Disk space for Parquet, netCDF, Arrow and xlsx files, which are written out first so that they have a length and byte ranges.
   # ERDDAP functions that exceed their memory spill here too.
   spool: 1GiB
+  # Raster tiles for the map, which browsers fetch themselves, and the credit that their provider requires.
+  # mapTiles: "https://tiles.example.org/{z}/{x}/{y}.png"
+  # mapAttribution: "Example Maps"
 
 metrics:
   # Whether /metrics is served.

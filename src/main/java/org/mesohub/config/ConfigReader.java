@@ -283,7 +283,9 @@ final class ConfigReader {
     var http =
         new NodeConfig.Http(
             section.value("allowPartial", defaults.allowPartial(), ValueSyntax.BOOL),
-            section.value("spool", defaults.spoolBytes(), ValueSyntax.size(1L << 20, 1L << 40)));
+            section.value("spool", defaults.spoolBytes(), ValueSyntax.size(1L << 20, 1L << 40)),
+            section.value("mapTiles", defaults.mapTiles(), ValueSyntax.TILE_URL),
+            section.value("mapAttribution", defaults.mapAttribution(), ValueSyntax.text(200)));
     section.end();
     return http;
   }

@@ -103,6 +103,12 @@ public final class EffectiveConfig {
     out.append("http:\n");
     line(out, 1, "allowPartial", config.http().allowPartial());
     line(out, 1, "spool", Units.formatSize(config.http().spoolBytes()));
+    if (!config.http().mapTiles().isEmpty()) {
+      line(out, 1, "mapTiles", quoted(config.http().mapTiles()));
+    }
+    if (!config.http().mapAttribution().isEmpty()) {
+      line(out, 1, "mapAttribution", quoted(config.http().mapAttribution()));
+    }
     out.append("metrics:\n");
     line(out, 1, "enabled", config.metrics().enabled());
     return out.toString();

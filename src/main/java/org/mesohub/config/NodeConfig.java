@@ -62,9 +62,17 @@ public record NodeConfig(
    * @param allowPartial whether a response may lack rows of other clusters without the client's
    *     consent
    * @param spoolBytes disk space for binary files that are being downloaded
+   * @param mapTiles URL template of the map's raster tiles; empty for none
+   * @param mapAttribution the credit that the map shows for them
    */
-  public record Http(boolean allowPartial, long spoolBytes) {
+  public record Http(
+      boolean allowPartial, long spoolBytes, String mapTiles, String mapAttribution) {
     public static final Http DEFAULT = new Http(false, 1L << 30);
+
+    /** Without map tiles. */
+    public Http(boolean allowPartial, long spoolBytes) {
+      this(allowPartial, spoolBytes, "", "");
+    }
   }
 
   /** With the default settings of HTTP. */

@@ -32,6 +32,16 @@ record ValueSyntax<T>(String expected, Function<String, Optional<T>> parse, bool
           "1 to 64 letters, digits, or . _ - / +",
           text -> text.matches("[\\p{L}\\p{N}._/+-]{1,64}") ? Optional.of(text) : Optional.empty());
 
+  /** The host is literal, because it becomes part of the pages' content security policy. */
+  static final ValueSyntax<String> TILE_URL =
+      new ValueSyntax<>(
+          "a URL such as https://tiles.example.org/{z}/{x}/{y}.png",
+          text ->
+              Optional.of(text)
+                  .filter(url -> url.matches("https?://[A-Za-z0-9.-]+(:[0-9]{1,5})?/\\S+"))
+                  .filter(
+                      url -> url.contains("{z}") && url.contains("{x}") && url.contains("{y}")));
+
   static ValueSyntax<String> text(int charsMax) {
     return new ValueSyntax<>(
         "1 to " + charsMax + " characters",

@@ -34,6 +34,7 @@ final class DataRoutes {
           "/plot.png",
           "/pages/field",
           "/pages/series",
+          "/pages/stations",
           "/pages/holdings");
 
   private DataRoutes() {}

@@ -34,9 +34,36 @@ public record Web(
     @Nullable ClusterApi cluster,
     @Nullable FederationApi federation,
     @Nullable ResultCache results,
-    boolean partialAllowed) {
+    boolean partialAllowed,
+    MapTiles mapTiles) {
   /** Header by which nodes tell each other where a request that they pass on came from. */
   public static final String CALLER_HOST = "mesohub-host";
+
+  /** One whose map has no tiles. */
+  public Web(
+      NodeApi node,
+      Access access,
+      WebGuard guard,
+      BooleanSupplier crowded,
+      BooleanSupplier alone,
+      LongSupplier clockMicros,
+      @Nullable ClusterApi cluster,
+      @Nullable FederationApi federation,
+      @Nullable ResultCache results,
+      boolean partialAllowed) {
+    this(
+        node,
+        access,
+        guard,
+        crowded,
+        alone,
+        clockMicros,
+        cluster,
+        federation,
+        results,
+        partialAllowed,
+        MapTiles.NONE);
+  }
 
   /** One that gives partial responses only on request. */
   public Web(
@@ -82,7 +109,8 @@ public record Web(
         cluster,
         federation,
         results,
-        partialAllowed);
+        partialAllowed,
+        mapTiles);
   }
 
   /** Who may do what. Callable from any thread; never blocks. */

@@ -34,6 +34,7 @@ import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.RelayOptions;
 import org.mesohub.host.CertificateExpiryMonitor;
 import org.mesohub.http.HttpVerticle;
+import org.mesohub.http.MapTiles;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.Web;
 import org.mesohub.http.WebGuard;
@@ -130,7 +131,8 @@ final class Ports {
                 side == null ? null : side.info(),
                 federation.api(),
                 results,
-                config.http().allowPartial()));
+                config.http().allowPartial(),
+                new MapTiles(config.http().mapTiles(), config.http().mapAttribution())));
     var services =
         new GrpcServices(
             federation.served(),

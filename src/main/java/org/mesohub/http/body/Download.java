@@ -31,7 +31,7 @@ import org.mesohub.http.spool.SpoolFile;
  */
 final class Download implements BodySource {
   private static final Pattern BINARY =
-      Pattern.compile("^image/|parquet|netcdf|arrow|octet-stream|x-download");
+      Pattern.compile("^image/|parquet|netcdf|arrow|spreadsheetml|octet-stream|x-download");
 
   /** Smaller files are found again in the result cache. */
   private static final long REUSED_BYTES_MIN = 4 << 20;

@@ -66,6 +66,7 @@ public final class PageRoutes {
   public void mount(Router router) {
     path(router, "/pages/field", this::field);
     path(router, "/pages/series", this::series);
+    path(router, "/pages/stations", this::stations);
     path(router, "/plot.png", plot::handle);
     path(router, "/pages/cluster", (e, p) -> e.then(status.cluster(), json -> reply(e, json)));
     path(router, "/pages/holdings", this::holdings);
@@ -144,6 +145,18 @@ public final class PageRoutes {
                               exchange.require(all.peers());
                               return all.items().stream().map(StationCache::site).toList();
                             }));
+  }
+
+  private void stations(Exchange exchange, Params params) {
+    var search = new StationSearch(params);
+    Scope scope = MesonetRoutes.scope(params);
+    exchange.then(
+        sites(
+                exchange,
+                scope,
+                book.known(exchange, scope, Selection.ALL, known -> !known.sites().isEmpty()))
+            .compose(sites -> vertx.executeBlocking(() -> search.json(sites), false)),
+        json -> reply(exchange, json));
   }
 
   private void holdings(Exchange exchange, Params params) {

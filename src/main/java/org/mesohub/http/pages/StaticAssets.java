@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.http.MapTiles;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.Exchange;
@@ -27,9 +28,12 @@ import org.mesohub.http.body.Exchange;
  * with their content, so browsers need not revalidate them. Thread-safe.
  */
 final class StaticAssets {
-  /** Whom pages may load from and talk to: this node alone. Styles and scripts are files. */
+  /**
+   * Whom pages may load from and talk to: this node alone, and the server of map tiles if there is
+   * one. Styles and scripts are files.
+   */
   private static final String POLICY =
-      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:;"
+      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:%s;"
           + " connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none';"
           + " frame-ancestors 'self'";
 
@@ -40,26 +44,18 @@ final class StaticAssets {
   private static final String FIRST = "index.html";
   private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
+  private static final String OWN_FILES =
+      """
+      index.html icon.svg page.css outlines.json places.json
+      app.js ask.js begin.js words.js widgets.js time.js search.js snippets.js statistics.js
+      stations.js map.js dots.js scale.js mercator.js scale-bar.js tiles.js towns.js
+      station.js station-controls.js station-summary.js station-export.js range.js series.js
+      chart.js chart-marks.js meteogram.js table.js climate.js precipitation.js rose.js availability.js
+      cluster.js day-link.js data.js download.js download-url.js
+      """;
+
   /** Name in the URL → resource. */
-  private static final Map<String, String> FILES =
-      Map.ofEntries(
-          Map.entry(FIRST, OWN + FIRST),
-          Map.entry("icon.svg", OWN + "icon.svg"),
-          Map.entry("page.css", OWN + "page.css"),
-          Map.entry("app.js", OWN + "app.js"),
-          Map.entry("begin.js", OWN + "begin.js"),
-          Map.entry("ask.js", OWN + "ask.js"),
-          Map.entry("words.js", OWN + "words.js"),
-          Map.entry("scale.js", OWN + "scale.js"),
-          Map.entry("map.js", OWN + "map.js"),
-          Map.entry("dots.js", OWN + "dots.js"),
-          Map.entry("stations.js", OWN + "stations.js"),
-          Map.entry("station.js", OWN + "station.js"),
-          Map.entry("cluster.js", OWN + "cluster.js"),
-          Map.entry("data.js", OWN + "data.js"),
-          Map.entry("outlines.json", OWN + "outlines.json"),
-          Map.entry("uplot.js", UPLOT + "uPlot.esm.js"),
-          Map.entry("uplot.css", UPLOT + "uPlot.min.css"));
+  private static final Map<String, String> FILES = files();
 
   private static final Map<String, String> TYPES =
       Map.of(
@@ -71,6 +67,7 @@ final class StaticAssets {
 
   private final Vertx vertx;
   private final Web web;
+  private final String policy;
   private @Nullable Future<Release> read;
 
   /** A file. */
@@ -86,18 +83,29 @@ final class StaticAssets {
   StaticAssets(Vertx vertx, Web web) {
     this.web = web;
     this.vertx = vertx;
+    this.policy = POLICY.formatted((" " + web.mapTiles().origin()).stripTrailing());
+  }
+
+  private static Map<String, String> files() {
+    Map<String, String> files = new HashMap<>();
+    for (String name : OWN_FILES.strip().split("\\s+", -1)) {
+      files.put(name, OWN + name);
+    }
+    files.put("uplot.js", UPLOT + "uPlot.esm.js");
+    files.put("uplot.css", UPLOT + "uPlot.min.css");
+    return Map.copyOf(files);
   }
 
   private synchronized Future<Release> release() {
     Future<Release> release = read;
     if (release == null || release.failed()) {
-      release = vertx.executeBlocking(StaticAssets::readAll, false);
+      release = vertx.executeBlocking(() -> readAll(web.mapTiles()), false);
       read = release;
     }
     return release;
   }
 
-  private static Release readAll() throws IOException {
+  private static Release readAll(MapTiles tiles) throws IOException {
     Map<String, Page> pages = new HashMap<>();
     var all = new CRC32();
     for (Map.Entry<String, String> file : new TreeMap<>(FILES).entrySet()) {
@@ -107,9 +115,17 @@ final class StaticAssets {
     }
     String version = Long.toHexString(all.getValue());
     String first = new String(bytes(OWN + FIRST), UTF_8);
-    String linked = first.replace("\"pages/", "\"pages/" + version + "/");
+    String linked =
+        first
+            .replace("\"pages/", "\"pages/" + version + "/")
+            .replace("$TILES", attribute(tiles.url()))
+            .replace("$ATTRIBUTION", attribute(tiles.attribution()));
     pages.put(FIRST, page(FIRST, linked.getBytes(UTF_8)));
     return new Release(version, pages);
+  }
+
+  private static String attribute(String text) {
+    return text.replace("&", "&amp;").replace("\"", "&quot;");
   }
 
   private static Page page(String name, byte[] bytes) throws IOException {
@@ -169,7 +185,7 @@ final class StaticAssets {
             .putHeader("etag", page.tag())
             .putHeader("cache-control", lasting ? LASTING : "no-cache")
             .putHeader("vary", "accept, accept-encoding")
-            .putHeader("content-security-policy", POLICY)
+            .putHeader("content-security-policy", policy)
             .putHeader("x-content-type-options", "nosniff")
             .putHeader("referrer-policy", "no-referrer");
     if (page.tag().equals(rc.request().getHeader("if-none-match"))) {

@@ -16,6 +16,7 @@ import org.mesohub.web.table.SeparatedWriter;
 import org.mesohub.web.table.SeparatedWriter.Heading;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableWriter;
+import org.mesohub.web.table.XlsxWriter;
 
 /** File types of answers, named as in URLs. */
 public enum FileType {
@@ -39,7 +40,8 @@ public enum FileType {
   parquetWMeta,
   arrow,
   das,
-  dds;
+  dds,
+  xlsx;
 
   /** The type with a name. Throws {@link InvalidQueryException}. */
   public static FileType parse(String name) {
@@ -89,6 +91,7 @@ public enum FileType {
       case htmlTable -> new HtmlWriter(columns, true);
       case parquet -> new ParquetWriter(columns, Map.of());
       case parquetWMeta -> new DescribedParquetWriter(dataset, columns);
+      case xlsx -> new XlsxWriter(columns);
       case arrow -> new ArrowWriter(columns);
       case nccsvMetadata, das, dds -> throw new IllegalStateException(this + " has no rows");
     };

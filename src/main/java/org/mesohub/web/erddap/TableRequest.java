@@ -72,7 +72,8 @@ public record TableRequest(
     List<String> parts = DapText.parts(query);
     Quality quality = quality(DapText.option(parts, QUALITY));
     boolean derives = DerivedColumns.isRequested(parts);
-    List<TableColumn> offered = derives ? DerivedColumns.with(known) : known;
+    List<TableColumn> offered =
+        UnitOption.apply(parts, derives ? DerivedColumns.with(known) : known);
     List<TableColumn> all = quality == Quality.MARK ? FailedChecks.with(offered) : offered;
     var wanted = new LinkedHashSet<TableColumn>();
     for (String name : parts.get(0).split(",", -1)) {

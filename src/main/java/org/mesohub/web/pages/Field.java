@@ -63,6 +63,7 @@ public final class Field {
     all.add(Quantities.LATITUDE);
     all.add(Quantities.LONGITUDE);
     all.add(Column.decimal("wind_from_direction", 0, "deg"));
+    all.add(Column.decimal("wind_speed", 0, "m/s"));
     channels = Channels.withPlainNames(columns, all);
   }
 
@@ -78,6 +79,7 @@ public final class Field {
       for (int i = 0; i < others; i++) {
         double number = Compact.value(cells.get(i), row);
         if (!Double.isNaN(number)) {
+          boolean calm = Compact.value(cells.get(others + 3), row) == 0;
           int source = wanted.source(i, batch, row);
           add(
               targets.get(i).intervalSeconds(),
@@ -86,7 +88,7 @@ public final class Field {
                   batch.timeMicros()[row],
                   source < 0 ? targets.get(i) : answer.get(source),
                   number,
-                  Compact.value(cells.get(others + 2), row),
+                  calm ? Double.NaN : Compact.value(cells.get(others + 2), row),
                   Compact.value(cells.get(others), row),
                   Compact.value(cells.get(others + 1), row)));
         }

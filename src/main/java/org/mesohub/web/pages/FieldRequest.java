@@ -27,7 +27,7 @@ import org.mesohub.web.Site;
  */
 public record FieldRequest(String variable, long timeMicros, int withinMinutes, UnitSystem units) {
   private static final Set<String> NAMES =
-      Set.of("variable", "time", "within", "units", "scope", "partial", "token");
+      Set.of("variable", "network", "time", "within", "units", "scope", "partial", "token");
 
   private static final int WITHIN_DEFAULT = 90;
   private static final int WITHIN_MAX = 24 * 60;
@@ -38,7 +38,7 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
 
   /**
    * Reads {@code variable}, {@code time} (the latest when there is none), {@code within} and {@code
-   * units}.
+   * units}. With {@code network}, the latest time is that of this network.
    *
    * @param sites all stations
    */
@@ -51,7 +51,9 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
     String variable = variable(params);
     return new FieldRequest(
         variable,
-        params.has("time") ? instant(params, "time") : latest(shown(sites, variable), nowMicros),
+        params.has("time")
+            ? instant(params, "time")
+            : newest(shown(inNetwork(sites, params.get("network")), variable), nowMicros),
         params.has("within") ? (int) within : WITHIN_DEFAULT,
         units(params));
   }
@@ -86,6 +88,30 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
           "%s: '%s' is not a time such as 2018-03-16T22:30Z".formatted(name, params.get(name)));
     }
     return micros;
+  }
+
+  private static List<Site> inNetwork(List<Site> sites, String network) {
+    return network.isEmpty()
+        ? sites
+        : sites.stream().filter(site -> site.key().network().equals(network)).toList();
+  }
+
+  /**
+   * The time of the newest data. In old data the present does not rule out fast clocks, so the
+   * stations of the last day vote; older ones do not, however many they are.
+   */
+  private static long newest(List<Site> sites, long nowMicros) {
+    long last =
+        sites.stream()
+            .mapToLong(Site::lastMicros)
+            .filter(micros -> micros != 0 && micros <= nowMicros)
+            .max()
+            .orElse(nowMicros);
+    if (nowMicros - last <= WITHIN_MAX * MINUTE) {
+      return wholeMinute(last);
+    }
+    long since = last - WITHIN_MAX * MINUTE;
+    return latest(sites.stream().filter(site -> site.lastMicros() > since).toList(), nowMicros);
   }
 
   /** Those that can have a value on the map; all when none can. */
@@ -130,6 +156,9 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
     var names = new ArrayList<>(List.of(variable, "latitude", "longitude"));
     if (isWind()) {
       names.add("wind_from_direction");
+    }
+    if (variable.equals("wind_speed_of_gust")) {
+      names.add("wind_speed"); // identifies calms
     }
     var selection = new Selection(range(), List.of(), Set.of(), null, List.of());
     return new Query(selection, names, "source", 0, false, 0).with(Quality.REMOVE);

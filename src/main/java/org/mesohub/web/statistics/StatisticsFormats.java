@@ -12,6 +12,7 @@ import org.mesohub.web.table.ParquetWriter;
 import org.mesohub.web.table.SeparatedWriter;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableWriter;
+import org.mesohub.web.table.XlsxWriter;
 
 /** The formats of statistics. CSV and TSV have one heading line, as units are a column. */
 public final class StatisticsFormats {
@@ -27,11 +28,12 @@ public final class StatisticsFormats {
       case "html" -> new HtmlWriter(columns, false);
       case "parquet" -> new ParquetWriter(columns, Map.of());
       case "arrow" -> new ArrowWriter(columns);
+      case "xlsx" -> new XlsxWriter(columns);
       default ->
           throw new InvalidQueryException(
               "format: '"
                   + format
-                  + "' is not one of csv, tsv, json, ndjson, html, parquet, arrow");
+                  + "' is not one of csv, tsv, json, ndjson, html, parquet, arrow, xlsx");
     };
   }
 }

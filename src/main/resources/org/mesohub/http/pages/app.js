@@ -12,6 +12,7 @@ let cluster = null; // its script, once somebody has asked for that page
 async function show() {
   const { page: name, shown } = address();
   for (const [id, page] of Object.entries(pages)) page.hidden = id !== name;
+  units.parentElement.hidden = name === "data"; // the form has its own
   updateBanner();
   for (const link of document.querySelectorAll("nav a")) {
     if (link.hash === `#/${name}`) link.setAttribute("aria-current", "page");
@@ -20,7 +21,7 @@ async function show() {
   if (name !== "cluster") cluster?.hideCluster();
   if (name !== "map") hideMap();
   if (name === "map") showMap({ ...shown, units: units.value }); // another tab may have chosen others
-  else if (name === "data") (await import("./data.js")).showData(pages.data);
+  else if (name === "data") (await import("./data.js")).showData(pages.data, units.value);
   else {
     cluster ??= await import("./cluster.js");
     if (!pages.cluster.hidden) cluster.showCluster(pages.cluster); // the visitor may have gone on

@@ -41,7 +41,9 @@ export async function fetched(path, params, signal) {
   if (!answer.ok) {
     const text = await answer.text();
     let told = `${answer.status} ${answer.statusText}`;
-    try { told = JSON.parse(text).error ?? told; } catch { /* no JSON: the status has to do */ }
+    try { told = JSON.parse(text).error ?? told; } catch {
+      if (answer.headers.get("content-type")?.startsWith("text/plain")) told = /message="(.*)";/s.exec(text)?.[1] ?? text;
+    }
     throw new Refused(answer.status, told);
   }
   return answer;

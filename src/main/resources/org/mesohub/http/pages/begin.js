@@ -15,7 +15,7 @@ export function address() {
   };
 }
 
-const question = ({ variable, time, units }) => ({ variable, time, units });
+const question = ({ variable, network, time, units }) => ({ variable, network: time ? "" : network, time, units });
 const same = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
 const { page, shown } = address();

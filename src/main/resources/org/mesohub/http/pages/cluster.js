@@ -1,6 +1,7 @@
 /** The page of the cluster: who is in it, who it asks, what it holds, and how data come in. */
 
 import { ask, askPartial, showPartial } from "./ask.js";
+import { mapOfDay } from "./day-link.js";
 import { bytes, count, h, span, utc } from "./words.js";
 
 const AGAIN_MS = 2_000;
@@ -134,7 +135,7 @@ function calendar(days) {
       const [rows, networks] = held.get(first + i) ?? [0, 0];
       const day = new Date((first + i) * DAY * 1000).toISOString().slice(0, 10);
       const square = h("rect", { class: rows ? `day l${class_(rows)}` : "day", x: 42 + size * Math.floor((i + offset) / 7), y: 16 + size * ((i + offset) % 7), width: size - 2, height: size - 2, rx: 2 }, h("title", {}, `${day}: ${rows ? `${count(rows)} rows, ${networks} networks` : "nothing"}`));
-      if (rows) square.addEventListener("click", () => { location.hash = `#/map?${new URLSearchParams({ time: `${day}T12:00Z` })}`; });
+      if (rows) square.addEventListener("click", () => openDay(day));
       return square;
     });
     const months = Array.from({ length: 12 }, (_, m) => h("text", { x: 42 + size * Math.floor((Date.UTC(year, m, 1) / 1000 / DAY - first + offset) / 7), y: 10 }, new Date(Date.UTC(year, m, 1)).toLocaleString("en", { month: "short", timeZone: "UTC" })));
@@ -172,4 +173,11 @@ function rejects(all) {
   if (!all.length) return [h("h2", {}, "Rejected rows"), h("p", {}, "None.")];
   return [h("h2", {}, "Rejected rows"), h("p", { className: "fine" }, "The latest rows that could not be stored, with the reason. ", h("code", {}, "mesohub get --rejects"), " lists all."),
     h("div", { className: "scroll tall" }, table(["Source", "#Line", "Reason", "Row"], all.map((one) => [one.source, count(one.line), one.reason, h("code", {}, one.text)])))];
+}
+
+async function openDay(day) {
+  document.body.classList.add("busy");
+  const params = await mapOfDay(day).catch(() => ({ time: `${day}T12:00Z` })); // the map reports a node that fails
+  document.body.classList.remove("busy");
+  if (location.hash.startsWith("#/cluster")) location.hash = `#/map?${new URLSearchParams(params)}`;
 }

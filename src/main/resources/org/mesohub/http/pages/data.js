@@ -1,13 +1,21 @@
-/** The page of data: what this node serves over HTTP, by its own description. */
+/** The page of data: the download form, and what this node serves over HTTP, by its own description. */
 
 import { ask } from "./ask.js";
+import { downloadForm } from "./download.js";
 import { h } from "./words.js";
 
 const GROUPS = [["ERDDAP tables", "/erddap/"], ["The Mesonet API", "/v2/"], ["Everything else", "/"]];
 const FEW = 5; // parameters that need no unfolding
 
-export async function showData(page) {
-  if (page.childElementCount) return;
+export function showData(page, units) {
+  const params = new URLSearchParams(location.hash.split("?")[1]);
+  if (!params.has("units")) params.set("units", units);
+  const reference = h("div");
+  page.replaceChildren(downloadForm(params), h("details", { className: "reference" }, h("summary", {}, "All HTTP endpoints"), reference));
+  showReference(reference);
+}
+
+async function showReference(page) {
   try {
     const api = await ask("openapi.json");
     const left = new Map(Object.entries(api.paths));
@@ -16,7 +24,7 @@ export async function showData(page) {
       rows.forEach(([path]) => left.delete(path));
       return h("section", {}, h("h2", {}, title), h("div", { className: "scroll addresses" }, h("table", {}, h("tbody", {}, ...rows.flatMap(([path, calls]) => Object.entries(calls).map(([method, call]) => row(api, path, method, call)))))));
     });
-    page.replaceChildren(h("section", {}, h("h1", {}, "Data over HTTP"), h("p", { className: "fine" }, api.info.description, " OpenAPI description: ", h("a", { href: "openapi.json" }, "openapi.json"), ".")), ...sections);
+    page.replaceChildren(h("section", {}, h("p", { className: "fine" }, api.info.description, " OpenAPI description: ", h("a", { href: "openapi.json" }, "openapi.json"), ".")), ...sections);
   } catch (failure) {
     page.replaceChildren(h("p", { className: "bad", role: "alert" }, failure.message));
   }

@@ -1,23 +1,18 @@
 /** A map on a canvas: outlines below, stations above. Mercator; the world is the square from 0 to 1. */
 
 import { drawDots } from "./dots.js";
+import { worldX, worldY } from "./mercator.js";
 
-const ZOOM_MAX = 400_000; // pixels for the width of the world, per device pixel
+const ZOOM_MAX = 4_000_000; // pixels for the width of the world, per device pixel
 const MANY = 1500; // stations in view from which on dots are all that fits
 const DOT = 4.4; // radius; smaller where there are many
-
-const worldX = (longitude) => (longitude + 180) / 360;
-const worldY = (latitude) => {
-  const s = Math.sin((Math.max(-85, Math.min(85, latitude)) * Math.PI) / 180);
-  return 0.5 - Math.log((1 + s) / (1 - s)) / (4 * Math.PI);
-};
 
 export class StationMap extends EventTarget {
   #canvas;
   #context;
   #view = { x: 0.22, y: 0.38, width: 900 };
   #size = { width: 1, height: 1, ratio: 1 };
-  #outlines = null;
+  #outlines = { land: [], borders: [], states: [], lakes: [], rivers: [] };
   #stations = null;
   #sprites = [];
   #dot = DOT;
@@ -26,6 +21,9 @@ export class StationMap extends EventTarget {
   #moved = 0;
   #chosen = -1;
   #hovered = -1;
+
+  /** Drawn in this order between the outlines and the stations. */
+  layers = [];
 
   constructor(canvas) {
     super();
@@ -45,8 +43,8 @@ export class StationMap extends EventTarget {
     this.#resize();
   }
 
-  /** Outlines as outlines.json has them. The path of each is made when it comes into sight. */
-  outlines({ units, land, borders, states }) {
+  /** Outlines as outlines.json and places.json have them. The path of each is made when it comes into sight. */
+  outlines({ units, ...shapes }) {
     const walk = (line, point) => {
       for (let i = 0, x = 0, y = 0; i < line.length; i += 2) point((x += line[i]) / units, (y += line[i + 1]) / units);
     };
@@ -64,7 +62,7 @@ export class StationMap extends EventTarget {
       };
       return { box: [worldX(west), worldY(north), worldX(east), worldY(south)], get path() { return path ?? make(); } };
     });
-    this.#outlines = { land: paths(land), borders: paths(borders), states: paths(states) };
+    for (const name of Object.keys(this.#outlines)) if (shapes[name]) this.#outlines[name] = paths(shapes[name]);
     this.redraw();
   }
 
@@ -84,34 +82,52 @@ export class StationMap extends EventTarget {
     this.#restyle();
   }
 
-  /** Shows nearly all stations that are drawn. */
+  get view() {
+    return this.#view;
+  }
+
+  set view(view) {
+    this.#view = view;
+    this.redraw();
+  }
+
+  zoomBy(factor) {
+    this.#zoom(factor);
+  }
+
+  /** Shows the stations that have a value, or else those that are drawn; of very many, nearly all. */
   fit() {
     const s = this.#stations;
     if (!s) return;
-    const of = (column) => column.filter((_, i) => s.shown[i]).sort();
+    this.#resize();
+    const reporting = s.value.some((value, i) => s.shown[i] && value !== null);
+    const of = (column) => column.filter((_, i) => s.shown[i] && (!reporting || s.value[i] !== null)).sort();
     const [xs, ys] = [of(s.x), of(s.y)];
     if (!xs.length) return;
     const at = (sorted, share) => sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))];
-    const [west, east, north, south] = [at(xs, 0.04), at(xs, 0.96), at(ys, 0.04), at(ys, 0.96)];
-    const width = Math.min(this.#size.width / Math.max(east - west, 0.004), this.#size.height / Math.max(south - north, 0.003)) * 0.9;
+    const outliers = xs.length > 100 ? 0.04 : 0;
+    const [west, east, north, south] = [at(xs, outliers), at(xs, 1 - outliers), at(ys, outliers), at(ys, 1 - outliers)];
+    const width = Math.min(this.#size.width / Math.max(east - west, 0.004), this.#size.height / Math.max(south - north, 0.003)) * (outliers ? 0.9 : 0.55); // few stations stay clear of the cards
     this.#view = { x: (west + east) / 2, y: (north + south) / 2, width };
+    this.dispatchEvent(new Event("fit"));
     this.redraw();
   }
 
   /**
    * Marks a station, and moves it into sight.
    *
-   * @param covered pixels at the right and at the bottom that something else covers
+   * @param covered pixels at the right and at the bottom that something else covers; null leaves the view as it is
    */
   choose(index, covered = [0, 0]) {
+    if (index === this.#chosen && !covered) return;
     this.#chosen = index;
     const s = this.#stations;
-    if (s && index >= 0) {
+    if (s && index >= 0 && covered) {
       const [x, y] = this.#place(s.x[index], s.y[index]);
       const [width, height] = [this.#size.width - covered[0], this.#size.height - covered[1]];
       if (x < 20 || y < 90 || x > width - 20 || y > height - 20) {
         const k = this.#view.width;
-        this.#view = { x: s.x[index] + covered[0] / 2 / k, y: s.y[index] + (covered[1] - 80) / 2 / k, width: k };
+        this.#view = { x: s.x[index] + covered[0] / 2 / k, y: s.y[index] + covered[1] / 2 / k, width: k };
       }
     }
     this.redraw();
@@ -137,7 +153,7 @@ export class StationMap extends EventTarget {
   /** Colours of the page. */
   #restyle() {
     const style = getComputedStyle(this.#canvas);
-    this.colours = Object.fromEntries(["water", "land", "coast", "border", "state", "ink", "halo", "silent", "accent"].map((name) => [name, style.getPropertyValue(`--${name}`)]));
+    this.colours = Object.fromEntries(["water", "land", "coast", "border", "state", "ink", "muted", "halo", "silent", "accent"].map((name) => [name, style.getPropertyValue(`--${name}`)]));
     this.#paintDots();
     this.redraw();
   }
@@ -172,8 +188,10 @@ export class StationMap extends EventTarget {
     c.setTransform(ratio, 0, 0, ratio, 0, 0);
     c.fillStyle = this.colours.water;
     c.fillRect(0, 0, width, height);
-    if (this.#outlines) this.#drawOutlines(c);
+    this.#drawOutlines(c);
     c.setTransform(ratio, 0, 0, ratio, 0, 0);
+    for (const layer of this.layers) layer.draw(c, this.#view, this.#size, this.colours);
+    this.dispatchEvent(new Event("draw"));
     if (this.#stations) this.#drawStations(c);
     if (this.#canvas.matches(":focus-visible")) {
       c.strokeStyle = this.colours.accent;
@@ -208,6 +226,12 @@ export class StationMap extends EventTarget {
     };
     stroke(land, this.colours.coast, 0.9);
     if (k > 1500) for (const line of this.#outlines.states) if (seen(line)) stroke(line.path, this.colours.state, 0.8);
+    if (k > 9000) for (const line of this.#outlines.rivers) if (seen(line)) stroke(line.path, this.colours.water, 1.6);
+    const lakes = new Path2D();
+    for (const shape of this.#outlines.lakes) if (seen(shape)) lakes.addPath(shape.path);
+    c.fillStyle = this.colours.water;
+    c.fill(lakes, "evenodd");
+    stroke(lakes, this.colours.coast, 0.6);
     for (const line of this.#outlines.borders) if (seen(line)) stroke(line.path, this.colours.border, 1.1);
     c.restore();
   }
@@ -221,7 +245,8 @@ export class StationMap extends EventTarget {
       const [x, y] = this.#place(s.x[i], s.y[i]);
       if (x > -9 && y > -9 && x < width + 9 && y < height + 9) visible.push(i, x, y);
     }
-    const many = visible.length / 3;
+    let many = 0;
+    for (let n = 0; n < visible.length; n += 3) if (s.value[visible[n]] !== null) many++;
     const few = many <= MANY;
     const alone = many <= 5 * MANY; // each with a rim
     const dot = few ? DOT : 3.6;
@@ -231,7 +256,7 @@ export class StationMap extends EventTarget {
     }
     const side = (this.#sprites[0]?.width ?? 0) / ratio;
     const dots = [];
-    c.fillStyle = this.colours.silent; // of those that come first
+    c.fillStyle = visible.length / 3 - many > MANY ? this.colours.state : this.colours.silent; // of those that come first
     for (let n = 0; n < visible.length; n += 3) {
       const [i, x, y] = [visible[n], visible[n + 1], visible[n + 2]];
       if (s.value[i] === null) c.fillRect(x - 0.75, y - 0.75, 1.5, 1.5);
@@ -276,6 +301,13 @@ export class StationMap extends EventTarget {
 
   /** A wind barb: half a line for 5 knots, a line for 10, a flag for 50, towards low pressure: left of the wind in the north, right of it in the south. */
   #barb(c, x, y, knots, from, side) {
+    if (knots === 0) { // a calm is a ring, as on a station plot
+      c.strokeStyle = this.colours.ink;
+      c.lineWidth = 0.8;
+      c.beginPath();
+      c.arc(x, y, DOT + 2, 0, 7);
+      c.stroke();
+    }
     if (from === null || !(knots >= 2.5)) return;
     const length = 24;
     const turn = ((from - 90) * Math.PI) / 180;
@@ -328,12 +360,14 @@ export class StationMap extends EventTarget {
     const k = Math.min(ZOOM_MAX, Math.max(width * 0.8, this.#view.width * factor));
     const [dx, dy] = [x - width / 2, y - height / 2];
     this.#view = { x: this.#view.x + dx / this.#view.width - dx / k, y: this.#view.y + dy / this.#view.width - dy / k, width: k };
+    this.dispatchEvent(new Event("move"));
     this.redraw();
   }
 
   #pan(dx, dy) {
     this.#view.x = Math.min(1, Math.max(0, this.#view.x - dx / this.#view.width));
     this.#view.y = Math.min(1, Math.max(0, this.#view.y - dy / this.#view.width));
+    this.dispatchEvent(new Event("move"));
     this.redraw();
   }
 

@@ -68,7 +68,7 @@ export function scale(variable, values) {
   if (sorted.length === 0) return null;
   const at = (share) => sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))];
   let [low, high] = [at(0.01), at(0.99)];
-  if (!(high > low)) [low, high] = [low - 1, high + 1];
+  if (high - low < 0.06) [low, high] = [low >= 0 && OF[variable] !== "heat" ? Math.max(0, low - 2) : low - 2, high + 2];
   const step = nice((high - low) / 6);
   low = Math.floor(low / step) * step;
   high = Math.ceil(high / step) * step;

@@ -3,10 +3,17 @@
 import { showPartial } from "./ask.js";
 import { USUAL, address, reported } from "./begin.js";
 import { StationMap } from "./map.js";
+import { formatView, parseView } from "./mercator.js";
 import { scale } from "./scale.js";
+import { updateScaleBar } from "./scale-bar.js";
+import { attachSearch } from "./search.js";
+import { TileLayer } from "./tiles.js";
+import { TownLayer } from "./towns.js";
 import { VARIABLES, count, h, interval, number, span, unit, utc, variable } from "./words.js";
 
 const AGAIN_MS = 60_000;
+const LEGEND_CHARACTERS = 32;
+const CLOSED = { compare: "", from: "", to: "", tab: "", coverage: "" };
 const $ = (id) => document.getElementById(id);
 const map = new StationMap($("map"));
 
@@ -16,26 +23,47 @@ let keys = null;
 let asked = null;
 let timer = 0;
 let fitted = false;
+let revealed = "";
+let viewTimer = 0;
 
 $("variable").append(...Object.entries(VARIABLES).map(([value, text]) => h("option", { value }, text)));
-fetch(new URL("outlines.json", import.meta.url)).then((answer) => answer.json()).then((shapes) => map.outlines(shapes));
+const asset = async (name) => (await fetch(new URL(name, import.meta.url))).json();
+asset("outlines.json").then(async (shapes) => {
+  map.outlines(shapes);
+  const places = await asset("places.json");
+  map.layers.unshift(new TownLayer(places));
+  map.outlines(places);
+});
+const tiles = document.querySelector("meta[name=map-tiles]");
+if (tiles.content) map.layers.push(new TileLayer(tiles.content, () => map.redraw()));
+if (tiles.content && tiles.dataset.attribution) $("credit").prepend(`${tiles.dataset.attribution}, `);
 
 /** Shows what the URL says. */
 export function showMap(shown) {
   const before = state;
   state = shown;
+  clearTimeout(viewTimer);
   $("variable").value = state.variable;
-  if (!field || ["variable", "time", "units"].some((name) => before[name] !== state[name])) load();
-  else {
-    if (before.network !== state.network) draw();
-    open();
+  const view = parseView(state.view);
+  if (view && (!field || state.view !== before.view)) {
+    map.view = view;
+    revealed = state.station;
   }
+  if (view) fitted = true;
+  else if (!field || before.view || before.network !== state.network || (!state.time && (before.time || before.variable !== state.variable))) fitted = false;
+  if (!field || ["variable", "network", "time", "units"].some((name) => before[name] !== state[name])) load();
+  else {
+    if (!fitted) draw();
+    mark();
+  }
+  open(false);
 }
 
 export function hideMap() {
   clearTimeout(timer);
   asked?.abort();
   field = null;
+  $("station").replaceChildren();
 }
 
 /** "1/KSLC" → position in the columns; made when somebody asks, after the map is there. */
@@ -45,9 +73,28 @@ function positions() {
 
 /** Says it in the URL, which shows it. */
 export function go(changes) {
-  const { units, ...rest } = { ...state, ...changes };
+  if (viewTimer) saveView();
+  location.hash = hash({ ...state, ...changes, ...(changes.station === "" && CLOSED) });
+}
+
+function hash({ units, ...rest }) {
   const query = new URLSearchParams(Object.entries(rest).filter(([name, value]) => value && value !== USUAL[name]));
-  location.hash = `#/map${query.size ? `?${query}` : ""}`;
+  return `#/map${query.size ? `?${query}`.replaceAll("%2C", ",") : ""}`;
+}
+
+/** Puts the view into the address without a history entry; delayed, because browsers limit the rate of that. */
+function viewChanged(view) {
+  if (view === (state.view ?? "")) return;
+  state = { ...state, view };
+  clearTimeout(viewTimer);
+  viewTimer = setTimeout(saveView, 250);
+}
+
+function saveView() {
+  clearTimeout(viewTimer);
+  viewTimer = 0;
+  const { page, shown } = address();
+  if (page === "map") history.replaceState(null, "", hash({ ...shown, view: state.view }));
 }
 
 async function load() {
@@ -61,14 +108,14 @@ async function load() {
     keys = null;
     choices();
     draw();
-    open();
+    mark();
   } catch (failure) {
     if (failure.name === "AbortError") return;
     notice(failure.message);
   } finally {
     if (mine === asked) document.body.classList.remove("busy");
   }
-  if (!state.time) timer = setTimeout(load, AGAIN_MS);
+  if (!state.time) timer = setTimeout(() => { load(); open(true); }, AGAIN_MS);
 }
 
 function notice(text) {
@@ -99,6 +146,7 @@ function draw() {
   map.stations({ ...field, knots: (value) => value * knots, short: (value) => value.toFixed(digits).replace(/^-(0(\.0*)?)$/, "$1").replace("-", "−") }, shown, colours);
   if (!fitted && field.station.length) {
     fitted = true;
+    revealed = "";
     map.fit();
   }
   legend(colours, values);
@@ -121,7 +169,9 @@ function legend(colours, values) {
     c.fillStyle = colour;
     c.fillRect(i, 0, 1, 1);
   });
-  const ticks = colours.ticks.map((tick) => h("span", {}, number(tick)));
+  const labels = colours.ticks.map(number);
+  const stride = Math.ceil((labels.length * (Math.max(...labels.map((label) => label.length)) + 1.5)) / LEGEND_CHARACTERS);
+  const ticks = labels.map((label, i) => h("span", {}, i % stride ? null : h("span", {}, label)));
   $("legend").replaceChildren(
     h("figcaption", {}, h("strong", {}, title), ` ${unit(field.unit)}`),
     bar,
@@ -130,10 +180,16 @@ function legend(colours, values) {
   );
 }
 
-async function open() {
+/** Marks the open station, and moves it into sight once. */
+function mark() {
   const index = state.station ? positions().get(state.station) ?? -1 : -1;
-  const small = innerWidth <= 640;
-  map.choose(index, state.station ? [small ? 0 : 540, small ? $("map").clientHeight * 0.72 : 0] : [0, 0]);
+  const covered = innerWidth <= 640 ? [0, $("map").clientHeight * 0.88] : [624, 0];
+  map.choose(index, revealed === state.station ? null : covered);
+  revealed = state.station;
+  if (state.view) viewChanged(formatView(map.view));
+}
+
+async function open(refresh) {
   document.body.classList.toggle("open", Boolean(state.station));
   const panel = $("station");
   if (!state.station) {
@@ -143,14 +199,13 @@ async function open() {
     return;
   }
   const { showStation } = await import("./station.js");
-  if (!state.station) return;
+  if (!state.station || $("map-page").hidden) return;
   panel.hidden = false;
-  const [network, name] = index < 0 ? ["", ""] : [field.networks[field.network[index]], field.name?.[index]];
-  showStation(panel, { ...state, to: state.time || field.time, title: name, network: network[1] }, go);
+  showStation(panel, state, go, refresh);
 }
 
 $("variable").addEventListener("change", (e) => go({ variable: e.target.value }));
-$("network").addEventListener("change", (e) => go({ network: e.target.value }));
+$("network").addEventListener("change", (e) => go({ network: e.target.value, view: "" }));
 $("latest").addEventListener("click", () => go({ time: "" }));
 $("time").addEventListener("input", (e) => e.target.setCustomValidity(""));
 $("time").addEventListener("change", (e) => {
@@ -169,29 +224,10 @@ for (const button of document.querySelectorAll("[data-minutes]")) {
 }
 $("choice").addEventListener("submit", (e) => e.preventDefault());
 
-/** Stations whose id or name has what is typed; ids that begin with it first. */
-function matches(text) {
-  const typed = text.trim().toUpperCase();
-  if (!typed || !field) return [];
-  const found = [];
-  for (const [key, i] of positions()) {
-    const id = field.station[i].toUpperCase();
-    const rank = key.toUpperCase() === typed || id === typed ? 0 : id.startsWith(typed) ? 1 : field.name?.[i].toUpperCase().includes(typed) ? 2 : 3;
-    if (rank < 3) found.push([rank, key, i]);
-  }
-  return found.sort((a, b) => a[0] - b[0]).map(([rank, key, i]) => ({ rank, key, i }));
-}
-$("find").addEventListener("input", (e) => {
-  const found = matches(e.target.value);
-  $("found").replaceChildren(...found.slice(0, 12).map(({ key, i }) => h("option", { value: key }, field.name?.[i] ?? "")));
-  if (positions().has(e.target.value)) go({ station: e.target.value });
-});
-$("find").addEventListener("keydown", (e) => {
-  const [first] = e.key === "Enter" ? matches(e.target.value) : [];
-  if (first) go({ station: first.key });
-  e.target.setCustomValidity(e.key === "Enter" && e.target.value && !first ? "No station of that name" : "");
-  e.target.reportValidity();
-});
+attachSearch($("find"), ({ key }) => go({ station: key }));
+$("zoom-in").addEventListener("click", () => map.zoomBy(2));
+$("zoom-out").addEventListener("click", () => map.zoomBy(0.5));
+$("zoom-fit").addEventListener("click", () => map.fit());
 addEventListener("keydown", (e) => {
   if (e.key === "Escape" && state.station && !document.querySelector("dialog[open]")) {
     go({ station: "" });
@@ -199,6 +235,9 @@ addEventListener("keydown", (e) => {
   }
 });
 
+map.addEventListener("move", () => viewChanged(formatView(map.view)));
+map.addEventListener("fit", () => viewChanged(""));
+map.addEventListener("draw", () => updateScaleBar($("scale-bar"), map.view, state.units));
 map.addEventListener("pick", ({ detail: i }) => go({ station: `${field.networks[field.network[i]][0]}/${field.station[i]}` }));
 map.addEventListener("hover", ({ detail: { index: i, x, y } }) => {
   const hint = $("hint");

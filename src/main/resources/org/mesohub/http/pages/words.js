@@ -17,6 +17,7 @@ export const VARIABLES = {
 
 /** Variables that the map shows only under a plain name. */
 const RELATED = {
+  wind_from_direction: "Wind direction",
   precipitation_since_0000_utc: "Precipitation since 00 UTC",
   surface_direct_downwelling_shortwave_flux_in_air: "Direct solar radiation",
   surface_diffuse_downwelling_shortwave_flux_in_air: "Diffuse solar radiation",
@@ -69,7 +70,7 @@ export const utc = (seconds) => new Date(seconds * 1000).toISOString().slice(0, 
 
 /** An element: properties are set as such, those with a dash or of SVG as attributes. */
 export function h(name, properties = {}, ...children) {
-  const svg = ["svg", "rect", "text", "g", "title", "path"].includes(name);
+  const svg = ["svg", "rect", "text", "g", "title", "path", "circle"].includes(name);
   const made = svg ? document.createElementNS("http://www.w3.org/2000/svg", name) : document.createElement(name);
   for (const [key, value] of Object.entries(properties)) {
     if (value === null || value === undefined || value === false) continue;

@@ -12,6 +12,7 @@ import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -250,6 +251,13 @@ final class Browser implements AutoCloseable {
       }
       call("Input.dispatchKeyEvent", event);
     }
+  }
+
+  /** Saves what the page shows as a PNG file. */
+  void screenshot(Path file) throws Exception {
+    JsonObject result = call("Page.captureScreenshot", new JsonObject()).getJsonObject("result");
+    Files.createDirectories(file.getParent());
+    Files.write(file, Base64.getDecoder().decode(result.getString("data")));
   }
 
   /** Lets files be saved, into a folder. */

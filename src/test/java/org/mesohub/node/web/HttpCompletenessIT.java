@@ -220,6 +220,13 @@ class HttpCompletenessIT {
       browser.click("nav a:nth-child(2)");
       browser.until("!" + banner + ".hidden");
       assertThat(browser.complaints()).isEmpty();
+
+      // No other cluster has rows at the map's time, so the banner is the panel's.
+      browser.open(http.url("/#/map?time=1990-01-01&station=1/HERE&tab=availability"));
+      browser.until("document.querySelector('#station .body')?.ariaBusy === null");
+      assertThat(browser.value("document.querySelector('#station').innerText"))
+          .contains("Days with data");
+      assertThat(browser.value(banner + ".textContent")).contains("cluster b");
     }
   }
 }

@@ -92,9 +92,9 @@ class MapIT {
           .isEqualTo("Temperature °C,Wind m/s,Pressure hPa");
       assertThat(Integer.parseInt(browser.value(columnsWithCurve())))
           .as("pixels from left to right of ten hours' curve in a plot of a day")
-          .isBetween(150, 220);
+          .isBetween(180, 250);
       browser.hover("#station .plot .u-over");
-      untilItSays(browser, "#station .u-legend", "2018-03-16 12:10");
+      untilItSays(browser, "#station .u-legend", "2018-03-16 05:10"); // solar time
       assertThat(browser.value(text("#station .u-legend"))).contains("5 °C");
       assertThat(browser.complaints()).isEmpty();
     }
@@ -157,7 +157,7 @@ class MapIT {
       }
       browser.press("Enter");
       untilItSays(browser, "#station h1", "ALTA");
-      assertThat(browser.value("location.hash")).isEqualTo("#/map?station=153%2FALTA");
+      assertThat(browser.value("location.hash")).startsWith("#/map?station=153%2FALTA&view=");
       assertThat(browser.complaints()).isEmpty();
     }
   }

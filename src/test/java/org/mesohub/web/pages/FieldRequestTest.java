@@ -2,6 +2,7 @@ package org.mesohub.web.pages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.StationKey;
@@ -33,6 +34,19 @@ class FieldRequestTest {
 
   private static long latest(String query, Site... sites) {
     return FieldRequest.parse(Params.parse(query), List.of(sites), NOW).timeMicros();
+  }
+
+  @Test
+  void aFewRecentStationsOutweighAnArchiveButAFastClockWithinItDoesNot() {
+    var sites = new Site[200];
+    Arrays.setAll(sites, i -> site("S" + i, "40", "2018-03-16 22:10", "air_temperature"));
+    sites[0] = site("FAST", "40", "2018-03-17 05:10", "air_temperature");
+    assertThat(latest("", sites)).isEqualTo(Timestamps.parse("2018-03-16 22:10"));
+
+    for (String time : List.of("2019-06-01 00:00", "2019-12-31 23:50")) {
+      sites[1] = site("NEW", "40", time, "air_temperature");
+      assertThat(latest("", sites)).isEqualTo(Timestamps.parse(time));
+    }
   }
 
   @Test

@@ -62,6 +62,29 @@ class MeteogramTest {
     return -1;
   }
 
+  private static byte[] wind(long speed, long direction) {
+    Column speeds = Column.decimal("wind_speed", 0, "m/s");
+    Column directions = Column.decimal("wind_from_direction", 0, "deg");
+    var table = new SeriesTable(UnitSystem.METRIC, request().range());
+    table.begin(List.of(speeds, directions));
+    table.rows(
+        new ObservationBatch(
+            1,
+            List.of(new StationKey("1", "KSLC")),
+            new int[1],
+            new long[] {HOUR},
+            List.of(
+                new ColumnVector.Decimals(speeds, 1, new byte[1], new long[] {speed}),
+                new ColumnVector.Decimals(directions, 1, new byte[1], new long[] {direction}))));
+    return new Meteogram(request(), table, new Corrections(UnitSystem.METRIC)).png(600, "", "");
+  }
+
+  @Test
+  void aCalmHasNoArrow() {
+    assertThat(wind(0, 0)).isEqualTo(wind(0, 90));
+    assertThat(wind(3, 0)).isNotEqualTo(wind(3, 90));
+  }
+
   @Test
   void aRisingTemperatureRisesInThePicture() throws Exception {
     BufferedImage image = picture(table(10), 1800);

@@ -1,0 +1,105 @@
+package org.mesohub.http.pages;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.web.Params;
+import org.mesohub.web.Site;
+import org.mesohub.web.erddap.Dataset;
+
+/** Finds stations, with or without a position, by key, id or name: {@code /pages/stations?q=}. */
+final class StationSearch {
+  private static final int RESULTS_MAX = 20;
+
+  /** Best first. */
+  private enum Match {
+    KEY,
+    ID,
+    PREFIX,
+    NAME,
+    NONE
+  }
+
+  private record Hit(Match match, Site site) {}
+
+  private final String text;
+  private final String folded;
+
+  StationSearch(Params params) {
+    params.allow(Set.of("q", "scope", "partial", "token"));
+    text = params.get("q");
+    folded = fold(text.strip());
+  }
+
+  /** The best matches; among equal ones, those that reported last. */
+  JsonObject json(List<Site> sites) {
+    List<JsonObject> found =
+        sites.stream()
+            .map(site -> new Hit(match(site), site))
+            .filter(hit -> hit.match() != Match.NONE)
+            .sorted(
+                Comparator.comparing(Hit::match).thenComparingLong(hit -> -hit.site().lastMicros()))
+            .limit(RESULTS_MAX)
+            .map(hit -> describe(hit.site()))
+            .toList();
+    return new JsonObject().put("stations", new JsonArray(found));
+  }
+
+  private Match match(Site site) {
+    String key = key(site);
+    if (key.equals(text)) {
+      return Match.KEY;
+    }
+    String id = fold(site.key().station());
+    if (id.equals(folded) || key.equalsIgnoreCase(folded)) {
+      return Match.ID;
+    }
+    if (id.startsWith(folded) || (folded.contains("/") && fold(key).startsWith(folded))) {
+      return Match.PREFIX;
+    }
+    return fold(site.name()).contains(folded) ? Match.NAME : Match.NONE;
+  }
+
+  private static JsonObject describe(Site site) {
+    boolean reported = site.rows() > 0;
+    return new JsonObject()
+        .put("key", key(site))
+        .put("network", site.key().network())
+        .put("id", site.key().station())
+        .put("name", site.name())
+        .put("networkName", site.networkName())
+        .put("dataset", dataset(site))
+        .put("latitude", number(site.latitude()))
+        .put("longitude", number(site.longitude()))
+        .put("elevation", number(site.elevation()))
+        .put("zone", site.timeZone())
+        .put("first", reported ? Math.floorDiv(site.firstMicros(), 1_000_000) : null)
+        .put("last", reported ? Math.floorDiv(site.lastMicros() + 999_999, 1_000_000) : null)
+        .put("variables", new JsonArray(site.variables()));
+  }
+
+  /** The smallest ERDDAP dataset that contains a station. */
+  private static String dataset(Site site) {
+    return Dataset.of(List.of(site)).stream()
+        .map(Dataset::id)
+        .filter(id -> !id.equals(Dataset.ALL))
+        .findFirst()
+        .orElse(Dataset.ALL);
+  }
+
+  private static String key(Site site) {
+    return site.key().network() + "/" + site.key().station();
+  }
+
+  private static String fold(String text) {
+    return text.toUpperCase(Locale.ROOT);
+  }
+
+  private static @Nullable Double number(String text) {
+    return text.isEmpty() ? null : Double.valueOf(text);
+  }
+}

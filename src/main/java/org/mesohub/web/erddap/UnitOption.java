@@ -1,0 +1,44 @@
+package org.mesohub.web.erddap;
+
+import java.util.List;
+import org.mesohub.observation.Column;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.UnitChoice;
+import org.mesohub.web.table.TableColumn;
+import org.mesohub.web.table.TableColumns;
+
+/** The option {@code &.units=}. Positions keep their units, which station lists share. */
+final class UnitOption {
+  private UnitOption() {}
+
+  /** The columns in the requested units. Throws {@link InvalidQueryException}. */
+  static List<TableColumn> apply(List<String> parts, List<TableColumn> columns) {
+    String value = DapText.option(parts, ".units");
+    if (value.isEmpty()) {
+      return columns;
+    }
+    if (value.strip().startsWith("source")) {
+      throw new InvalidQueryException(
+          ".units: a column has one unit for all sources; use metric, english or VARIABLE=UNIT");
+    }
+    UnitChoice choice = UnitChoice.parse(value);
+    return columns.stream().map(column -> convert(column, choice)).toList();
+  }
+
+  private static TableColumn convert(TableColumn column, UnitChoice choice) {
+    Column from = column.quantity();
+    if (from == null || column.type() != TableColumn.Type.NUMBER || Places.has(column)) {
+      return column;
+    }
+    String unit = choice.unit(from.variable(), from.unit());
+    var to =
+        new Column(
+            from.variable(),
+            from.level(),
+            from.sensor(),
+            from.intervalSeconds(),
+            unit,
+            from.kind());
+    return to.equals(from) ? column : TableColumns.of(to, column.mixed()).withName(column.name());
+  }
+}

@@ -1,0 +1,59 @@
+/** Symbols that charts draw over their traces. */
+
+/** @typedef {import("./uplot.js").default} Plot */
+/** @typedef {[time: number, value: number]} Point */
+
+const ARROW = new Path2D("M0 -6V6M-2.8 2.6L0 6L2.8 2.6");
+const ARROW_SPACING = 16;
+export const RING = new Path2D("M3.5 0A3.5 3.5 0 1 0 -3.5 0A3.5 3.5 0 1 0 3.5 0");
+export const CROSS = new Path2D("M-4 -4L4 4M-4 4L4 -4");
+
+/** @type {(plot: Plot, shape: Path2D, colour: string, x: number, y: number, degrees?: number) => void} */
+function stamp({ ctx }, shape, colour, x, y, degrees = 0) {
+  ctx.save();
+  ctx.translate(x, y);
+  ctx.rotate((degrees * Math.PI) / 180);
+  ctx.scale(devicePixelRatio, devicePixelRatio);
+  ctx.strokeStyle = colour;
+  ctx.lineWidth = 1.3;
+  ctx.stroke(shape);
+  ctx.restore();
+}
+
+/** @type {(plot: Plot, shape: Path2D, points: Point[], colour: string) => void} */
+export function drawSymbols(plot, shape, points, colour) {
+  const { top, height } = plot.bbox;
+  for (const [time, value] of points) {
+    const y = plot.valToPos(value, "y", true);
+    if (y >= top && y <= top + height) stamp(plot, shape, colour, plot.valToPos(time, "x", true), y);
+  }
+}
+
+/**
+ * Draws downwind arrows in a row above the plot.
+ * @type {(plot: Plot, directions: [number, number | null][], colour: string) => void}
+ */
+export function drawArrows(plot, directions, colour) {
+  let previous = -Infinity;
+  for (const [time, degrees] of directions) {
+    const x = plot.valToPos(time, "x", true);
+    if (degrees === null || x - previous < ARROW_SPACING * devicePixelRatio) continue;
+    previous = x;
+    stamp(plot, ARROW, colour, x, plot.bbox.top - 8 * devicePixelRatio, degrees);
+  }
+}
+
+/**
+ * Underlines time spans along the axis.
+ * @type {(plot: Plot, spans: [number, number][], colour: string) => void}
+ */
+export function drawSpans(plot, spans, colour) {
+  const { ctx, bbox } = plot;
+  ctx.save();
+  ctx.fillStyle = colour;
+  for (const span of spans) {
+    const [left, right] = span.map((time) => plot.valToPos(time, "x", true));
+    ctx.fillRect(left, bbox.top + bbox.height + devicePixelRatio, Math.max(devicePixelRatio, right - left), 3 * devicePixelRatio);
+  }
+  ctx.restore();
+}

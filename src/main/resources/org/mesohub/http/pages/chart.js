@@ -1,0 +1,190 @@
+/** Time-series charts on uPlot. */
+
+import uPlot from "./uplot.js";
+import { CROSS, RING, drawArrows, drawSpans, drawSymbols } from "./chart-marks.js";
+import { COVERAGE_MIN } from "./statistics.js";
+import { DAY, MONTHS, localDate, localTime } from "./time.js";
+import { percent, quantity } from "./widgets.js";
+import { h, number, unit } from "./words.js";
+
+/**
+ * @typedef {object} Trace
+ * @property {string} label
+ * @property {string} colour a CSS variable
+ * @property {[number, number | null][]} points ascending in time; null breaks the line
+ * @property {"line" | "bars" | "low" | "high" | "direction" | "coverage"} style "low" then "high" make a band
+ * @property {import("./chart-marks.js").Point[]} [corrected]
+ * @property {import("./chart-marks.js").Point[]} [flagged]
+ */
+/**
+ * @typedef {object} Chart
+ * @property {string} title
+ * @property {string} unit
+ * @property {Trace[]} traces
+ * @property {string} [remark]
+ * @property {number} [height]
+ * @property {boolean} [fromZero]
+ * @property {Period[][]} [series] the aggregates behind the traces; the axis marks where one is incomplete
+ */
+/** @typedef {import("./statistics.js").Period} Period */
+/** @typedef {import("./station.js").Context} Context */
+/** @typedef {import("./range.js").Range} Range */
+
+const darkMode = matchMedia("(prefers-color-scheme: dark)");
+const colour = (/** @type {string} */ name) => getComputedStyle(document.body).getPropertyValue(name);
+
+/** Owns a plot while it is in the document, and follows its width and colour scheme. */
+class ChartElement extends HTMLElement {
+  /** @type {((width: number) => uPlot) | undefined} */
+  create;
+  /** @type {uPlot | undefined} */
+  #plot;
+  #restyle = () => this.#plot?.redraw();
+  #resize = () => this.clientWidth && this.#plot?.setSize({ width: this.clientWidth, height: this.#plot.height });
+
+  connectedCallback() {
+    this.#plot = this.create?.(this.clientWidth);
+    addEventListener("resize", this.#resize);
+    darkMode.addEventListener("change", this.#restyle);
+  }
+
+  disconnectedCallback() {
+    removeEventListener("resize", this.#resize);
+    darkMode.removeEventListener("change", this.#restyle);
+    this.#plot?.destroy();
+  }
+}
+customElements.define("time-chart", ChartElement);
+
+/** @type {(spec: Chart, context: Context) => HTMLElement} */
+export function chart(spec, context) {
+  const element = new ChartElement();
+  const data = uPlot.join(spec.traces.map(({ points }) => [points.map(([time]) => time), points.map(([, value]) => value)]));
+  element.create = (width) => new uPlot(options(spec, context, width), data, element);
+  return h("section", { className: "plot" }, h("h2", {}, spec.title, h("small", {}, ` ${unit(spec.unit)}`, spec.remark && ` · ${spec.remark}`)), element);
+}
+
+/**
+ * A value of each period at its middle, with breaks where periods are missing.
+ * @param {Period[]} series
+ * @param {(period: Period) => number | undefined} value
+ * @param {Range} range
+ */
+export function periodPoints(series, value, range) {
+  /** @type {Trace["points"]} */
+  const points = [];
+  series.forEach((period, i) => {
+    if (i && series[i - 1].end < period.start) points.push([(series[i - 1].end + period.start) / 2, null]);
+    points.push([(Math.max(period.start, range.from) + Math.min(period.end, range.to + 1)) / 2, value(period) ?? null]);
+  });
+  return points;
+}
+
+/** @type {(series: Period[], range: Range) => Trace} */
+export const coverageTrace = (series, range) => ({ label: "Coverage", colour: "--gap", style: "coverage", points: periodPoints(series, (period) => period.coverage, range) });
+
+/** @type {(spec: Chart, context: Context, width: number) => uPlot.Options} */
+function options(spec, context, width) {
+  const { range, zone } = context;
+  const { traces, series = [] } = spec;
+  const periods = series.flat();
+  const axis = { stroke: () => colour("--muted"), grid: { stroke: () => colour("--line"), width: 1 }, ticks: { show: false }, font: "11px system-ui, sans-serif" };
+  // Without a cursor, the legend shows the last values of the first trace's station.
+  const last = traces[0].points.findLast(([, value]) => value !== null)?.[0] ?? range.to;
+  const valueAt = (/** @type {uPlot} */ plot, /** @type {number} */ i, /** @type {number | null} */ row) => plot.data[i]?.[row ?? plot.data[0].indexOf(last)];
+  const timeLabel = (/** @type {number} */ time) => (periods.length ? periods.find(({ start, end }) => start <= time && time < end)?.period ?? localDate(time, zone) : localTime(time, zone));
+  return {
+    width,
+    height: spec.height ?? 125,
+    padding: [traces.some(({ style }) => style === "direction") ? 16 : 6, 16, 0, 0],
+    tzDate: (time) => uPlot.tzDate(new Date((time + zone.offset(time)) * 1000), "UTC"),
+    cursor: { sync: { key: "station", filters: { pub: (type) => type === "mousemove" } }, points: { size: 6 }, y: false, drag: { x: true, y: false, setScale: false, dist: 8 } },
+    scales: { x: { range: [range.from, range.to] }, y: { range: (_, low, high) => valueRange(spec, low, high) } },
+    axes: [
+      { ...axis, size: 28, gap: 7, space: 50, values: (_, splits, _axis, _space, step) => splits.map((time) => tickLabel(time, step, zone)) },
+      { ...axis, size: 46, space: 28, values: (_, splits) => splits.map(number) },
+    ],
+    series: [
+      { label: periods.length ? "Period" : "Time", value: (_, time) => timeLabel(time ?? last) },
+      ...traces.map((trace) => /** @type {uPlot.Series} */ ({ ...traceStyle(trace), value: (plot, _, i, row) => valueLabel(trace, valueAt(plot, i, row), spec.unit) })),
+    ],
+    bands: traces.flatMap((trace, i) => (trace.style === "high" ? [{ series: /** @type {[number, number]} */ ([i + 1, i]), fill: () => `${colour(trace.colour)}38` }] : [])),
+    hooks: { draw: [(plot) => drawMarks(plot, spec, range)], setSelect: [(plot) => zoomToSelection(plot, context)] },
+  };
+}
+
+/** @type {(trace: Trace) => uPlot.Series} */
+function traceStyle({ label, colour: name, style, points }) {
+  const paint = () => colour(name);
+  const plain = { label, stroke: paint, points: { show: false } };
+  switch (style) {
+    case "direction":
+    case "coverage":
+      return { ...plain, stroke: "transparent", class: "unmarked", scale: style, paths: () => null };
+    case "bars":
+      return { ...plain, fill: paint, width: 0, paths: uPlot.paths.bars?.({ size: [0.75, 28, 1] }) };
+    case "low":
+    case "high":
+      return { label, stroke: () => `${paint()}50`, width: 0.5, points: dots(points, paint, 0) };
+    default:
+      return { label, stroke: paint, width: points.length > 300 ? 1.1 : 1.7, points: dots(points, paint, 60) };
+  }
+}
+
+/**
+ * Dots on all values of a short trace, else on those that no line reaches.
+ * @type {(points: Trace["points"], fill: () => string, shortLength: number) => uPlot.Series.Points}
+ */
+function dots(points, fill, shortLength) {
+  const times = new Set(points.filter(([, value], i) => value !== null && (points.length < shortLength || (points[i - 1]?.[1] ?? points[i + 1]?.[1]) == null)).map(([time]) => time));
+  return { show: false, size: 4, fill, filter: ({ data: [all] }) => (times.size ? [...all.keys()].filter((row) => times.has(all[row])) : null) };
+}
+
+/** @type {(trace: Trace, value: number | null | undefined, code: string) => string} */
+function valueLabel({ style }, value, code) {
+  if (value == null) return "–";
+  if (style === "coverage") return percent(value);
+  return style === "direction" ? `${Math.round(value)}°` : quantity(value, code);
+}
+
+/** @type {(spec: Chart, low: number | null, high: number) => [number, number]} */
+function valueRange(spec, low, high) {
+  if (low === null) return [0, 1];
+  const margin = Math.max((high - low) * 0.08, spec.unit.startsWith("[in_i") ? 0.1 : 1);
+  return [spec.fromZero ? Math.min(0, low) : low - margin, high + margin];
+}
+
+/** @type {(time: number, step: number, zone: import("./time.js").Zone) => string} */
+function tickLabel(time, step, zone) {
+  // A tick of a day or more may miss midnight by a clock change.
+  const [year, month, day, clock] = localTime(step >= DAY ? time + DAY / 2 : time, zone).split(/[- ]/);
+  if (step >= 28 * DAY) return month === "01" ? year : MONTHS[Number(month) - 1];
+  return step >= DAY || clock === "00:00" ? `${Number(day)} ${MONTHS[Number(month) - 1]}` : clock;
+}
+
+/** @type {(plot: uPlot, spec: Chart, range: Range) => void} */
+function drawMarks(plot, { traces, series = [] }, range) {
+  for (const { style, points, corrected = [], flagged = [] } of traces) {
+    if (style === "direction") drawArrows(plot, points, colour("--muted"));
+    drawSymbols(plot, RING, corrected, colour("--bad"));
+    drawSymbols(plot, CROSS, flagged, colour("--bad"));
+  }
+  drawSpans(plot, series.flatMap((one) => incompleteSpans(one, range)), colour("--gap"));
+}
+
+/** @type {(series: Period[], range: Range) => [number, number][]} */
+function incompleteSpans(series, { from, to }) {
+  const complete = series.filter(({ coverage }) => coverage >= COVERAGE_MIN);
+  return [from, ...complete.map(({ end }) => end)]
+    .map((start, i) => /** @type {[number, number]} */ ([start, complete[i]?.start ?? to]))
+    .filter(([start, end]) => start < end);
+}
+
+/** @type {(plot: uPlot, context: Context) => void} */
+function zoomToSelection(plot, { zone, go }) {
+  const { left, width } = plot.select;
+  if (!width) return;
+  const [from, to] = [left, left + width].map((x) => localDate(plot.posToVal(x, "x"), zone));
+  plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
+  go({ from, to });
+}

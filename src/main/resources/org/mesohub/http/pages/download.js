@@ -1,0 +1,142 @@
+/** The download form. It offers the variables that its stations have. */
+
+import { askPartial } from "./ask.js";
+import { statisticsUrl, tableUrl } from "./download-url.js";
+import { lookUp, searchBox } from "./search.js";
+import { codeBlock, downloadLink, snippets } from "./snippets.js";
+import { isPrecipitation, isSeriesOf, records } from "./statistics.js";
+import { UTC, addDays, isDate, localDate } from "./time.js";
+import { chip, emptyState, errorMessage, note, optionList } from "./widgets.js";
+import { VARIABLES, h, variable } from "./words.js";
+
+/** @typedef {import("./search.js").Station} Station */
+/** @typedef {{id: string, columns: string[], numeric: boolean}} Variable */
+/** @typedef {{stations: Station[], variables: Variable[], namesakes: string[]}} Selection */
+
+const EVERY = { "": "Raw reports", hour: "Hourly statistics", day: "Daily statistics", month: "Monthly statistics", year: "Yearly statistics" };
+const ZONES = { "station,solar,UTC": "Station's, else solar", UTC: "UTC" };
+const UNITS = { metric: "°C, m/s, mm, Pa", english: "°F, kt, in, mbar, inHg" };
+const FORMATS = { csv: "CSV", xlsx: "Excel (xlsx)", parquet: "Parquet", ndjson: "JSON lines" };
+const QUALITY = { remove: "Leave out", keep: "Keep" };
+
+/** @type {(label: string, control: HTMLElement) => HTMLElement} */
+const field = (label, control) => h("label", {}, h("span", {}, label), control);
+
+/** @type {(name: string, options: Record<string, string>) => HTMLSelectElement} */
+const select = (name, options) => h("select", { name }, optionList(options));
+
+/**
+ * The stations with their variables, and the other stations that an ERDDAP query for them also selects.
+ * @type {(keys: string[]) => Promise<Selection>}
+ */
+async function describe(keys) {
+  const stations = await Promise.all(keys.map((key) => lookUp(key)));
+  const combinations = new Set(stations.flatMap(({ network }) => stations.map(({ id }) => `${network}/${id}`)));
+  const others = await Promise.all([...combinations].filter((key) => !keys.includes(key)).map((key) => lookUp(key)));
+  const datasets = new Set(stations.filter(({ last }) => last !== null).map(({ dataset }) => dataset));
+  const tables = await Promise.all([...datasets].map((id) => askPartial(`erddap/info/${id}/index.json`)));
+  const types = new Map(tables.flatMap(records).filter((row) => row["Row Type"] === "variable").map((row) => [row["Variable Name"], row["Data Type"]]));
+  const reported = new Set(stations.flatMap((station) => station.variables));
+  const variables = [...new Set([...Object.keys(VARIABLES), ...reported])].filter((id) => reported.has(id)).map((id) => {
+    const columns = [...types.keys()].filter((name) => isSeriesOf(name, id));
+    return { id, columns, numeric: columns.some((name) => types.get(name) !== "String") && !["latitude", "longitude"].includes(id) };
+  });
+  return { stations, variables: variables.filter(({ columns }) => columns.length), namesakes: others.filter(({ last }) => last !== null).map(({ key }) => key) };
+}
+
+/** @type {(stations: Station[], variables: Variable[], options: Record<string, string>) => string} */
+function downloadUrl(stations, variables, { from, to, every, zone, units, format, qc }) {
+  const end = to && addDays(to, 1);
+  if (every) {
+    const names = new Set(variables.map(({ id }) => (isPrecipitation(id) ? "precipitation" : id)));
+    return statisticsUrl(format, { station: stations.map(({ key }) => key).join(), var: [...names].join(), from, to: end, every, zone, units, qc, empty: "true" });
+  }
+  const columns = ["network", "station", "time", ...variables.flatMap((one) => one.columns)];
+  return tableUrl(format, stations, columns, [from && `time>=${from}`, end && `time<${end}`, `.units=${units}`, `.qc=${qc}`].filter(Boolean));
+}
+
+/** @type {(selection: Selection, chosen: Set<string>, options: Record<string, string>) => HTMLElement[]} */
+function result({ stations, variables, namesakes }, chosen, options) {
+  const { from, to, every, format } = options;
+  const wanted = variables.filter(({ id, numeric }) => chosen.has(id) && (numeric || !every));
+  if (!stations.length) return [emptyState("Add a station to get a file, its URL, and code for pandas and R.")];
+  if (!wanted.length) return [emptyState("Choose at least one variable.")];
+  if ([from, to].some((date) => date && !isDate(date)) || (to && from > to)) return [errorMessage("Enter valid dates, the first not after the last.")];
+  const address = downloadUrl(stations, wanted, options);
+  const { pandas, R } = snippets(address, format, !every);
+  const outside = stations.filter(({ first, last }) => first === null || last === null || localDate(last, UTC) < from || (to && localDate(first, UTC) > to));
+  return [
+    downloadLink(`Download ${format}`, address, `mesohub.${format}`),
+    ...outside.map(({ key }) => errorMessage(`The record of ${key} is outside these dates.`)),
+    ...(every ? [] : namesakes.map((key) => errorMessage(`The file also contains ${key}, which shares an id with a chosen station.`))),
+    note(
+      every
+        ? "One row per station, variable and period, with its coverage and zone: minimum, maximum and mean, or the total of precipitation. Periods without data are listed too."
+        : "One row per report, with a column for each sensor and interval. Dates and times are UTC.",
+      !every && wanted.some(({ id }) => isPrecipitation(id)) && "Precipitation reports can overlap: choose statistics for totals.",
+      format === "xlsx" && "A table of more than 1,048,575 rows is refused.",
+    ),
+    ...Object.entries({ URL: address, pandas, R }).flatMap(([name, text]) => [h("h3", {}, name), codeBlock(text)]),
+  ];
+}
+
+/**
+ * @param {URLSearchParams} params the initial choices; the form keeps them current in the address
+ * @returns {HTMLElement}
+ */
+export function downloadForm(params) {
+  let keys = params.getAll("station");
+  /** @type {Selection} */
+  let selection = { stations: [], variables: [], namesakes: [] };
+  const chosen = new Set(params.has("var") ? params.getAll("var") : ["air_temperature"]);
+  const [from, to] = ["from", "to"].map((name) => h("input", { type: "date", name }));
+  const [every, zone, units, format, qc] = Object.entries({ every: EVERY, zone: ZONES, units: UNITS, format: FORMATS, qc: QUALITY }).map(([name, options]) => select(name, options));
+  const controls = [from, to, every, zone, units, format, qc];
+  for (const control of controls) {
+    const fallback = control.value;
+    control.value = params.get(control.name) ?? fallback;
+    if (control.selectedIndex < 0) control.value = fallback;
+  }
+  const zoneField = field("Time zone", zone);
+  const chips = h("div", { className: "row" });
+  const boxes = h("div", { className: "variables" });
+  const output = h("div", { id: "download-result", className: "card" });
+
+  function render() {
+    const options = Object.fromEntries(controls.map(({ name, value }) => [name, value]));
+    zoneField.hidden = !every.value;
+    selection.variables.forEach(({ numeric }, i) => { boxes.children[i].hidden = !numeric && every.value !== ""; });
+    output.replaceChildren(...result(selection, chosen, options));
+    const query = new URLSearchParams([...keys.map((key) => ["station", key]), ...[...chosen].map((id) => ["var", id]), ...Object.entries(options).filter(([, value]) => value)]);
+    if (output.isConnected && location.hash.startsWith("#/data")) history.replaceState(null, "", keys.length ? `#/data?${query}` : "#/data");
+  }
+
+  /** @param {string[]} wanted */
+  async function setStations(wanted) {
+    keys = wanted;
+    chips.replaceChildren(...keys.map((key) => chip(key, () => setStations(keys.filter((other) => other !== key)))));
+    output.replaceChildren(emptyState("Loading variables…"));
+    form.onchange = null; // the selection is out of date
+    try {
+      const described = await describe(wanted);
+      if (keys !== wanted) return;
+      selection = described;
+      boxes.replaceChildren(...selection.variables.map(({ id }) =>
+        h("label", {}, h("input", { type: "checkbox", value: id, checked: chosen.has(id), onchange: () => chosen.delete(id) || chosen.add(id) }), variable(id))));
+      form.onchange = (/** @type {{target: HTMLInputElement}} */ { target }) => target.type === "search" || render();
+      render();
+    } catch (failure) {
+      if (keys === wanted) output.replaceChildren(errorMessage(failure));
+    }
+  }
+
+  const form = h("form", { className: "card", onsubmit: (/** @type {Event} */ event) => event.preventDefault() },
+    h("h3", {}, "Stations"), searchBox("add-station", "Add by id or name", ({ key }) => setStations([...new Set([...keys, key])])), chips,
+    h("h3", {}, "Variables"), boxes,
+    h("h3", {}, "Range ", h("small", { className: "fine" }, "empty for the whole record")),
+    h("div", { className: "fields" }, field("First day", from), field("Last day", to)),
+    h("h3", {}, "File"),
+    h("div", { className: "fields" }, field("Rows", every), field("Format", format), field("Units", units), field("Values that fail checks", qc), zoneField));
+  setStations(keys);
+  return h("section", {}, h("h1", {}, "Download data"), h("div", { id: "download" }, form, output));
+}

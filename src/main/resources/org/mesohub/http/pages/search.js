@@ -1,0 +1,91 @@
+/** Station lookup on the node, which also knows the stations that have no position. */
+
+import { fetched } from "./ask.js";
+import { h } from "./words.js";
+
+const DEBOUNCE_MS = 120;
+
+/**
+ * @typedef {object} Station
+ * @property {string} key `NETWORK/ID`
+ * @property {string} network
+ * @property {string} id
+ * @property {string} name
+ * @property {string} networkName
+ * @property {string} dataset the ERDDAP dataset of its network
+ * @property {number | null} latitude
+ * @property {number | null} longitude
+ * @property {number | null} elevation metres
+ * @property {string} zone empty if unknown
+ * @property {number | null} first time of its first report
+ * @property {number | null} last
+ * @property {string[]} variables
+ */
+
+/** @type {(text: string, signal?: AbortSignal) => Promise<{stations: Station[], incomplete: boolean}>} */
+async function search(text, signal) {
+  const response = await fetched("pages/stations", { q: text, partial: "allow" }, signal);
+  return { ...await response.json(), incomplete: response.headers.has("mesohub-incomplete") };
+}
+
+/**
+ * The station with a key; one without data if the node does not list it, as those of legacy peers.
+ * @type {(key: string, signal?: AbortSignal) => Promise<Station>}
+ */
+export async function lookUp(key, signal) {
+  const [network, ...id] = key.split("/");
+  return (await search(key, signal)).stations.find((station) => station.key === key)
+    ?? { key, network, id: id.join("/"), name: "", networkName: "", dataset: "observations", latitude: null, longitude: null, elevation: null, zone: "", first: null, last: null, variables: [] };
+}
+
+/**
+ * Suggests stations in an input's datalist. Enter picks the best match.
+ * @param {HTMLInputElement} input
+ * @param {(station: Station) => void} onPick
+ */
+export function attachSearch(input, onPick) {
+  let pending = new AbortController();
+  let timer = 0;
+
+  /** @param {boolean} pick */
+  async function run(pick) {
+    const { signal } = pending;
+    try {
+      const { stations, incomplete } = await search(input.value.trim(), signal);
+      input.list?.replaceChildren(...stations.map(({ key, name, latitude }) => h("option", { value: key }, [name, latitude === null && "no position"].filter(Boolean).join(", "))));
+      if (!pick) return;
+      if (!stations.length) throw new Error(`No station has that id or name${incomplete ? ", but another cluster did not respond" : ""}.`);
+      input.value = "";
+      onPick(stations[0]);
+    } catch (failure) {
+      if (signal.aborted) return;
+      input.setCustomValidity(/** @type {Error} */ (failure).message);
+      input.reportValidity();
+    }
+  }
+
+  /** @param {boolean} pick */
+  function schedule(pick) {
+    pending.abort();
+    pending = new AbortController();
+    clearTimeout(timer);
+    input.setCustomValidity("");
+    if (input.value.trim()) timer = window.setTimeout(run, pick ? 0 : DEBOUNCE_MS, pick);
+  }
+
+  // A chosen suggestion is a plain event in Chromium and a replacement elsewhere.
+  input.addEventListener("input", (event) => schedule(!(event instanceof InputEvent) || event.inputType === "insertReplacementText"));
+  input.addEventListener("keydown", (event) => {
+    if (event.key !== "Enter") return;
+    event.preventDefault();
+    schedule(true);
+  });
+}
+
+/** @type {(id: string, label: string, onPick: (station: Station) => void) => HTMLElement} */
+export function searchBox(id, label, onPick) {
+  const input = h("input", { id, type: "search", placeholder: label, ariaLabel: label, autocomplete: "off" });
+  input.setAttribute("list", `${id}-found`);
+  attachSearch(input, onPick);
+  return h("span", { className: "search" }, input, h("datalist", { id: `${id}-found` }));
+}

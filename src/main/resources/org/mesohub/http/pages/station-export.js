@@ -1,0 +1,32 @@
+/** The meteogram's data for other programs. */
+
+import { url } from "./ask.js";
+import { statisticsUrl, tableUrl } from "./download-url.js";
+import { aggregation } from "./meteogram.js";
+import { resolution } from "./range.js";
+import { codeBlock, downloadLink, snippets } from "./snippets.js";
+import { displayUnits, selection } from "./statistics.js";
+import { HOUR, iso, localDate } from "./time.js";
+import { press, toggleGroup } from "./widgets.js";
+import { h } from "./words.js";
+
+/** @type {(context: import("./station.js").Context) => HTMLElement} */
+export function exportSection(context) {
+  const { stations, range, units, zone } = context;
+  const [station] = stations;
+  const every = resolution(range);
+  const csv = every
+    ? statisticsUrl("csv", { ...selection(station, context), ...aggregation(station, every) })
+    : tableUrl("csv", [station], [], [`time>=${iso(range.from)}`, `time<=${iso(range.to)}`, ".qc=remove", `.units=${displayUnits(units)}`]);
+  const texts = snippets(csv, "csv", !every);
+  if (!every) texts.Image = String(url("plot.png", { station: station.key, to: iso(range.to), hours: (range.to - range.from) / HOUR, units }));
+
+  const code = h("div", {}, codeBlock(texts.curl));
+  const choice = toggleGroup("Program", Object.keys(texts).map((name) => [name, name]), "curl", (name) => {
+    press(choice, name);
+    code.replaceChildren(codeBlock(texts[name]));
+  });
+  const form = new URLSearchParams([...stations.map(({ key }) => ["station", key]), ["from", localDate(range.from, zone)], ["to", localDate(range.to, zone)]]);
+  choice.append(downloadLink("CSV file", csv, `${station.network}-${station.id}.csv`), h("a", { href: `#/data?${form}` }, "More formats"));
+  return h("section", { className: "elsewhere" }, h("h2", {}, `Export ${stations.length > 1 ? station.id : "this data"}`), choice, code);
+}

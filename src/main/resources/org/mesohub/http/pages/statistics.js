@@ -1,0 +1,103 @@
+/** A client of /stats. */
+
+import { Refused, fetched } from "./ask.js";
+import { iso, parseTime } from "./time.js";
+
+/** A period with less coverage is marked as incomplete. */
+export const COVERAGE_MIN = 0.8;
+
+const HECTOPASCALS = "air_pressure_at_mean_sea_level=hPa,surface_air_pressure=hPa";
+
+/**
+ * @typedef {object} Period A result row.
+ * @property {string} period
+ * @property {string} variable with its interval, level and sensor
+ * @property {string} unit
+ * @property {string | null} basis
+ * @property {number} coverage
+ * @property {number} start
+ * @property {number} end
+ * @property {Record<string, number>} stat only those that have a value
+ */
+/** @typedef {import("./station.js").Context} Context */
+/** @typedef {import("./search.js").Station} Station */
+
+/**
+ * The rows of a JSON table as objects.
+ * @param {{table: {columnNames: string[], rows: unknown[][]}}} json
+ * @returns {Record<string, any>[]}
+ */
+export const records = ({ table }) => table.rows.map((row) => Object.fromEntries(table.columnNames.map((name, i) => [name, row[i]])));
+
+/** @type {(station: Station, context: Context) => Record<string, string>} */
+export const selection = (station, { range, zone, units }) => ({
+  station: station.key, from: iso(range.from), to: iso(range.to + 1), zone: zone.id, units: displayUnits(units),
+});
+
+/**
+ * The units of the pages, which show pressures in hPa.
+ * @param {string} system
+ */
+export const displayUnits = (system) => `${system},${HECTOPASCALS}${system === "metric" ? ",altimeter_setting=hPa" : ""}`;
+
+/** @type {(station: Station, context: Context, params: Record<string, string>) => Promise<Period[]>} */
+export async function statistics(station, context, params) {
+  const json = await request({ ...selection(station, context), ...params }, context);
+  return records(json).map(({ period, variable, unit, basis, coverage, start, end, ...rest }) => ({
+    period, variable, unit, basis, coverage, start: parseTime(start), end: parseTime(end),
+    stat: Object.fromEntries(Object.entries(rest).filter(([, value]) => typeof value === "number")),
+  }));
+}
+
+/**
+ * Demands a complete result first, because browsers cannot read the trailer that marks a late failure.
+ * @type {(params: Record<string, string>, context: Context) => Promise<any>}
+ */
+async function request(params, { signal, peers }) {
+  try {
+    return await (await fetched("stats.json", { ...params, partial: "deny" }, signal)).json();
+  } catch (failure) {
+    if (!(failure instanceof Refused && failure.status === 503)) throw failure;
+    const response = await fetched("stats.json", { ...params, partial: "allow" }, signal);
+    const missing = response.headers.get("mesohub-incomplete");
+    if (!missing) throw failure;
+    peers.push(...decodeURIComponent(missing).split(", ").map((entry) => entry.split(": ")).map(([cluster, state]) => ({ cluster, state })));
+    return response.json();
+  }
+}
+
+/**
+ * Whether a name such as `air_temperature_1h_9m_2` is an interval, level or sensor of a variable.
+ * @type {(name: string, id: string) => boolean}
+ */
+export const isSeriesOf = (name, id) => name.startsWith(id) && /^(_\d+(d|h|min|s))?(_m?\d+(p\d+)?m)?(_\d+)?$/.test(name.slice(id.length));
+
+/** @type {(values: number[]) => number} */
+export const sum = (values) => values.reduce((total, value) => total + value, 0);
+
+/** @type {(periods: Period[]) => Map<string, Period[]>} */
+export function bySeries(periods) {
+  const names = new Set(periods.map((period) => period.variable));
+  return new Map([...names].map((name) => [name, periods.filter((period) => period.variable === name)]));
+}
+
+/**
+ * The series of a variable that has the most values; needs the statistic `count`.
+ * @type {(periods: Period[], id: string) => Period[]}
+ */
+export function mainSeries(periods, id) {
+  const size = (/** @type {Period[]} */ series) => sum(series.map(({ stat }) => stat.count ?? 0));
+  return [...bySeries(periods.filter((period) => isSeriesOf(period.variable, id))).values()].sort((a, b) => size(b) - size(a))[0] ?? [];
+}
+
+/**
+ * The share of a range that a series covers.
+ * @type {(series: Period[], range: import("./range.js").Range) => number}
+ */
+export const coverageOf = (series, { from, to }) => Math.min(1, sum(series.map(({ coverage, start, end }) => coverage * (end - start))) / (to + 1 - from));
+
+/**
+ * The variables that are amounts of precipitation, which /stats totals as `precipitation`.
+ * @param {string} id
+ */
+export const isPrecipitation = (id) => /^(lwe_thickness_of_precipitation_amount|precipitation_(since|gauge_total))/.test(id);
