@@ -110,7 +110,7 @@ export async function queries(data, work) {
       name: "daily extremes of one station in local time",
       url: `/stats.csv?station=${station}&var=TMPF&stat=min,max&zone=America/Denver&units=metric`,
       sql: (bucket) => `SELECT ${bucket("America/Denver")} AS t, min(TMPF), max(TMPF) FROM obs
-        WHERE station = '${station}' AND TMPF IS NOT NULL GROUP BY t ORDER BY t`,
+        WHERE station = '${station}' AND TMPF BETWEEN -139 AND 140 GROUP BY t ORDER BY t`,
       columns: ["period", "min", "max"],
       keys: 1,
       values: [celsius, celsius],

@@ -19,7 +19,7 @@ import org.mesohub.statistics.Workspace;
 /** Aggregates a read, then streams the result. At most one {@link #next} is in flight. */
 public final class StatisticsStream {
   /** Values in one page of rows, counting a row's key as {@link #KEY_VALUES}. */
-  private static final int PAGE_VALUES = 32_768;
+  private static final int PAGE_VALUES = 131_072;
 
   private static final int KEY_VALUES = 32;
 

@@ -23,7 +23,9 @@ record Timing(
     LocalTime dayStart,
     boolean fromStart) {
   Periods in(ZoneId chosen) {
-    return new Periods(every, chosen, dayStart, range(chosen, chosen), fromStart);
+    // A spreadsheet takes a bare -07:00 for a formula.
+    ZoneId named = chosen instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : chosen;
+    return new Periods(every, named, dayStart, range(chosen, chosen), fromStart);
   }
 
   /** Contains the range of every station. */

@@ -76,7 +76,7 @@ class StatisticsTest {
     String query = "var=TMPF&stat=count&from=2020-03-01&to=2020-03-02&empty&zone=station";
     assertThat(data.run(query + ",solar"))
         .map(row -> row.zone() + " " + row.values()[0])
-        .containsExactly("America/Denver 1.0", "+09:00 0.0");
+        .containsExactly("America/Denver 1.0", "UTC+09:00 0.0");
     assertThatThrownBy(() -> data.run(query)).hasMessageContaining("n/T has no time zone");
   }
 

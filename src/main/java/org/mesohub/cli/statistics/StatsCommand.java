@@ -26,6 +26,7 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsResponse;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.statistics.StatisticsTable;
 import org.mesohub.web.table.TableWriter;
@@ -53,7 +54,7 @@ public final class StatsCommand implements Callable<Integer> {
       names = {"--format", "-f"},
       paramLabel = "FORMAT",
       description =
-          "table (the default on a terminal), csv (the default elsewhere), tsv, json, ndjson or parquet.")
+          "table (the default on a terminal), csv (the default elsewhere), tsv, json, ndjson, xlsx or parquet.")
   @Nullable Format format;
 
   @Option(
@@ -74,6 +75,7 @@ public final class StatsCommand implements Callable<Integer> {
     tsv,
     json,
     ndjson,
+    xlsx,
     parquet
   }
 
@@ -89,6 +91,8 @@ public final class StatsCommand implements Callable<Integer> {
     try (NodeClient client = cache.tell(connection.connect(console));
         var messages = ResponseReader.open(client, ObservationServiceGrpcClient.Stats, request)) {
       end = output == null ? toConsole(messages) : toFile(messages, output);
+    } catch (InvalidQueryException e) {
+      throw new CliException(ExitCode.REFUSED, "--format " + e.getMessage());
     }
     if (!quiet) {
       LicenceNotes.lines(end).forEach(console::message);

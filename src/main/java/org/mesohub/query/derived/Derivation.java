@@ -200,15 +200,21 @@ public final class Derivation {
   /** Appends zeros to short decimals, because a converted value keeps only two more digits. */
   private static ObservationBatch padded(ObservationBatch batch) {
     List<ColumnVector> vectors =
-        batch.columns().stream().map(cells -> cells instanceof ColumnVector.Decimals decimals ? padded(decimals) : cells).toList();
-    return new ObservationBatch(batch.rows(), batch.stations(), batch.station(), batch.timeMicros(), vectors);
+        batch.columns().stream()
+            .map(
+                cells -> cells instanceof ColumnVector.Decimals decimals ? padded(decimals) : cells)
+            .toList();
+    return new ObservationBatch(
+        batch.rows(), batch.stations(), batch.station(), batch.timeMicros(), vectors);
   }
 
   private static ColumnVector padded(ColumnVector.Decimals cells) {
     byte[] states = cells.states().clone();
     long[] unscaled = cells.unscaled().clone();
     for (int row = 0; row < cells.size(); row++) {
-      if (states[row] >= 0 && states[row] < INPUT_SCALE && Math.abs(unscaled[row]) < Integer.MAX_VALUE) {
+      if (states[row] >= 0
+          && states[row] < INPUT_SCALE
+          && Math.abs(unscaled[row]) < Integer.MAX_VALUE) {
         unscaled[row] *= Decimal.pow10(INPUT_SCALE - states[row]);
         states[row] = INPUT_SCALE;
       }

@@ -10,7 +10,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.mesohub.observation.TimeRange;
 
-/** Divides time into periods and days in one zone. Immutable. */
+/** Divides time into periods and days in one zone. Not thread-safe. */
 public final class Periods {
   private static final LocalDate MONDAY = LocalDate.of(1970, 1, 5);
   public static final List<String> SEASONS = List.of("DJF", "MAM", "JJA", "SON");
@@ -21,6 +21,13 @@ public final class Periods {
   private final TimeRange range;
   private final boolean fromStart;
   private final LocalDate firstDate;
+
+  /**
+   * Times that are far from a clock change, in which days start {@link #dayOffset} after 00 UTC.
+   */
+  private TimeRange steady = new TimeRange(0, 0);
+
+  private long dayOffset;
 
   /**
    * @param fromStart whether periods count from the start of the range, and not from midnight,
@@ -120,13 +127,32 @@ public final class Periods {
 
   /** The date on which the day of a time starts. */
   public LocalDate date(long time) {
+    if (steady.contains(time)) {
+      return LocalDate.ofEpochDay(Math.floorDiv(time - dayOffset, Micros.DAY));
+    }
     ZonedDateTime clock = Micros.local(time, zone);
+    findSteady(clock);
     LocalDate date = clock.toLocalDate();
     return clock.toLocalTime().isBefore(dayStart) && time < start(date) ? date.minusDays(1) : date;
   }
 
   private long start(LocalDate date) {
-    return Micros.of(date.atTime(dayStart), zone);
+    long usual = date.toEpochDay() * Micros.DAY + dayOffset;
+    return steady.contains(usual) ? usual : Micros.of(date.atTime(dayStart), zone);
+  }
+
+  private void findSteady(ZonedDateTime clock) {
+    var before = zone.getRules().previousTransition(clock.toInstant().plusSeconds(1));
+    var after = zone.getRules().nextTransition(clock.toInstant());
+    steady =
+        new TimeRange(
+            before == null
+                ? Long.MIN_VALUE
+                : before.toEpochSecond() * Micros.SECOND + 2 * Micros.DAY,
+            after == null
+                ? Long.MAX_VALUE
+                : after.toEpochSecond() * Micros.SECOND - 2 * Micros.DAY);
+    dayOffset = (dayStart.toSecondOfDay() - clock.getOffset().getTotalSeconds()) * Micros.SECOND;
   }
 
   /** A period, with the open ends of a whole range replaced by those of its data. */

@@ -4,6 +4,7 @@ import java.util.List;
 import org.mesohub.observation.Column;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.UnitChoice;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumns;
 
@@ -30,7 +31,7 @@ final class UnitOption {
     if (from == null || column.type() != TableColumn.Type.NUMBER || Places.has(column)) {
       return column;
     }
-    String unit = choice.unit(from.variable(), from.unit());
+    String unit = choice.unit(Derived.unitVariable(from.variable()), from.unit());
     var to =
         new Column(
             from.variable(),
