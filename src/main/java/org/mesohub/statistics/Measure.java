@@ -57,7 +57,8 @@ public enum Measure {
     return switch (this) {
       case COUNT, FIRST_TIME, LAST_TIME -> true;
       case MEAN -> !amount;
-      case MIN, MAX, MIN_TIME, MAX_TIME, MEAN_MIN, MEAN_MAX, DAYS -> !direction && !amount;
+      case MAX, MAX_TIME, DAYS -> !direction;
+case MIN, MIN_TIME, MEAN_MIN, MEAN_MAX -> !direction && !amount;
       case STD, PERCENTILE -> !direction && !amount && !extremes;
       case SUM -> amount || kind == Subject.Kind.UNKNOWN;
       case TRACE -> amount;

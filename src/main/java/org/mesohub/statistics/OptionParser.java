@@ -14,7 +14,9 @@ import org.mesohub.statistics.time.ZoneChoice;
 final class OptionParser {
   private static final int NAMES_MAX = 100;
 
-  /** WMO-No. 1203 asks for four fifths of the data behind a normal. */
+  /** A gap makes a mean uncertain, but a sum too small. */
+ private static final double SUMS_COVERAGE = 0.95;
+
   private static final double NORMALS_COVERAGE = 0.8;
 
   private OptionParser() {}
@@ -67,9 +69,10 @@ final class OptionParser {
     return names.stream().flatMap(name -> Statistic.parse(name, rose).stream()).distinct().toList();
   }
 
-  static double minCoverage(String text, boolean normals) {
+  static double minCoverage(String text, boolean normals, boolean sums) {
     if (text.isEmpty()) {
-      return normals ? NORMALS_COVERAGE : 0;
+      double needed = sums ? SUMS_COVERAGE : NORMALS_COVERAGE;
+ return normals ? needed : 0;
     }
     if (text.matches("[0-9]{0,3}\\.?[0-9]{1,20}%?")) {
       double share = Double.parseDouble(text.replace("%", "e-2"));

@@ -70,7 +70,7 @@ public final class StatisticsRequest {
                     .replaceAll("\\bwind=", "wind_speed="));
     quality = options.quality;
     derive = options.derive;
-    minCoverage = OptionParser.minCoverage(options.minCoverage, normals);
+    minCoverage = OptionParser.minCoverage(options.minCoverage, normals, has(one -> one == Measure.SUM || one == Measure.DAYS || one.isDegreeDays()));
     cadence = OptionParser.cadence(options.cadence);
     empty = options.empty;
     base = Threshold.parse("base", options.base);
@@ -158,14 +158,16 @@ public final class StatisticsRequest {
     return statistics.stream().map(Statistic::measure).anyMatch(kind);
   }
 
-  /** The rows to aggregate, with a margin for values over an interval and for counters. */
+  /** The rows to aggregate, with a margin for values over an interval, counters and cadences. */
   public Query query() {
     TimeRange range = timing.widest();
     boolean amounts = has(Subject.Kind.AMOUNT);
-    var read =
-        new TimeRange(
-            range.fromMicros() - (amounts ? Reports.MARGIN : 0),
-            range.toMicros() + (amounts ? Reports.MARGIN : Micros.DAY / 2));
+    long period = Math.min(Micros.length(range), timing.every().seconds() * Micros.SECOND);
+    long margin = period >= 23 * Micros.HOUR ? 25 * Micros.HOUR : 0;
+    if (amounts) {
+      margin = period >= 7 * Micros.DAY ? 8 * Micros.DAY : Reports.MARGIN;
+    }
+    var read = new TimeRange(range.fromMicros() - margin, range.toMicros() + Math.max(margin, Micros.DAY / 2));
     var variables = new LinkedHashSet<String>();
     for (Subject subject : subjects) {
       variables.addAll(subject.variables());

@@ -27,11 +27,19 @@ public record Threshold(double value, String unit) {
     return new Threshold(Double.parseDouble(parts.group(1)), Units.code(parts.group(2)).orElse(""));
   }
 
-  /** NaN if the other unit is not one of temperature. */
+  /** NaN if the other unit is not one of temperature. Throws if a bare number makes no sense in it. */
   public double in(String other) {
-    if (unit.isEmpty()) {
-      return value;
+    if (!Units.convertible(other, "Cel")) {
+      return Double.NaN;
     }
-    return Units.convertible(unit, other) ? Units.convert(value, unit, other) : Double.NaN;
+    if (!unit.isEmpty()) {
+      return Units.convert(value, unit, other);
+    }
+    double celsius = Units.convert(value, other, "Cel");
+    if (celsius < -5 || celsius > 45) {
+      throw new InvalidQueryException(
+          "base, cap: %s is implausible for a result in %s; add its unit, as in 65F or 18C".formatted(value, other));
+    }
+    return value;
   }
 }

@@ -53,6 +53,7 @@ public final class FakeNode implements NodeApi {
   public volatile List<StationInfo> stations = List.of();
   public volatile List<Rejected> rejects = List.of();
   public volatile long counted = 7;
+  public volatile long epoch = 1;
   public volatile List<Map.Entry<Day, DayEntry>> days = List.of(day(15_371, Set.of("1", "8")));
 
   /** Fails whatever is asked next, until taken away. */
@@ -241,7 +242,7 @@ public final class FakeNode implements NodeApi {
 
   @Override
   public Future<Version> version() {
-    return answer(new Version(1L + days.size(), List.of()));
+    return answer(new Version(epoch, List.of()));
   }
 
   @Override

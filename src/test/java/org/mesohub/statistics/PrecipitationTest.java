@@ -142,6 +142,8 @@ class PrecipitationTest {
       special after the routine report | 1T09:53=0.10 1T09:56=0.10 1T10:53=0.20 | 7.62
       hour in progress | 1T08:53=0 1T09:53=0.10 1T10:20=0.20 | 7.62
       routine report at 20 | 1T08:20=0.10 1T08:50=0.10 1T09:20=0.20 1T10:20=0 | 7.62
+      drifting clock | 1T10:00=0.1 1T11:02=0.1 1T11:58=0.1 1T13:07=0.1 1T14:00=0.1 | 12.7
+      specials at one minute | 1T12:20=0.05 1T12:53=0.10 1T13:20=0.20 | 7.62
       traces | 1T08:53=0.0001 1T09:53=0.0001 1T10:53=0.10 | 2.54
       """)
   void metarCases(String name, String reports, double millimetres) {
@@ -159,6 +161,8 @@ class PrecipitationTest {
       reset in heavy rain | 1 3 0 1 4 6 | 8
       emptied bucket | 400 401 50 50 52 52 | 3
       dip | 100 100 0 0 101 101 | 1
+      outage | 100 100 0 0 0 0 0 100 101 | 1
+      emptied in rain | 0 0 12 1 2 2 | 13
       spike | 100 100 180 100 101 101 | 1
       replaced | 10 11 900 900 901 901 | 2
       """)
@@ -179,6 +183,9 @@ class PrecipitationTest {
       reset before the midnight reading | 1T22:00=1 1T23:00=3 2T00:00=0 2T01:00=4 | 7
       late reset | 1T23:57=3 2T00:02=3 2T00:07=0 2T00:12=1 | 4
       dip | 1T10:00=5 1T11:00=0 1T12:00=5 | 5
+      dip in rain | 1T10:00=12 1T11:00=0 1T12:00=13 | 13
+      correction | 1T10:00=20 1T11:00=19 1T12:00=19 1T13:00=21 | 21
+      outage | 1T06:00=0 1T16:00=10 2T01:00=10 3T03:00=0 | 10
       missing day | 1T20:00=5 3T20:00=5 | 10
       unknown zone | 1T22:00=3 1T23:00=3 2T00:00=3 2T01:00=4 | 4
       """)
@@ -207,6 +214,26 @@ class PrecipitationTest {
     data.add(AMOUNT, "1T08:10=1.8 1T08:20=1.8")
         .add("lwe_thickness_of_precipitation_amount_qc[]!text", "1T08:10=C 1T08:20=C");
     assertThat(data.run("var=precipitation")).isEmpty();
+  }
+
+  @Test
+  void aLateDailyReadingCounts() {
+    data.add(AMOUNT + "/86400s", "2T07:00=0 3T08:30=10 4T07:00=25 5T07:00=0");
+    for (String start : List.of("00:00", "07:00")) {
+      assertThat(data.run("var=precipitation&every=month&stat=sum,max,days&day-starts=" + start).get(0).values()).containsExactly(35, 25, 2);
+    }
+  }
+
+  @Test
+  void betterCoverageDoesNotHideRain() {
+    data.add(HOURLY, "5T11:53=0.01 5T12:53=0.50 5T13:53=0.50").add("P24I", "5T11:53=0.01");
+    assertThat(data.run("var=precipitation&every=month").get(0).values()[0]).isEqualTo(1.01);
+  }
+
+  @Test
+  void morningReadingsWithGapsBelongToTheDayBefore() {
+    assertThat(data.add(AMOUNT, "2T07:00=1 3T07:00=2 6T07:00=5").lines("var=precipitation&stat=sum&day-starts=07:00"))
+        .containsExactly("2020-03-01 [1.0] 1.0", "2020-03-02 [2.0] 1.0", "2020-03-05 [5.0] 1.0");
   }
 
   @Test

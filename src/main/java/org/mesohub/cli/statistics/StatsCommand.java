@@ -98,7 +98,7 @@ public final class StatsCommand implements Callable<Integer> {
       LicenceNotes.lines(end).forEach(console::message);
       if (rows == 0) {
         console.message(
-            "no period has enough values; 'mesohub stations' shows what is stored, and --derive computes dew point, humidity and pressures");
+            "no period has enough values, or periods are shorter than the reported amounts; 'mesohub stations' shows what is stored, and --derive computes dew point, humidity and pressures");
       }
     }
     return PeerOutcomeText.tell(console, end.getPeersList(), quiet);

@@ -64,6 +64,11 @@ abstract class Counter implements ReportDecoder {
     return Double.NaN;
   }
 
+  /** Whether a reading is back at a level, with at most a little precipitation on top. */
+  static boolean isBack(double value, double level) {
+    return value >= level - Math.min(JITTER, level / 10) && value <= level * 1.25;
+  }
+
   /** Emits what a reading has above the mark. */
   final void rise(long time, double value) {
     out.add(last, time, Math.max(0, value - mark));

@@ -53,9 +53,9 @@ final class DailyCounter extends Counter {
       return true;
     }
     boolean newDay = last <= midnight;
-    if (isFall(mark, value) || (newDay && value < mark && zoneKnown)) {
+    if (isFall(mark, value) || (newDay && value < mark && (zoneKnown || value < mark - JITTER))) {
       boolean expected = newDay || time == nextMidnight;
-      if (!expected && jumpsTo() >= mark && (stated || jumpsTo() == mark)) {
+      if (!expected && (stated ? jumpsTo() >= mark : isBack(jumpsTo(), mark))) {
         return false;
       }
       if (!expected && !stated && time - last <= Micros.HOUR) {
@@ -93,7 +93,7 @@ final class DailyCounter extends Counter {
   }
 
   private static boolean isFall(double before, double after) {
-    return after < before - JITTER || after < before / 2;
+    return after < Math.min(before - JITTER, 0.75 * before) || after < before / 2;
   }
 
   private boolean hasHiddenReset(double value) {
@@ -104,12 +104,13 @@ final class DailyCounter extends Counter {
       return false;
     }
     for (int i = 1; i < readings.size() && readings.time(i - 1) <= midnight + window; i++) {
-      if (readings.time(i) < nextMidnight && isFall(readings.value(i - 1), readings.value(i))) {
+      if ((!stated || readings.time(i) < nextMidnight) && isFall(readings.value(i - 1), readings.value(i))) {
         return false;
       }
     }
     boolean seen =
         first <= midnight - window && readings.time(readings.size() - 1) >= midnight + window;
-    return seen || (zoneKnown && value != mark);
+    boolean known = zoneKnown || lastFall != Long.MIN_VALUE;
+    return value == mark ? seen && known : seen || known;
   }
 }

@@ -15,6 +15,8 @@ final class FixedPeriods implements ReportDecoder {
   private boolean held;
   private long heldTime;
   private double heldAmount;
+  private long previousTime = Long.MIN_VALUE;
+  private long rollingUntil = Long.MIN_VALUE;
   private long boundary = Long.MIN_VALUE;
 
   FixedPeriods(long interval, Periods periods, Amounts out) {
@@ -27,8 +29,13 @@ final class FixedPeriods implements ReportDecoder {
 
   @Override
   public void add(long time, double millimetres) {
-    if (held && (time - heldTime >= interval - tolerance || time > boundary())) {
-      finish();
+    if (held) {
+      long gap = time - heldTime;
+      rollingUntil = 4 * gap < 3 * interval ? time + 2 * interval : rollingUntil;
+      if (time > rollingUntil || gap >= interval - tolerance || time > boundary()) {
+        finish();
+      }
+      previousTime = heldTime;
     }
     held = true;
     heldTime = time;
@@ -45,7 +52,9 @@ final class FixedPeriods implements ReportDecoder {
   @Override
   public void finish() {
     if (held) {
-      out.add(heldTime - interval, heldTime, heldAmount);
+      // Unless totals roll, a reading that is early or late covers the time since the one before.
+      boolean consecutive = heldTime > rollingUntil && previousTime >= heldTime - interval * 5 / 4;
+      out.add(consecutive ? previousTime : heldTime - interval, heldTime, heldAmount);
     }
     held = false;
   }

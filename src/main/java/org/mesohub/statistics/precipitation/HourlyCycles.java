@@ -11,6 +11,9 @@ final class HourlyCycles implements ReportDecoder {
   /** How late a routine report may be. */
   private static final long LATE = 5 * Micros.MINUTE;
 
+  /** How much the time between hourly reports may vary. */
+  private static final long DRIFT = 10 * Micros.MINUTE;
+
   private final Amounts out;
   private final ReportQueue reports = new ReportQueue();
   private final RoutineMinute routine = new RoutineMinute();
@@ -41,6 +44,12 @@ final class HourlyCycles implements ReportDecoder {
   private void emit(long next) {
     routine.learn(reports);
     while (reports.size() > 0) {
+      if (isAlone(next)) {
+        out.add(lastTime, reports.time(0), reports.value(0));
+        lastTime = reports.time(0);
+        reports.remove(1);
+        continue;
+      }
       long due = routine.due(reports.time(0));
       if (isLate(0, due - Micros.HOUR)) {
         due -= Micros.HOUR;
@@ -55,6 +64,14 @@ final class HourlyCycles implements ReportDecoder {
       }
       emitCycle(due, count);
     }
+  }
+
+  /** Whether the oldest report is the only one of its hour, whatever its minute. */
+  private boolean isAlone(long next) {
+    long time = reports.time(0);
+    return lastTime >= time - Micros.HOUR - DRIFT
+        && lastTime <= time - Micros.HOUR + DRIFT
+        && (reports.size() > 1 ? reports.time(1) : next) >= time + Micros.HOUR - DRIFT;
   }
 
   /** Whether a report stands in for the missing routine report just before it. */

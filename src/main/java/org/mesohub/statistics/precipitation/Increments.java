@@ -51,6 +51,10 @@ final class Increments implements ReportDecoder {
           heldTime, heldTime + (nextGap <= 25 * Micros.HOUR ? nextGap : Micros.DAY), heldAmount);
       return;
     }
+    if (span >= 23 * Micros.HOUR && span != UNKNOWN && (span + Micros.HOUR) % Micros.DAY <= 2 * Micros.HOUR) {
+      out.add(heldTime - (gap <= 25 * Micros.HOUR ? gap : Micros.DAY), heldTime, heldAmount);
+      return;
+    }
     // After missing reports, an amount covers only the usual interval. Without one, as in a log of
     // bucket tips, it covers at most the hour before it.
     boolean regular =

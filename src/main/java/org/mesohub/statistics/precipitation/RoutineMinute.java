@@ -1,5 +1,6 @@
 package org.mesohub.statistics.precipitation;
 
+import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.mesohub.statistics.time.Micros;
@@ -15,6 +16,7 @@ final class RoutineMinute {
   private static final int USUAL = 45;
 
   private static final double FREQUENT = 0.6;
+  private static final int CERTAIN = 4;
 
   /** Reports by minute from 1 to 60; earlier days count less. */
   private final float[] weights = new float[61];
@@ -57,6 +59,10 @@ final class RoutineMinute {
       if (weights[m] >= FREQUENT * most) {
         candidates.add(m);
       }
+    }
+    // In a few hours, two special reports at one minute prove nothing.
+    if (most < CERTAIN && candidates.get(0) < USUAL) {
+      IntStream.range(51, 60).filter(m -> weights[m] > 0).forEach(m -> candidates.add(0, m));
     }
     return candidates;
   }

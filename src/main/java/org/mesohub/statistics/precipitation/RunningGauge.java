@@ -10,6 +10,9 @@ final class RunningGauge extends Counter {
   /** The world record of an hour, in millimetres; records grow with the root of the duration. */
   private static final double HOURLY_MAX = 400;
 
+  /** NaN once the gauge has risen from its new level. */
+  private double markBeforeReset = Double.NaN;
+
   RunningGauge(Amounts out) {
     super(out);
   }
@@ -20,20 +23,25 @@ final class RunningGauge extends Counter {
       mark = value;
     } else if (value < mark - JITTER) {
       return fall(time, value);
+    } else if (value > mark + RESET && isBack(value, markBeforeReset)) {
+      mark = markBeforeReset; // the reset was an outage
+ markBeforeReset = Double.NaN;
+      rise(time, value);
     } else if (value > mark + JITTER && isSpike(value)) {
       return false;
     } else if (value - mark > HOURLY_MAX * Math.sqrt((double) (time - last) / Micros.HOUR)) {
       mark = value; // refilled or replaced
     } else {
+      markBeforeReset = value > mark + JITTER ? Double.NaN : markBeforeReset;
       rise(time, value);
     }
     return true;
   }
 
-  /** A fall to zero after a rise is a reset, and does not disprove the rise. */
+  /** A fall to near zero after a rise is a reset, and does not disprove the rise. */
   private boolean isSpike(double value) {
     double next = jumpsTo();
-    return next > 0 && next >= mark - JITTER && next - mark < (value - mark) / 2;
+    return (next > RESET || (next > 0 && next == mark)) && next >= mark - JITTER && next - mark < (value - mark) / 2;
   }
 
   private boolean fall(long time, double value) {
@@ -42,9 +50,8 @@ final class RunningGauge extends Counter {
       rise(time, value);
       return true;
     }
-    if (jumpsTo() >= mark - JITTER) {
-      return false;
-    }
+    if (isBack(jumpsTo(), mark)) { return false; }
+ markBeforeReset = mark;
     // A counter restarts at zero, but an emptied bucket anywhere: what fell in this step is
     // unknown.
     mark = value;

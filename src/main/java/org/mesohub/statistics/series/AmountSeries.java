@@ -1,5 +1,6 @@
 package org.mesohub.statistics.series;
 
+import org.mesohub.observation.Column;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -19,6 +20,9 @@ import org.mesohub.statistics.time.Periods;
 /** Totals each kind of report of a station separately, and chooses one for each period. */
 final class AmountSeries implements Series {
   private static final int BYTES = 400;
+
+  /** Millimetres by which totals of the same precipitation may differ. */
+  private static final double ROUNDING = 0.15;
 
   private final AmountInput input;
   private final String unit;
@@ -132,28 +136,41 @@ final class AmountSeries implements Series {
       start = Math.min(start, head.total.period().fromMicros());
       end = Math.max(end, head.total.period().toMicros());
     }
-    PeriodTotals.Total best = null;
-    int kind = 0;
-    for (Head head : candidates) {
-      var total = new PeriodTotals.Total(head.total.summary(), new TimeRange(start, end));
-      if (!repeats(head) && (best == null || total.rank() > best.rank())) {
-        best = total;
-        kind = head.kind;
+    var period = new TimeRange(start, end);
+    List<Head> usable =
+        candidates.stream()
+            .filter(head -> !repeats(head))
+            .map(head -> new Head(head.kind, new PeriodTotals.Total(head.total.summary(), period), head.rest))
+            .toList();
+    return usable.stream()
+        .reduce((best, next) -> next.total.rank() > best.total.rank() ? next : best)
+        .map(best -> result(wettest(best, usable), best.total.coverage()));
+  }
+
+  /** An incomplete total is a lower bound, which other reports of the same gauge can raise. */
+  private Head wettest(Head best, List<Head> others) {
+    Head wettest = best;
+    for (Head other : others) {
+      if (best.total.coverage() < 1
+          && other.total.overhang() == 0
+          && column(other).sensor() == column(best).sensor()
+          && other.total.millimetres() > wettest.total.millimetres() + ROUNDING) {
+        wettest = other;
       }
     }
-    if (best == null) {
-      return Optional.empty();
+    return wettest;
+  }
+
+  private Column column(Head head) {
+    return input.reports.kinds().get(head.kind);
+  }
+
+  private PeriodResult result(Head head, double coverage) {
+    if (!head.total.wet().isEmpty()) {
+      countedUntil = head.total.wet().toMicros();
+      countedKind = head.kind;
     }
-    if (!best.wet().isEmpty()) {
-      countedUntil = best.wet().toMicros();
-      countedKind = kind;
-    }
-    return Optional.of(
-        new PeriodResult(
-            best.period(),
-            best.summary().values(),
-            best.coverage(),
-            VariableNames.of(input.reports.kinds().get(kind))));
+    return new PeriodResult(head.total.period(), head.total.summary().values(), coverage, VariableNames.of(column(head)));
   }
 
   /** Whether a total may contain what another kind contributed to the period before. */

@@ -1,5 +1,6 @@
 package org.mesohub.statistics.series;
 
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.observation.Units;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.StatisticsRequest;
@@ -31,6 +32,9 @@ final class DailyExtremes {
     this.growingBase = request.base(Measure.GDD).in(unit);
     Threshold limit = request.cap();
     this.cap = limit == null ? Double.NaN : limit.in(unit);
+    if (cap <= growingBase) {
+      throw new InvalidQueryException("cap: must be above the base; write both with a unit, as in 50F and 86F");
+    }
   }
 
   void add(long time, double value) {

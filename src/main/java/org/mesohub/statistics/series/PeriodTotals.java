@@ -27,6 +27,14 @@ final class PeriodTotals implements Amounts {
   private long wetEnd = Long.MIN_VALUE;
   private double millimetres;
   private boolean trace;
+  private TimeRange day = period;
+  private double dayTotal;
+  private int wetDays;
+  private double wettest;
+  private long wettestStart;
+
+  /** Whether every amount of the period belongs to one day. */
+  private boolean daily = true;
 
   /** A finished period. */
   record Total(Summary summary, TimeRange period) {
@@ -42,6 +50,8 @@ final class PeriodTotals implements Amounts {
       long slack = Micros.HOUR + Micros.MINUTE;
       return (before > slack ? before : 0) + (after > slack ? after : 0);
     }
+
+    double millimetres() { return summary.timing()[3] / 1e3; }
 
     double coverage() {
       return Digits.share(
@@ -83,6 +93,21 @@ final class PeriodTotals implements Amounts {
       millimetres += amount;
       wetStart = Math.min(wetStart, start);
       wetEnd = end;
+      addToDay(anchor, amount);
+    }
+    daily &= amount <= TRACE || end - start <= Micros.DAY * 3 / 2;
+  }
+
+  private void addToDay(long anchor, double amount) {
+    if (wetDays == 0 || anchor >= day.toMicros()) {
+      day = periods.day(anchor);
+      dayTotal = 0;
+      wetDays++;
+    }
+    dayTotal += amount;
+    if (Digits.round(dayTotal) > Digits.round(wettest)) {
+      wettest = dayTotal;
+      wettestStart = Math.max(day.fromMicros(), period.fromMicros());
     }
   }
 
@@ -93,19 +118,22 @@ final class PeriodTotals implements Amounts {
     var values = new double[statistics.size()];
     Arrays.setAll(values, i -> value(statistics.get(i).measure()));
     log.append(
-        new Summary(period, first, last, false, new long[] {covered, wetStart, wetEnd}, values));
+        new Summary(period, first, last, false, new long[] {covered, wetStart, wetEnd, Math.round(millimetres * 1e3)}, values));
     count = 0;
     covered = 0;
     wetStart = Long.MAX_VALUE;
     wetEnd = Long.MIN_VALUE;
     millimetres = 0;
-    trace = false;
+    trace = false; wetDays = 0; wettest = 0; daily = true;
   }
 
   private double value(Measure measure) {
     return switch (measure) {
       case SUM -> Digits.round(conversion.apply(millimetres));
       case TRACE -> trace && millimetres == 0 ? 1 : 0;
+      case DAYS -> daily ? wetDays : Double.NaN;
+      case MAX -> daily ? Digits.round(conversion.apply(wettest)) : Double.NaN;
+      case MAX_TIME -> daily && wettest > 0 ? (double) wettestStart : Double.NaN;
       case COUNT -> (double) count;
       case FIRST_TIME -> (double) first;
       case LAST_TIME -> (double) last;

@@ -10,6 +10,7 @@ final class ReportTimes {
   private final Gaps ofSeries = new Gaps();
   private long count;
   private long first;
+  private long lastOutside = Long.MIN_VALUE;
   private long last = Long.MIN_VALUE;
 
   /** A run of equal gaps that is in neither histogram yet. */
@@ -29,9 +30,7 @@ final class ReportTimes {
   void add(long time) {
     if (count++ == 0) {
       first = time;
-      if (last != Long.MIN_VALUE) {
-        ofSeries.add(time - last, 1);
-      }
+      addOutside(time);
     } else {
       if (time - last != gap) {
         endRun();
@@ -40,6 +39,15 @@ final class ReportTimes {
       repeats++;
     }
     last = time;
+  }
+
+  /** A value whose gap to the one before lies in no period, but shows the cadence. */
+  void addOutside(long time) {
+    long before = Math.max(last, lastOutside);
+    if (before != Long.MIN_VALUE) {
+      ofSeries.add(time - before, 1);
+    }
+    lastOutside = time;
   }
 
   private void endRun() {

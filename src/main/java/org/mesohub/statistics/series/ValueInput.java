@@ -1,5 +1,7 @@
 package org.mesohub.statistics.series;
 
+import org.mesohub.query.derived.Derived;
+import org.mesohub.observation.VariableDictionary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,7 +51,7 @@ final class ValueInput implements SeriesInput {
                 Comparator.comparingInt(
                     other -> Math.abs(other.column().intervalSeconds() - own.intervalSeconds())))
             .toList();
-    this.marksPosition = name().equals(own.variable()) ? header.indexOf(Derivation.MARKS) : -1;
+    this.marksPosition = name().equals(own.variable()) && Derived.named(own.variable()).isPresent() ? header.indexOf(Derivation.MARKS) : -1;
   }
 
   @Override
@@ -61,13 +63,13 @@ final class ValueInput implements SeriesInput {
   public String name() {
     String name = VariableNames.of(cells.column());
     return subject.kind() == Subject.Kind.DAILY_EXTREMES
-        ? name.replace(subject.variable() + "_1d", subject.label())
+        ? name.replaceFirst(subject.variable() + "(_1d)?", subject.label())
         : name;
   }
 
   @Override
   public List<String> identity() {
-    return List.of(name(), cells.column().unit());
+    return List.of(name(), VariableDictionary.label(cells.column()));
   }
 
   @Override

@@ -73,9 +73,9 @@ final class ValueSeries implements Series {
     long[] time = input.cells.times();
     ColumnVector.Decimals cells = input.cells.in(storedUnit);
     int end = firstAt(time, from, to, periods.range().toMicros());
-    for (int row = firstAt(time, from, end, periods.range().fromMicros()), next;
-        row < end;
-        row = next) {
+    int start = firstAt(time, from, end, periods.range().fromMicros());
+    addMargin(time, cells, from, start);
+    for (int row = start, next; row < end; row = next) {
       if (time[row] - shift >= period.toMicros()) {
         close();
         period = periods.at(time[row] - shift);
@@ -86,7 +86,15 @@ final class ValueSeries implements Series {
         case DAILY_EXTREMES -> addExtremes(time, cells, row, next);
         default -> addNumbers(time, cells, row, next);
       }
-      derived = derived || input.hasDerived(row, next);
+      derived = derived || input.hasDerived(row, next); }
+    addMargin(time, cells, end, to);
+  }
+
+  private void addMargin(long[] time, ColumnVector.Decimals cells, int from, int to) {
+    for (int row = from; row < to; row++) {
+      if (cells.isPresent(row)) {
+        times.addOutside(time[row]);
+      }
     }
   }
 
@@ -161,7 +169,7 @@ final class ValueSeries implements Series {
 
   private double value(Statistic statistic) {
     Measure measure = statistic.measure();
-    if (!measure.appliesTo(kind)) {
+    if (!measure.appliesTo(kind) || (measure == Measure.SUM && Units.convertible(unit, "K"))) {
       return Double.NaN;
     }
     if (measure == Measure.FIRST_TIME || measure == Measure.LAST_TIME) {

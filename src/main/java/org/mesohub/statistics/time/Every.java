@@ -50,11 +50,11 @@ public record Every(Unit unit, long count) {
     return switch (unit) {
       case "s", "sec", "second" -> ofSeconds(count);
       case "m", "min", "minute" -> ofSeconds(60 * count);
-      case "h", "hour" -> ofSeconds(3_600 * count);
-      case "d", "day" -> new Every(Unit.DAYS, count);
-      case "w", "week" -> new Every(Unit.DAYS, 7 * count);
-      case "mo", "month" -> new Every(Unit.MONTHS, count);
-      case "y", "year" -> new Every(Unit.MONTHS, 12 * count);
+      case "h", "hour", "hourly" -> ofSeconds(3_600 * count);
+      case "d", "day", "daily" -> new Every(Unit.DAYS, count);
+      case "w", "week", "weekly" -> new Every(Unit.DAYS, 7 * count);
+      case "mo", "month", "monthly" -> new Every(Unit.MONTHS, count);
+      case "y", "year", "yearly" -> new Every(Unit.MONTHS, 12 * count);
       case "season" -> count == 1 ? new Every(Unit.SEASON, 3) : null;
       case "all" -> count == 1 ? new Every(Unit.ALL, 1) : null;
       default -> null;

@@ -46,9 +46,10 @@ public final class Gaps {
     return content;
   }
 
-  /** The reporting interval of a whole series; an hour if no gap of up to a day recurs. */
+  /** The reporting interval of a whole series; an hour if its gaps show none. */
   public long cadence() {
-    return mode(2, Micros.DAY, Micros.HOUR);
+    boolean daily = mode(1, 25 * Micros.HOUR, 0) >= 23 * Micros.HOUR;
+    return mode(2, Micros.DAY, daily ? Micros.DAY : Micros.HOUR);
   }
 
   /** That of one period, because stations change theirs over the years. */

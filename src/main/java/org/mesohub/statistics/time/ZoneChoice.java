@@ -1,5 +1,6 @@
 package org.mesohub.statistics.time;
 
+import java.util.Map;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -31,7 +32,7 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
   private static ZoneId zone(String name) {
     try {
       // A plus sign in a URL arrives as a space.
-      return ZoneId.of(name.matches("[0-9]{2}:[0-9]{2}") ? "+" + name : name);
+      return ZoneId.of(name.matches("[0-9]{2}:[0-9]{2}") ? "+" + name : name, Map.of("utc", "UTC"));
     } catch (DateTimeException e) {
       List<String> known = ZoneId.getAvailableZoneIds().stream().sorted().toList();
       String city = "/" + name.toLowerCase(Locale.ROOT).replace(' ', '_');

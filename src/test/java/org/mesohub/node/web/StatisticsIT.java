@@ -124,6 +124,8 @@ class StatisticsIT {
             "few,A,2005-01-01T02:00:00Z,48.69,dew_point_temperature");
     assertThat(client.mesohub("latest", "-n", "few", "-v", "northward_wind", "--derive"))
         .contains(",10.00,northward_wind");
+    node.put("network,station,time,TMPF,RELH\nhot,A,2005-01-02T00:00Z,95,50\n".getBytes(UTF_8));
+    assertThat(client.get("/stats?network=hot&var=TMPF,heat_index")).containsOnlyOnce(",derived,");
     assertThat(client.mesohub("get", "-n", "few")).doesNotContain("48.69", "derived");
     assertThat(client.table("few", "time&dew_point_temperature>9&.derive=true"))
         .containsExactly("2005-01-01T02:00:00Z,dew_point_temperature");
