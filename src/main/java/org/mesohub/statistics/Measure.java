@@ -58,7 +58,7 @@ public enum Measure {
       case COUNT, FIRST_TIME, LAST_TIME -> true;
       case MEAN -> !amount;
       case MAX, MAX_TIME, DAYS -> !direction;
-case MIN, MIN_TIME, MEAN_MIN, MEAN_MAX -> !direction && !amount;
+      case MIN, MIN_TIME, MEAN_MIN, MEAN_MAX -> !direction && !amount;
       case STD, PERCENTILE -> !direction && !amount && !extremes;
       case SUM -> amount || kind == Subject.Kind.UNKNOWN;
       case TRACE -> amount;

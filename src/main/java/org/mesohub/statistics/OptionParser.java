@@ -15,7 +15,7 @@ final class OptionParser {
   private static final int NAMES_MAX = 100;
 
   /** A gap makes a mean uncertain, but a sum too small. */
- private static final double SUMS_COVERAGE = 0.95;
+  private static final double SUMS_COVERAGE = 0.95;
 
   private static final double NORMALS_COVERAGE = 0.8;
 
@@ -72,7 +72,7 @@ final class OptionParser {
   static double minCoverage(String text, boolean normals, boolean sums) {
     if (text.isEmpty()) {
       double needed = sums ? SUMS_COVERAGE : NORMALS_COVERAGE;
- return normals ? needed : 0;
+      return normals ? needed : 0;
     }
     if (text.matches("[0-9]{0,3}\\.?[0-9]{1,20}%?")) {
       double share = Double.parseDouble(text.replace("%", "e-2"));

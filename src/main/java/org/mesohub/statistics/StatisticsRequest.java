@@ -70,7 +70,11 @@ public final class StatisticsRequest {
                     .replaceAll("\\bwind=", "wind_speed="));
     quality = options.quality;
     derive = options.derive;
-    minCoverage = OptionParser.minCoverage(options.minCoverage, normals, has(one -> one == Measure.SUM || one == Measure.DAYS || one.isDegreeDays()));
+    minCoverage =
+        OptionParser.minCoverage(
+            options.minCoverage,
+            normals,
+            has(one -> one == Measure.SUM || one == Measure.DAYS || one.isDegreeDays()));
     cadence = OptionParser.cadence(options.cadence);
     empty = options.empty;
     base = Threshold.parse("base", options.base);
@@ -167,7 +171,9 @@ public final class StatisticsRequest {
     if (amounts) {
       margin = period >= 7 * Micros.DAY ? 8 * Micros.DAY : Reports.MARGIN;
     }
-    var read = new TimeRange(range.fromMicros() - margin, range.toMicros() + Math.max(margin, Micros.DAY / 2));
+    var read =
+        new TimeRange(
+            range.fromMicros() - margin, range.toMicros() + Math.max(margin, Micros.DAY / 2));
     var variables = new LinkedHashSet<String>();
     for (Subject subject : subjects) {
       variables.addAll(subject.variables());

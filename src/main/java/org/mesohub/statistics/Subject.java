@@ -114,7 +114,9 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   public boolean matches(Column column) {
     return column.kind() != ValueKind.TEXT
         && variables().contains(column.variable())
-        && (intervalSeconds == 0 || (kind == Kind.DAILY_EXTREMES && column.intervalSeconds() == 0) || intervalSeconds == column.intervalSeconds());
+        && (intervalSeconds == 0
+            || (kind == Kind.DAILY_EXTREMES && column.intervalSeconds() == 0)
+            || intervalSeconds == column.intervalSeconds());
   }
 
   List<String> defaultStatistics() {

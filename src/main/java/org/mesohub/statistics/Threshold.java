@@ -27,7 +27,9 @@ public record Threshold(double value, String unit) {
     return new Threshold(Double.parseDouble(parts.group(1)), Units.code(parts.group(2)).orElse(""));
   }
 
-  /** NaN if the other unit is not one of temperature. Throws if a bare number makes no sense in it. */
+  /**
+   * NaN if the other unit is not one of temperature. Throws if a bare number makes no sense in it.
+   */
   public double in(String other) {
     if (!Units.convertible(other, "Cel")) {
       return Double.NaN;
@@ -38,7 +40,8 @@ public record Threshold(double value, String unit) {
     double celsius = Units.convert(value, other, "Cel");
     if (celsius < -5 || celsius > 45) {
       throw new InvalidQueryException(
-          "base, cap: %s is implausible for a result in %s; add its unit, as in 65F or 18C".formatted(value, other));
+          "base, cap: %s is implausible for a result in %s; add its unit, as in 65F or 18C"
+              .formatted(value, other));
     }
     return value;
   }

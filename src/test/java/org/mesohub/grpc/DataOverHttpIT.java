@@ -136,7 +136,7 @@ class DataOverHttpIT {
     assertThat(again.body()).isEmpty();
     assertThat(port.node.queries).hasSize(1);
     port.node.days = List.of(FakeNode.day(15_372, Set.of("1")));
- port.node.epoch = 2;
+    port.node.epoch = 2;
     assertThat(get(LATEST, "if-none-match", tag).statusCode()).isEqualTo(200);
   }
 

@@ -220,7 +220,11 @@ class PrecipitationTest {
   void aLateDailyReadingCounts() {
     data.add(AMOUNT + "/86400s", "2T07:00=0 3T08:30=10 4T07:00=25 5T07:00=0");
     for (String start : List.of("00:00", "07:00")) {
-      assertThat(data.run("var=precipitation&every=month&stat=sum,max,days&day-starts=" + start).get(0).values()).containsExactly(35, 25, 2);
+      assertThat(
+              data.run("var=precipitation&every=month&stat=sum,max,days&day-starts=" + start)
+                  .get(0)
+                  .values())
+          .containsExactly(35, 25, 2);
     }
   }
 
@@ -232,7 +236,9 @@ class PrecipitationTest {
 
   @Test
   void morningReadingsWithGapsBelongToTheDayBefore() {
-    assertThat(data.add(AMOUNT, "2T07:00=1 3T07:00=2 6T07:00=5").lines("var=precipitation&stat=sum&day-starts=07:00"))
+    assertThat(
+            data.add(AMOUNT, "2T07:00=1 3T07:00=2 6T07:00=5")
+                .lines("var=precipitation&stat=sum&day-starts=07:00"))
         .containsExactly("2020-03-01 [1.0] 1.0", "2020-03-02 [2.0] 1.0", "2020-03-05 [5.0] 1.0");
   }
 

@@ -136,7 +136,8 @@ class StatisticsTest {
 
   @Test
   void oneDayOfADailyTableIsComplete() {
-    data.add("air_temperature_maximum[Cel]", "1T00:00=10 2T00:00=20").add("air_temperature_minimum[Cel]", "1T00:00=0 2T00:00=4");
+    data.add("air_temperature_maximum[Cel]", "1T00:00=10 2T00:00=20")
+        .add("air_temperature_minimum[Cel]", "1T00:00=0 2T00:00=4");
     String query = "var=daily_temperature&stat=hdd&from=2020-03-02&to=2020-03-03&base=";
     assertThat(data.lines(query + "18")).containsExactly("2020-03-02 [6.0] 1.0");
     assertThatThrownBy(() -> data.run(query + "65")).hasMessageContaining("add its unit");

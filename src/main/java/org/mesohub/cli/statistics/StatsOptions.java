@@ -108,7 +108,8 @@ final class StatsOptions {
   @Option(
       names = "--min-coverage",
       paramLabel = "SHARE",
-      description = "Drop periods with less data, as in 0.8 (default: 0; with --normals 0.8, for sums 0.95).")
+      description =
+          "Drop periods with less data, as in 0.8 (default: 0; with --normals 0.8, for sums 0.95).")
   String minCoverage = "";
 
   @Option(

@@ -104,7 +104,8 @@ final class DailyCounter extends Counter {
       return false;
     }
     for (int i = 1; i < readings.size() && readings.time(i - 1) <= midnight + window; i++) {
-      if ((!stated || readings.time(i) < nextMidnight) && isFall(readings.value(i - 1), readings.value(i))) {
+      if ((!stated || readings.time(i) < nextMidnight)
+          && isFall(readings.value(i - 1), readings.value(i))) {
         return false;
       }
     }

@@ -51,7 +51,9 @@ final class Increments implements ReportDecoder {
           heldTime, heldTime + (nextGap <= 25 * Micros.HOUR ? nextGap : Micros.DAY), heldAmount);
       return;
     }
-    if (span >= 23 * Micros.HOUR && span != UNKNOWN && (span + Micros.HOUR) % Micros.DAY <= 2 * Micros.HOUR) {
+    if (span >= 23 * Micros.HOUR
+        && span != UNKNOWN
+        && (span + Micros.HOUR) % Micros.DAY <= 2 * Micros.HOUR) {
       out.add(heldTime - (gap <= 25 * Micros.HOUR ? gap : Micros.DAY), heldTime, heldAmount);
       return;
     }

@@ -1,8 +1,8 @@
 package org.mesohub.statistics.precipitation;
 
-import java.util.stream.IntStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.mesohub.statistics.time.Micros;
 
 /**

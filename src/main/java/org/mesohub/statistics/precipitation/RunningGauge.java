@@ -25,7 +25,7 @@ final class RunningGauge extends Counter {
       return fall(time, value);
     } else if (value > mark + RESET && isBack(value, markBeforeReset)) {
       mark = markBeforeReset; // the reset was an outage
- markBeforeReset = Double.NaN;
+      markBeforeReset = Double.NaN;
       rise(time, value);
     } else if (value > mark + JITTER && isSpike(value)) {
       return false;
@@ -41,7 +41,9 @@ final class RunningGauge extends Counter {
   /** A fall to near zero after a rise is a reset, and does not disprove the rise. */
   private boolean isSpike(double value) {
     double next = jumpsTo();
-    return (next > RESET || (next > 0 && next == mark)) && next >= mark - JITTER && next - mark < (value - mark) / 2;
+    return (next > RESET || (next > 0 && next == mark))
+        && next >= mark - JITTER
+        && next - mark < (value - mark) / 2;
   }
 
   private boolean fall(long time, double value) {
@@ -50,8 +52,10 @@ final class RunningGauge extends Counter {
       rise(time, value);
       return true;
     }
-    if (isBack(jumpsTo(), mark)) { return false; }
- markBeforeReset = mark;
+    if (isBack(jumpsTo(), mark)) {
+      return false;
+    }
+    markBeforeReset = mark;
     // A counter restarts at zero, but an emptied bucket anywhere: what fell in this step is
     // unknown.
     mark = value;

@@ -1,6 +1,5 @@
 package org.mesohub.statistics.series;
 
-import org.mesohub.observation.Column;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -11,6 +10,7 @@ import java.util.Queue;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.VariableNames;
 import org.mesohub.statistics.precipitation.ReportDecoder;
@@ -140,7 +140,10 @@ final class AmountSeries implements Series {
     List<Head> usable =
         candidates.stream()
             .filter(head -> !repeats(head))
-            .map(head -> new Head(head.kind, new PeriodTotals.Total(head.total.summary(), period), head.rest))
+            .map(
+                head ->
+                    new Head(
+                        head.kind, new PeriodTotals.Total(head.total.summary(), period), head.rest))
             .toList();
     return usable.stream()
         .reduce((best, next) -> next.total.rank() > best.total.rank() ? next : best)
@@ -170,7 +173,11 @@ final class AmountSeries implements Series {
       countedUntil = head.total.wet().toMicros();
       countedKind = head.kind;
     }
-    return new PeriodResult(head.total.period(), head.total.summary().values(), coverage, VariableNames.of(column(head)));
+    return new PeriodResult(
+        head.total.period(),
+        head.total.summary().values(),
+        coverage,
+        VariableNames.of(column(head)));
   }
 
   /** Whether a total may contain what another kind contributed to the period before. */

@@ -1,7 +1,7 @@
 package org.mesohub.statistics.series;
 
-import org.mesohub.query.InvalidQueryException;
 import org.mesohub.observation.Units;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Threshold;
@@ -33,7 +33,8 @@ final class DailyExtremes {
     Threshold limit = request.cap();
     this.cap = limit == null ? Double.NaN : limit.in(unit);
     if (cap <= growingBase) {
-      throw new InvalidQueryException("cap: must be above the base; write both with a unit, as in 50F and 86F");
+      throw new InvalidQueryException(
+          "cap: must be above the base; write both with a unit, as in 50F and 86F");
     }
   }
 

@@ -51,7 +51,9 @@ final class PeriodTotals implements Amounts {
       return (before > slack ? before : 0) + (after > slack ? after : 0);
     }
 
-    double millimetres() { return summary.timing()[3] / 1e3; }
+    double millimetres() {
+      return summary.timing()[3] / 1e3;
+    }
 
     double coverage() {
       return Digits.share(
@@ -118,13 +120,22 @@ final class PeriodTotals implements Amounts {
     var values = new double[statistics.size()];
     Arrays.setAll(values, i -> value(statistics.get(i).measure()));
     log.append(
-        new Summary(period, first, last, false, new long[] {covered, wetStart, wetEnd, Math.round(millimetres * 1e3)}, values));
+        new Summary(
+            period,
+            first,
+            last,
+            false,
+            new long[] {covered, wetStart, wetEnd, Math.round(millimetres * 1e3)},
+            values));
     count = 0;
     covered = 0;
     wetStart = Long.MAX_VALUE;
     wetEnd = Long.MIN_VALUE;
     millimetres = 0;
-    trace = false; wetDays = 0; wettest = 0; daily = true;
+    trace = false;
+    wetDays = 0;
+    wettest = 0;
+    daily = true;
   }
 
   private double value(Measure measure) {

@@ -1,7 +1,5 @@
 package org.mesohub.statistics.series;
 
-import org.mesohub.query.derived.Derived;
-import org.mesohub.observation.VariableDictionary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,8 +12,10 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Units;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derivation;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.time.Periods;
@@ -51,7 +51,10 @@ final class ValueInput implements SeriesInput {
                 Comparator.comparingInt(
                     other -> Math.abs(other.column().intervalSeconds() - own.intervalSeconds())))
             .toList();
-    this.marksPosition = name().equals(own.variable()) && Derived.named(own.variable()).isPresent() ? header.indexOf(Derivation.MARKS) : -1;
+    this.marksPosition =
+        name().equals(own.variable()) && Derived.named(own.variable()).isPresent()
+            ? header.indexOf(Derivation.MARKS)
+            : -1;
   }
 
   @Override

@@ -86,7 +86,8 @@ final class ValueSeries implements Series {
         case DAILY_EXTREMES -> addExtremes(time, cells, row, next);
         default -> addNumbers(time, cells, row, next);
       }
-      derived = derived || input.hasDerived(row, next); }
+      derived = derived || input.hasDerived(row, next);
+    }
     addMargin(time, cells, end, to);
   }
 

@@ -1,12 +1,12 @@
 package org.mesohub.statistics.time;
 
-import java.util.Map;
 import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.InvalidQueryException;

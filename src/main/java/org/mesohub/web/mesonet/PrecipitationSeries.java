@@ -103,7 +103,9 @@ record PrecipitationSeries(TimeRange range) implements Product {
                   increments
                       ? reported.nextInt()
                       : Arrays.binarySearch(series.time, 0, series.rows, end);
-              if (end > range.fromMicros() && range.contains(end) && range.contains(series.time[row])) {
+              if (end > range.fromMicros()
+                  && range.contains(end)
+                  && range.contains(series.time[row])) {
                 amounts[row] = amount + (Double.isNaN(amounts[row]) ? 0 : amounts[row]);
               }
             });
