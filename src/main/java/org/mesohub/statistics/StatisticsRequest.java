@@ -140,6 +140,12 @@ public final class StatisticsRequest {
         "where: totals need consecutive reports; remove the condition and filter the result");
     refuse(
         base != null && !has(Measure::isDegreeDays), "base: needs the statistic hdd, cdd or gdd");
+    refuse(
+        rose.sectors() != SECTORS && !has(one -> one == Measure.ROSE),
+        "sectors: needs the statistic rose");
+    refuse(
+        cadence != 0 && subjects.stream().allMatch(one -> one.kind() == Subject.Kind.AMOUNT),
+        "cadence: the coverage of totals comes from their intervals; leave it out");
     refuse(cap != null && !has(one -> one == Measure.GDD), "cap: needs the statistic gdd");
     refuse(
         !rose.speeds().isEmpty()

@@ -187,6 +187,8 @@ class StatisticsTest {
       var=TMPF&stat=hdd&base=5kt | 65F
       var=precipitation&where=TMPF>1 | consecutive reports
       var=raw_report | is text
+      var=wind&sectors=8 | needs the statistic rose
+      var=precipitation&cadence=1h | leave it out
       stat=min | name 1 to 100 variables
       """)
   void badRequestsSayWhatWouldWork(String query, String message) {
