@@ -2,16 +2,19 @@ package org.mesohub.node;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
-import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.filter.Filter;
-import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.spi.FilterReply;
+import java.util.List;
+import java.util.Locale;
+import org.mesohub.node.log.JulBridge;
+import org.mesohub.node.log.StandardError;
+import org.mesohub.node.log.StderrAppender;
+import org.slf4j.LoggerFactory;
 
 /**
  * Logging of a node, set up by code because parsing XML for it takes a sixth of the start. Found by
@@ -20,32 +23,62 @@ import ch.qos.logback.core.spi.FilterReply;
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class Logging extends ContextAwareBase implements Configurator {
-  private static final String PATTERN =
-      "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg%n";
+  private static final List<String> LEVELS = List.of("error", "warn", "info", "debug", "trace");
 
   /** Held, or its level would be collected with it. */
   private static final java.util.logging.Logger CACHE_LOADS =
       java.util.logging.Logger.getLogger("com.github.benmanes.caffeine.cache.LocalAsyncCache");
 
+  private static volatile boolean jsonFormat;
+
+  /**
+   * Sets the level and the format of this process's log; may be called again at any time. The audit
+   * log stays at INFO, and libraries log no more than warnings. With JSON, lines printed to {@code
+   * System.err} become JSON too. Has no effect with {@code -Dlogback.configurationFile}.
+   *
+   * @param level error, warn, info, debug or trace
+   * @throws IllegalArgumentException for any other level; nothing is changed then
+   */
+  public static synchronized void apply(String level, boolean json) {
+    if (!LEVELS.contains(level.toLowerCase(Locale.ROOT))) {
+      throw new IllegalArgumentException(
+          "unknown log level '%s'; use one of %s".formatted(level, String.join(", ", LEVELS)));
+    }
+    if (!isOverridden() && LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
+      JulBridge.install();
+      StandardError.install(Logging::isJson);
+      jsonFormat = json;
+      setLevel(context, Level.toLevel(level));
+    }
+  }
+
+  /** Whether the log is written as JSON. */
+  public static boolean isJson() {
+    return jsonFormat;
+  }
+
+  private static boolean isOverridden() {
+    return System.getProperty("logback.configurationFile") != null;
+  }
+
+  private static void setLevel(LoggerContext context, Level level) {
+    context.getLogger("org.mesohub.audit").setLevel(Level.INFO);
+    context.getLogger("org.mesohub").setLevel(level);
+    context.getLogger("ROOT").setLevel(level.isGreaterOrEqual(Level.WARN) ? level : Level.WARN);
+  }
+
   @Override
   public ExecutionStatus configure(LoggerContext context) {
-    if (System.getProperty("logback.configurationFile") != null) {
+    if (isOverridden()) {
       return ExecutionStatus.INVOKE_NEXT_IF_ANY;
     }
-    var encoder = new PatternLayoutEncoder();
-    encoder.setContext(context);
-    encoder.setPattern(PATTERN);
-    encoder.start();
-    var stderr = new ConsoleAppender<ILoggingEvent>();
+    var stderr = new StderrAppender(Logging::isJson);
     stderr.setContext(context);
     stderr.setName("stderr");
-    stderr.setTarget(ConsoleTarget.SystemErr.getName());
-    stderr.setEncoder(encoder);
     stderr.addFilter(new LateFailures());
     stderr.start();
-    context.getLogger("ROOT").setLevel(Level.WARN);
     context.getLogger("ROOT").addAppender(stderr);
-    context.getLogger("org.mesohub").setLevel(Level.INFO);
+    setLevel(context, Level.INFO);
     // A peer that is down: the bus tells at every heartbeat, its watchdog once.
     context.getLogger("io.vertx.core.eventbus.impl.clustered").setLevel(Level.ERROR);
     // A connection that ends: the frameworks tell of every call on it, whoever uses it once.
