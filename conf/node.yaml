@@ -2,6 +2,7 @@
 #   java -jar mesohub.jar serve --config conf/node.yaml
 # and check with `serve --check`, which also prints the effective settings.
 # Sizes need a unit (B, KiB, MiB, GiB, TiB), durations too (ms, s, m, h, d). An unknown key is an error.
+# Values may use environment variables: ${NAME} or ${NAME:-default}. SIGHUP reloads tokens, certificates and the log settings.
 
 node:
   # Name of this node within its cluster.
@@ -57,7 +58,16 @@ security:
   #   - principal: feed
   #     tokenFile: feed.token
   #     rights: [put]
+  #     networks: [mesonet]    # optional: the only networks that it may put, delete and read
   tokens: []
+  # [read]: anyone may read without a token, except the networks that a sharing policy restricts.
+  anonymous: []
+  # Limit of anonymous requests from one address.
+  rateLimit:
+    requestsPerMinute: 600
+    burst: 100
+  # Reverse proxies whose X-Forwarded-For header names the client: addresses or CIDR ranges.
+  trustedProxies: []
   # Without tokens, HTTP requests must address the node by a loopback name, an IP address, a name in cluster.members or in the certificate of
   # tls.public, or one of these: a web page could otherwise reach it through the browser (DNS rebinding). List the name that a reverse proxy
   # forwards, such as [wx.example.org, "*.example.org"]; "*" turns the check off. Not used when there are tokens.
@@ -176,3 +186,11 @@ http:
 metrics:
   # Whether /metrics is served.
   enabled: true
+
+log:
+  # error, warn, info, debug or trace.
+  level: info
+  # text, or json for one object per line.
+  format: text
+  # A file that also receives the audit records, as JSON lines. Empty: they are only in the node's log.
+  audit:

@@ -54,6 +54,7 @@ class ArchitectureTest {
       cluster: proto placement catalog;
       api: observation format segment placement catalog query routing store;
       admission: api;
+      access: hash observation segment catalog query routing store api;
       analysis: hash observation query statistics api;
       config: placement tls api;
       retrieval: observation segment catalog query store cluster api admission;
@@ -62,14 +63,14 @@ class ArchitectureTest {
           retrieval;
       objects: proto concurrent observation segment catalog query store cluster api admission
           retrieval ingest;
-      upkeep: proto concurrent observation segment catalog query store cluster api retrieval
+      upkeep: proto concurrent observation segment catalog query store cluster api access retrieval
           ingest;
-      deletion: proto concurrent observation segment catalog query store cluster api retrieval
+      deletion: proto concurrent observation segment catalog query store cluster api access retrieval
           upkeep;
       backup: proto concurrent segment catalog query routing store cluster api retrieval
           ingest upkeep;
-      http: hash observation format catalog query statistics web routing store api admission analysis cache;
-      grpc: proto hash observation format segment placement catalog query statistics routing tls store api admission analysis cache http;
+      http: hash observation format catalog query statistics web routing store api access admission analysis cache;
+      grpc: proto hash observation format segment placement catalog query statistics routing tls store api access admission analysis cache http;
       forward: proto concurrent observation format segment catalog query routing tls store api
           grpc;
       recovery: proto observation segment placement catalog query tls store cluster config
@@ -80,7 +81,7 @@ class ArchitectureTest {
       coordination: proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;
       node: proto observation format segment placement catalog query routing tls bus store
-          replication cluster api admission config retrieval cache ingest objects upkeep deletion
+          replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
       cli: proto observation format segment placement query statistics web export tls api config grpc recovery
           node;

@@ -55,7 +55,12 @@ public final class ApiException extends RuntimeException {
     return failure instanceof ApiException api && api.reason == Reason.CORRUPT;
   }
 
-  public Reason reason() {
+  /** Whether the caller's credentials are missing or insufficient. */
+ public boolean isDenial() {
+ return reason == Reason.UNAUTHENTICATED || reason == Reason.FORBIDDEN;
+ }
+
+ public Reason reason() {
     return reason;
   }
 }

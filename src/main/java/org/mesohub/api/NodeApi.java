@@ -117,7 +117,12 @@ public interface NodeApi {
   /** Days with rows in a range, ascending. */
   Future<List<java.util.Map.Entry<Day, DayEntry>>> days(TimeRange range);
 
-  /** The fingerprints of this cluster's days in a range. */
+  /** The networks with stored versions in this cluster, deleted ones included. */
+ default Future<Set<String>> networks() {
+ return status().map(NodeStatus::networks);
+ }
+
+ /** The fingerprints of this cluster's days in a range. */
   default Future<DayFingerprints> fingerprints(TimeRange range) {
     return Future.failedFuture(
         new ApiException(ApiException.Reason.INVALID, "fingerprints: this node has none"));

@@ -16,6 +16,7 @@ import org.mesohub.format.ReadSettings;
  * @param principal who puts
  * @param hints what the client says of the input that the input does not say itself
  * @param passedOn whether another cluster passes it on that has no room: it goes no further
+ * @param scope the networks that the put may change
  */
 public record PutOptions(
     @Nullable Token token,
@@ -26,7 +27,7 @@ public record PutOptions(
     boolean dryRun,
     String principal,
     Hints hints,
-    boolean passedOn) {
+    boolean passedOn, NetworkScope scope) {
   /**
    * What some formats leave open.
    *
@@ -45,7 +46,12 @@ public record PutOptions(
     }
   }
 
-  /** Of a client. */
+  /** For any network. */
+ public PutOptions(@Nullable Token token, String source, String licence, String defaultNetwork, String format, boolean dryRun, String principal, Hints hints, boolean passedOn) {
+ this(token, source, licence, defaultNetwork, format, dryRun, principal, hints, passedOn, NetworkScope.ALL);
+ }
+
+ /** Of a client. */
   public PutOptions(
       @Nullable Token token,
       String source,
@@ -82,4 +88,9 @@ public record PutOptions(
   public static PutOptions plain(String principal) {
     return new PutOptions(null, "", "", "", "", false, principal);
   }
+
+/** The same, failing as FORBIDDEN if the input has a network outside the scope. */
+ public PutOptions within(NetworkScope other) {
+ return new PutOptions(token, source, licence, defaultNetwork, format, dryRun, principal, hints, passedOn, other);
+ }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.cli;
 
+import org.mesohub.node.Logging;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -65,23 +66,45 @@ final class ServeCommand implements Callable<Integer> {
       console.print(EffectiveConfig.render(settings));
       return ExitCode.OK;
     }
-    Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
+    try {
+ Logging.apply(settings.log());
+ } catch (IllegalStateException e) {
+ throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+ }
+ Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
     OutOfMemoryExit.install(System.err);
     var supervisor = new Supervisor(settings);
+ ReloadSignal.install(() -> reload(supervisor));
     // From the beginning: a node can lead before it lets clients in.
     Runtime.getRuntime().addShutdownHook(new Thread(() -> close(supervisor), "shutdown"));
     try {
       Node node = supervisor.start().toCompletionStage().toCompletableFuture().join();
-      console.err().println(node.listening());
+      if (Logging.isJson()) {
+ LOG.info("{}", node.listening());
+} else {
+console.err().println(node.listening());
+}
       IdleMemory.watch();
       return Cli.STILL_RUNNING;
     } catch (CompletionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      throw new CliException(ExitCode.UNAVAILABLE, "the node did not start: " + cause.getMessage());
+      if (Logging.isJson()) {
+ LOG.error("the node did not start: {}", cause.getMessage());
+ return ExitCode.UNAVAILABLE;
+}
+throw new CliException(ExitCode.UNAVAILABLE, "the node did not start: " + cause.getMessage());
     }
   }
 
-  private NodeConfig settings() {
+  private void reload(Supervisor supervisor) {
+ if (config == null) {
+ LOG.info("nothing to reload: the node was started without --config");
+ } else {
+ supervisor.reload(config);
+ }
+ }
+
+ private NodeConfig settings() {
     try {
       return config == null ? ConfigFile.defaults() : ConfigFile.read(config);
     } catch (ConfigException e) {
@@ -105,7 +128,7 @@ final class ServeCommand implements Callable<Integer> {
           .toCompletableFuture()
           .get(CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
     } catch (Exception e) {
-      console.message("graceful shutdown failed: " + e);
+      LOG.warn("graceful shutdown failed: {}", e.toString());
     }
   }
 }

@@ -22,8 +22,6 @@ final class ConfigReader {
   private static final int NODE_NUMBER_MAX = 1_000_000;
   private static final int LICENCE_CHARS_MAX = 256;
   private static final int URI_CHARS_MAX = 4_096;
-  private static final int SECRET_CHARS_MIN = 8;
-  private static final int SECRET_CHARS_MAX = 1_024;
   private static final long MIB = 1L << 20;
   private static final long GIB = 1L << 30;
   private static final long TIB = 1L << 40;
@@ -34,9 +32,6 @@ final class ConfigReader {
   private static final ValueSyntax<Long> CAPACITY = ValueSyntax.size(64 * MIB, 1_024 * TIB);
   private static final ValueSyntax<Duration> RETENTION =
       ValueSyntax.duration(Duration.ofDays(1), Duration.ofDays(100_000));
-  private static final ValueSyntax<Path> PATH =
-      new ValueSyntax<>(
-          "a path", text -> text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text)));
   private static final ValueSyntax<HostPort> HOST_PORT =
       new ValueSyntax<>("host:port, such as 127.0.0.1:8080 or [::1]:8080", HostPort::parse);
   private static final ValueSyntax<String> ALLOWED_HOST =
@@ -55,16 +50,6 @@ final class ConfigReader {
                   ? Optional.of(text)
                   : Optional.empty(),
           true);
-  private static final ValueSyntax<String> SECRET =
-      new ValueSyntax<>(
-          SECRET_CHARS_MIN + " to " + SECRET_CHARS_MAX + " visible ASCII characters",
-          text -> isSecret(text) ? Optional.of(text) : Optional.empty(),
-          true);
-  private static final ValueSyntax<Right> RIGHT =
-      new ValueSyntax<>(
-          "one of read, put, delete, peer, admin",
-          text -> Arrays.stream(Right.values()).filter(r -> r.toString().equals(text)).findAny());
-
   private final Path folder;
 
   ConfigReader(Path folder) {
@@ -84,18 +69,19 @@ final class ConfigReader {
           "plain", "given, but the public port does not use TLS; expected tls.public with it");
     }
     Section security = root.section("security");
-    List<NodeConfig.Token> tokens = tokens(security);
+    List<NodeConfig.Token> tokens = new SecurityReader(folder).tokens(security);
+ NodeConfig.Access access = SecurityReader.access(security);
     List<String> allowedHosts = List.copyOf(security.values("allowedHosts", ALLOWED_HOST));
     security.end();
     NodeConfig.Cluster cluster =
-        new ClusterReader(folder, nodeId, nodeNumber, !tokens.isEmpty())
+        new ClusterReader(folder, nodeId, nodeNumber, !tokens.isEmpty() || access.anonymousRead())
             .read(root.section("cluster"), tls, NODE_NUMBER_MAX);
     var config =
         new NodeConfig(
             nodeId,
             nodeNumber,
             cluster,
-            root.value("data", Path.of("data"), PATH),
+            root.value("data", Path.of("data"), ValueSyntax.PATH),
             root.value("listen", new HostPort("127.0.0.1", 8080), HOST_PORT),
             secure,
             plain,
@@ -110,11 +96,11 @@ final class ConfigReader {
             cache(root.section("cache")),
             compaction(root.section("compaction")),
             metrics(root.section("metrics")),
-            new FederationReader(this::secret, files).read(root, cluster.id()),
+            new FederationReader(new SecurityReader(folder)::secret, files).read(root, cluster.id()),
             objects(root.section("objects")),
             allowedHosts,
-            http(root.section("http")));
-    if (!config.listen().isLoopback() && tokens.isEmpty()) {
+            http(root.section("http")), access, log(root.section("log")));
+    if (!config.listen().isLoopback() && config.isOpen()) {
       root.problem(
           "listen",
           "'"
@@ -123,7 +109,7 @@ final class ConfigReader {
               + " could write and delete; expected at least one token there, or a loopback"
               + " address such as 127.0.0.1:8080");
     }
-    if (plain != null && !plain.isLoopback() && tokens.isEmpty()) {
+    if (plain != null && !plain.isLoopback() && config.isOpen()) {
       root.problem(
           "plain",
           "'"
@@ -154,65 +140,8 @@ final class ConfigReader {
 
   /** An item of {@code peers} alone; null when it is wrong. */
   NodeConfig.@Nullable Peer peer(Section item, String cluster, List<NodeConfig.Peer> others) {
-    return new FederationReader(this::secret, new PublicTlsReader(folder))
+    return new FederationReader(new SecurityReader(folder)::secret, new PublicTlsReader(folder))
         .peer(item, cluster, others);
-  }
-
-  private List<NodeConfig.Token> tokens(Section security) {
-    var tokens = new ArrayList<NodeConfig.Token>();
-    var principals = new HashSet<String>();
-    var secrets = new HashSet<String>();
-    for (Section item : security.sections("tokens")) {
-      String principal = item.optional("principal", ValueSyntax.ID);
-      String secret = secret(item);
-      List<Right> rights = item.values("rights", RIGHT);
-      if (principal == null && !item.has("principal")) {
-        item.problem("principal", "absent; expected the name of the token's holder");
-      }
-      if (!item.has("rights")) {
-        item.problem("rights", "absent; expected a list such as [read, put]");
-      }
-      if (principal != null && !principals.add(principal)) {
-        item.problem("principal", "'" + principal + "' is listed twice; expected distinct names");
-      }
-      if (secret != null && !secrets.add(secret)) {
-        item.problem("token", "equal to the token of another principal; expected distinct ones");
-      }
-      if (principal != null && secret != null && !rights.isEmpty()) {
-        tokens.add(new NodeConfig.Token(principal, secret, Set.copyOf(EnumSet.copyOf(rights))));
-      }
-      item.end();
-    }
-    return List.copyOf(tokens);
-  }
-
-  private @Nullable String secret(Section item) {
-    String inline = item.optional("token", SECRET);
-    Path file = item.optional("tokenFile", PATH);
-    if (item.has("token") == item.has("tokenFile")) {
-      item.problem("token", "expected exactly one of token and tokenFile");
-      return null;
-    }
-    return file == null ? inline : secretIn(item, folder.resolve(file));
-  }
-
-  private static @Nullable String secretIn(Section item, Path file) {
-    try {
-      String secret = Files.readString(file).strip();
-      if (isSecret(secret)) {
-        return secret;
-      }
-      item.problem("tokenFile", file + " does not hold a token; expected " + SECRET.expected());
-    } catch (IOException e) {
-      item.problem("tokenFile", "cannot be read (" + e + "); expected a readable file");
-    }
-    return null;
-  }
-
-  private static boolean isSecret(String text) {
-    return text.length() >= SECRET_CHARS_MIN
-        && text.length() <= SECRET_CHARS_MAX
-        && text.chars().allMatch(c -> c > ' ' && c < 0x7f);
   }
 
   private static NodeConfig.Networks networks(Section section) {
@@ -295,4 +224,14 @@ final class ConfigReader {
     section.end();
     return metrics;
   }
+
+private NodeConfig.Log log(Section section) {
+ Path audit = section.optional("audit", ValueSyntax.PATH);
+ var log = new NodeConfig.Log(
+ section.value("level", NodeConfig.Log.DEFAULT.level(), ValueSyntax.oneOf("error", "warn", "info", "debug", "trace")),
+ section.value("format", "text", ValueSyntax.oneOf("text", "json")).equals("json"),
+ audit == null ? null : folder.resolve(audit));
+ section.end();
+ return log;
+ }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.config;
 
+import java.util.Collection;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -39,7 +40,7 @@ public final class EffectiveConfig {
         out,
         0,
         "mongo",
-        quotedOr(mongo == null ? null : withoutPassword(mongo), "# the embedded engine"));
+        quotedOr(mongo == null ? null : UriSecrets.redact(mongo), "# the embedded engine"));
     out.append("security:\n  tokens:").append(config.tokens().isEmpty() ? " []\n" : "\n");
     for (NodeConfig.Token token : config.tokens()) {
       out.append("    - principal: ").append(quoted(token.principal())).append('\n');
@@ -52,14 +53,12 @@ public final class EffectiveConfig {
               .sorted()
               .map(Right::toString)
               .collect(Collectors.joining(", ", "[", "]")));
-    }
-    line(
-        out,
-        1,
-        "allowedHosts",
-        config.allowedHosts().stream()
-            .map(EffectiveConfig::quoted)
-            .collect(Collectors.joining(", ", "[", "]")));
+    if (!token.networks().isEmpty()) {
+ line(out, 3, "networks", list(new TreeSet<>(token.networks())));
+ }
+ }
+ line(out, 1, "allowedHosts", list(config.allowedHosts()));
+ access(out, config.access());
     line(out, 0, "history", config.history());
     long capacity = config.capacityBytes();
     line(
@@ -111,6 +110,7 @@ public final class EffectiveConfig {
     }
     out.append("metrics:\n");
     line(out, 1, "enabled", config.metrics().enabled());
+ log(out, config.log());
     return out.toString();
   }
 
@@ -230,9 +230,24 @@ public final class EffectiveConfig {
     line(out, 2, "key", shown == null ? "# none" : quoted(shown.key().toString()));
   }
 
-  private static String withoutPassword(String uri) {
-    return uri.replaceFirst("://([^:/@]+):[^@]*@", "://$1:***@");
-  }
+  private static void access(StringBuilder out, NodeConfig.Access access) {
+ line(out, 1, "anonymous", access.anonymousRead() ? "[read]" : "[]");
+ out.append("  rateLimit:\n");
+ line(out, 2, "requestsPerMinute", access.requestsPerMinute());
+ line(out, 2, "burst", access.burst());
+ line(out, 1, "trustedProxies", list(access.trustedProxies()));
+ }
+
+ private static void log(StringBuilder out, NodeConfig.Log log) {
+ out.append("log:\n");
+ line(out, 1, "level", log.level());
+ line(out, 1, "format", log.json() ? "json" : "text");
+ line(out, 1, "audit", log.audit() == null ? "# only in the node's log" : quoted(log.audit().toString()));
+ }
+
+ private static String list(Collection<String> texts) {
+ return texts.stream().map(EffectiveConfig::quoted).collect(Collectors.joining(", ", "[", "]"));
+ }
 
   private static void map(StringBuilder out, int depth, String key, Map<String, String> map) {
     if (map.isEmpty()) {

@@ -107,7 +107,12 @@ final class Section {
     return map;
   }
 
-  boolean has(String key) {
+  /** Whether the key is in the file, even without a value. */
+ boolean isWritten(String key) {
+ return values.containsKey(key);
+ }
+
+ boolean has(String key) {
     return value(key) != null;
   }
 

@@ -1,5 +1,6 @@
 package org.mesohub.deletion;
 
+import org.mesohub.access.Audit;
 import java.util.List;
 import java.util.Map;
 import org.mesohub.catalog.CatalogueState;
@@ -27,10 +28,15 @@ public record CopyDeletion(CatalogueLog catalogue, QueryEngine engine, Pins pins
   public boolean tryApply(Tombstone deletion) {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState state = pinned.state();
-      return state.tombstones().stream().anyMatch(known -> known.exported("").equals(deletion))
-          || catalogue
-              .propose(Entry.newBuilder().setDeleteCopies(command(state, deletion)))
-              .hasDone();
+      if (state.tombstones().stream().anyMatch(known -> known.exported("").equals(deletion))) {
+ return true;
+ }
+ DeleteRows command = command(state, deletion);
+ boolean applied = catalogue.propose(Entry.newBuilder().setDeleteCopies(command)).hasDone();
+ if (applied) {
+ Audit.record("delete-copies", Audit.SYSTEM, "", "OK", Map.of("deletion", deletion, "rows", command.getDeleted()));
+ }
+ return applied;
     }
   }
 

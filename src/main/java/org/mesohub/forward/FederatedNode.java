@@ -247,7 +247,12 @@ final class FederatedNode implements NodeApi {
   }
 
   @Override
-  public Future<DayFingerprints> fingerprints(TimeRange range) {
+  public Future<Set<String>> networks() {
+return local.networks();
+}
+
+@Override
+public Future<DayFingerprints> fingerprints(TimeRange range) {
     return local.fingerprints(range);
   }
 

@@ -386,7 +386,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   /** Settles whom a client's query is asked of; others may wait for the same answer. */
   Future<PreparedRead> prepare(NodeApi from, Query query, Order order, Reach reach) {
-    var shared = new Reach(reach.scope(), reach.deadlineNanos());
+    var shared = reach.cancelledBy(action -> {});
     return planned(from, query, order, shared);
   }
 
@@ -400,7 +400,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   private Ask issued(NodeApi from, Query query, Order order, Reach reach) {
-    Ticket ticket = Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops());
+    Ticket ticket = Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous());
 
     return new Ask(
         from, canonical(query), order, reach.scope(), ticket, settings.patience(), reach);
@@ -471,7 +471,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         others,
         () ->
             confirmDigests(reach.deadlineNanos())
-                .map(passed -> others.client(reach.deadlineNanos())));
+                .map(passed -> others.client(reach)));
   }
 
   @Override

@@ -104,7 +104,7 @@ public final class GrpcServerVerticle extends VerticleBase {
   private final GrpcOptions options;
   private final GrpcServices services;
   private final PortGuard guard;
-  private final HostGuard hosts;
+  
   private final Handler<HttpServerRequest> plain;
   private final @Nullable RelayOptions relaying;
   private volatile @Nullable LeaderProxy relay;
@@ -138,8 +138,7 @@ public final class GrpcServerVerticle extends VerticleBase {
     this.options = options;
     this.services = services;
     this.guard = guard;
-    this.hosts =
-        new HostGuard(services.principals().requiresTokens() ? AllowedHosts.ANY : options.hosts());
+    
     this.plain = plain;
     this.relaying = relaying;
   }
@@ -204,7 +203,8 @@ public final class GrpcServerVerticle extends VerticleBase {
       Handler<HttpServerRequest> grpc,
       CallTranscoder web,
       UploadTranscoder uploads) {
-    if (UploadTranscoder.takes(request) && !options.contractOnly()) {
+    var hosts = new HostGuard(services.principals().requiresTokens() ? AllowedHosts.ANY : options.hosts());
+if (UploadTranscoder.takes(request) && !options.contractOnly()) {
       guard.connections().arrived(request);
       if (hosts.admits(request)) {
         uploads.handle(request);
@@ -268,13 +268,12 @@ public final class GrpcServerVerticle extends VerticleBase {
     } else if (forged == null) {
       grpc.handle(certified(request));
     } else {
-      RawStatus.end(
-          request,
-          new ApiException(
-              ApiException.Reason.FORBIDDEN,
+      var refusal = new ApiException(ApiException.Reason.FORBIDDEN,
               "the header "
                   + forged
-                  + " is internal to the cluster and not accepted on this port: remove it"));
+                  + " is internal to the cluster and not accepted on this port: remove it");
+ services.principals().refused(request, refusal);
+ RawStatus.end(request, refusal);
     }
   }
 

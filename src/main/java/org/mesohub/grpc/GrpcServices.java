@@ -1,5 +1,6 @@
 package org.mesohub.grpc;
 
+import org.mesohub.grpc.call.ProxiedCallers;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import java.util.ArrayList;
@@ -87,7 +88,7 @@ public record GrpcServices(
 
   /** The services that a leader has for calls that other nodes relay to it. */
   List<Service> relayed(Vertx vertx) {
-    return own(vertx, ProxyHeaders.INTERNAL_PORT);
+    return own(vertx, new ProxiedCallers(principals));
   }
 
   private List<Service> own(Vertx vertx, Authenticator admission) {
@@ -101,7 +102,7 @@ public record GrpcServices(
       services.add(ClusterService.of(vertx, admission, metrics, cluster));
     }
     if (federation != null) {
-      services.add(FederationService.of(vertx, admission, metrics, federation, turns));
+      services.add(FederationService.of(vertx, admission, metrics, node, federation, turns));
     }
     return services;
   }

@@ -1,5 +1,7 @@
 package org.mesohub.grpc;
 
+import java.util.List;
+import org.mesohub.grpc.call.ProxiedCallers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
@@ -22,7 +24,7 @@ public final class NodeService {
 
   public static Service of(Vertx vertx, GrpcMetrics metrics, PeerNode node) {
     return new RawServiceBuilder(
-            vertx, ProxyHeaders.INTERNAL_PORT, metrics, NodeServiceGrpcService.SERVICE_DESCRIPTOR)
+            vertx, new ProxiedCallers(Principals.of(List.of())), metrics, NodeServiceGrpcService.SERVICE_DESCRIPTOR)
         .unary(
             "Info", null, NodeInfoRequest.parser(), (who, ask) -> node.info().map(NodeService::of))
         .unary("Pins", null, PinsRequest.parser(), (who, ask) -> pins(node, ask))

@@ -1,5 +1,7 @@
 package org.mesohub.grpc;
 
+import org.mesohub.api.Caller;
+import org.mesohub.api.NetworkScope;
 import java.util.EnumSet;
 import java.util.Set;
 import org.mesohub.Internal;
@@ -10,8 +12,10 @@ import org.mesohub.api.Right;
  *
  * @param name for records and logs
  * @param rights what they may do
+ * @param scope the networks that the rights apply to
+ * @param credential identifies the token and what it grants, without revealing it; empty for none
  */
-public record Principal(String name, Set<Right> rights) {
+public record Principal(String name, Set<Right> rights, NetworkScope scope, String credential) {
   /** Everybody, when no tokens are configured. */
   @Internal
   public static final Principal ANONYMOUS = new Principal("anonymous", EnumSet.allOf(Right.class));
@@ -19,7 +23,26 @@ public record Principal(String name, Set<Right> rights) {
   /** A caller without a token, when tokens are configured. */
   @Internal public static final Principal STRANGER = new Principal("", Set.of());
 
-  public Principal {
+  /** A caller without a token, when {@code security.anonymous} allows reading. */
+ @Internal
+ public static final Principal PUBLIC = new Principal("anonymous", Set.of(Right.READ), NetworkScope.PUBLIC, "public");
+
+ public Principal {
     rights = Set.copyOf(rights);
   }
+
+/** For all networks. */
+ public Principal(String name, Set<Right> rights) {
+ this(name, rights, NetworkScope.ALL, "");
+ }
+
+ /** Whether callers share this principal, so that only their addresses distinguish them. */
+ public boolean isAnonymous() {
+ return equals(ANONYMOUS) || scope.publicOnly();
+ }
+
+ /** The caller of a request that neither waits for a query slot nor subscribes. */
+ public Caller caller() {
+ return new Caller(name, Long.MAX_VALUE).within(scope);
+ }
 }

@@ -20,46 +20,61 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Warns before certificates expire. Those of a cluster are mostly issued on one day, so all nodes
- * would stop trusting each other at once. It checks the certificates as loaded at start-up, which
+ * would stop trusting each other at once. It checks the certificates as last loaded, which
  * are the ones that the ports present.
  */
 public final class CertificateExpiryMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateExpiryMonitor.class);
-  private static final Duration AHEAD = Duration.ofDays(30);
+  private static final String GAUGE = "mesohub.certificate.left.seconds";
+private static final Duration AHEAD = Duration.ofDays(30);
   private static final long DAY_MS = Duration.ofDays(1).toMillis();
 
   private final LongSupplier clockMicros;
-  private final Map<Path, Instant> ends = new TreeMap<>();
+  private volatile Map<Path, Instant> ends;
 
   /** Reads the certificates; throws IllegalStateException for a file that holds none. */
   public CertificateExpiryMonitor(NodeConfig config, LongSupplier clockMicros) {
     this.clockMicros = clockMicros;
-    PeerTls members = config.cluster().tls();
+    this.ends = read(config);
+}
+
+ private static Map<Path, Instant> read(NodeConfig config) {
+ var files = new ArrayList<Path>();
+PeerTls members = config.cluster().tls();
     if (members != null) {
-      read(members.certificate());
-      read(members.authority());
+      files.add(members.certificate());
+      files.add(members.authority());
     }
     PublicTls secure = config.secure();
     if (secure != null) {
-      read(secure.certificate());
+      files.add(secure.certificate());
     }
-  }
+  var ends = new TreeMap<Path, Instant>();
+ files.forEach(file -> ends.put(file, Validity.end(file)));
+ return ends;
+ }
 
-  private void read(Path file) {
-    ends.put(file, Validity.end(file));
-  }
+ /** Follows a rotation of the certificates. */
+ public void reload(NodeConfig config, MeterRegistry registry) {
+ ends = read(config);
+ registry.find(GAUGE).meters().forEach(registry::remove);
+ register(registry);
+ }
 
   /** Tells at once, and once a day. */
   public void start(Vertx vertx, MeterRegistry registry) {
+ register(registry);
+ if (!ends.isEmpty()) { vertx.setPeriodic(1, DAY_MS, day -> warnings().forEach(due -> LOG.warn("{}", due))); }
+}
+
+ private void register(MeterRegistry registry) {
     ends.forEach(
         (file, end) ->
-            Gauge.builder("mesohub.certificate.left.seconds", this, w -> w.left(end).toSeconds())
+            Gauge.builder(GAUGE, this, w -> w.left(end).toSeconds())
                 .tag("file", file.toString())
                 .strongReference(true)
                 .register(registry));
-    if (!ends.isEmpty()) {
-      vertx.setPeriodic(1, DAY_MS, day -> warnings().forEach(due -> LOG.warn("{}", due)));
-    }
+    
   }
 
   private Duration left(Instant end) {
@@ -74,11 +89,11 @@ public final class CertificateExpiryMonitor {
           Duration left = left(end);
           if (left.isNegative()) {
             due.add(
-                "the certificate %s expired on %s and is no longer trusted: replace it, then restart the node"
+                "the certificate %s expired on %s and is no longer trusted: replace it, then reload the node"
                     .formatted(file, end));
           } else if (left.compareTo(AHEAD) < 0) {
             due.add(
-                "the certificate %s expires on %s: replace it before then, and restart the node"
+                "the certificate %s expires on %s: replace it before then, and reload the node"
                     .formatted(file, end));
           }
         });

@@ -1,5 +1,6 @@
 package org.mesohub.http;
 
+import org.mesohub.http.metadata.MetadataCaches;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -67,14 +68,14 @@ final class DataRoutes {
                 rc.next();
               }
             });
-    var book = new StationCache(vertx, web.node(), web.alone());
-    new MesonetRoutes(web, book).mount(router);
-    var columns = new ColumnCache(web.node());
-    new ErddapRoutes(web, book, columns).mount(router);
+    var caches = new MetadataCaches(vertx, web);
+    new MesonetRoutes(web, caches).mount(router);
+    
+    new ErddapRoutes(web, caches).mount(router);
     new StatisticsRoutes(web).mount(router);
-    new EventRoutes(web, book, columns).mount(router);
+    new EventRoutes(web, caches).mount(router);
     HttpRoutes.getOrHead(router, "/openapi.json").handler(rc -> description(web, rc));
-    var pages = new PageRoutes(vertx, web, book);
+    var pages = new PageRoutes(vertx, web, caches);
     pages.mount(router);
     return pages;
   }

@@ -1,5 +1,8 @@
 package org.mesohub.http;
 
+import org.mesohub.api.Caller;
+import io.vertx.core.http.HttpServerRequest;
+import org.mesohub.api.Refusal;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -122,5 +125,18 @@ public record Web(
      * @param token null when the request names none
      */
     String demand(@Nullable String token, Right right);
+
+ /**
+ * Admits a read, as {@link #demand} does; also fails as OVERLOADED above a rate limit.
+ *
+ * @param host the remote address of the client's connection to the cluster
+ */
+ default Caller reader(@Nullable String token, String host, HttpServerRequest request) {
+ String name = demand(token, Right.READ);
+ return new Caller(name.isEmpty() ? host : name, Long.MAX_VALUE);
+ }
+
+ /** Audits a request that was denied or rate-limited. */
+ default void refused(@Nullable String token, String host, HttpServerRequest request, Refusal refusal) {}
   }
 }

@@ -1,5 +1,7 @@
 package org.mesohub.node;
 
+import org.mesohub.node.log.AuditFile;
+import org.mesohub.config.NodeConfig;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
@@ -52,7 +54,13 @@ public final class Logging extends ContextAwareBase implements Configurator {
     }
   }
 
-  /** Whether the log is written as JSON. */
+  /** Applies a node's settings; throws IllegalStateException if the audit file is not writable. */
+ public static void apply(NodeConfig.Log settings) {
+ AuditFile.use(settings.audit());
+ apply(settings.level(), settings.json());
+ }
+
+ /** Whether the log is written as JSON. */
   public static boolean isJson() {
     return jsonFormat;
   }

@@ -110,6 +110,7 @@ public final class Node {
   private @Nullable Scrub scrub;
   private @Nullable DamageMonitor damage;
   private @Nullable LocalNode api;
+ private volatile @Nullable NodeSecurity security;
 
   private Node(NodeConfig config, NodeEnvironment surroundings) {
     this.config = config;
@@ -273,10 +274,11 @@ public final class Node {
       among.startBackground(machine::state, engine.chunks, engine.leases, started(ingest));
     }
     FederationModule others = federation(engine, local, among);
-    Supplier<Future<?>> part = () -> surroundings.takePart(vertx, started(raft), among);
+    security = new NodeSecurity(vertx, config, registry, clockMicros, others, bus);
+Supplier<Future<?>> part = () -> surroundings.takePart(vertx, started(raft), among);
     return bound
         .compose(ready -> others.start(vertx, () -> metrics.peers(others.api())))
-        .compose(ready -> ports.open(local, among, others, part));
+        .compose(ready -> ports.open(local, among, others, security().principals(), part));
   }
 
   /**
@@ -529,7 +531,11 @@ public final class Node {
     return started(api);
   }
 
-  /** The public port; 0 before it is open. */
+  NodeSecurity security() {
+ return started(security);
+}
+
+/** The public port; 0 before it is open. */
   public int port() {
     return ports.port();
   }

@@ -1,5 +1,7 @@
 package org.mesohub.node;
 
+import org.mesohub.grpc.HttpAccess;
+import org.mesohub.access.ScopedNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.util.internal.PlatformDependent;
@@ -105,7 +107,7 @@ final class Ports {
   Future<?> open(
       LocalNode node,
       @Nullable ClusterModule side,
-      FederationModule federation,
+      FederationModule federation, Principals principals,
       Supplier<Future<?>> between) {
     others = federation;
     vertx.setPeriodic(
@@ -114,16 +116,16 @@ final class Ports {
         () -> node.isCrowded() || objects.isCrowded() || web.isCrowded() || sendBudget.isCrowded();
     expected = node::expectedNanos;
     new NodeMetrics(registry).crowded(crowded);
-    new CertificateExpiryMonitor(config, clockMicros).start(vertx, registry);
+    
     var readiness = new Readiness(vertx, node::ready);
-    Principals principals = principals();
+    var served = new ScopedNode(federation.served(), federation.api());
     var http =
         new HttpVerticle(
             readiness,
             config.metrics().enabled() ? registry : null,
             new Web(
-                federation.served(),
-                principals::demand,
+                served,
+                new HttpAccess(principals),
                 web,
                 crowded,
                 federation::isAlone,
@@ -135,7 +137,7 @@ final class Ports {
                 new MapTiles(config.http().mapTiles(), config.http().mapAttribution())));
     var services =
         new GrpcServices(
-            federation.served(),
+            served,
             results,
             objects,
             principals,
@@ -151,13 +153,6 @@ final class Ports {
                 side == null ? Future.succeededFuture() : openInternal(services, http, side))
         .compose(deployed -> between.get())
         .compose(ready -> openPublic(services, http, side, federation.callers()));
-  }
-
-  private Principals principals() {
-    return Principals.of(
-        config.tokens().stream()
-            .map(token -> new Principals.Token(token.principal(), token.secret(), token.rights()))
-            .toList());
   }
 
   private Future<?> openPublic(

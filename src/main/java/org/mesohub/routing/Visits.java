@@ -50,7 +50,7 @@ public final class Visits {
   public Verdict visit(Ticket ticket, List<DaysPart> parts, long nowNanos, long untilNanos) {
     return visit(
         ticket.requestId(),
-        new Visit(untilNanos, ticket.caller().equals(ticket.origin()), hash(parts)),
+        new Visit(untilNanos, ticket.clusters() == 1, hash(parts)),
         nowNanos);
   }
 

@@ -1,5 +1,6 @@
 package org.mesohub.segment;
 
+import java.util.function.Predicate;
 import static org.mesohub.segment.diff.ShownCells.NONE;
 
 import java.util.ArrayList;
@@ -36,6 +37,7 @@ public final class SourceRemoval {
   private final long lastCommit;
   private final VersionCursor input;
   private final VersionRank rank;
+ private final Predicate<String> networks;
 
   /** The window of the input that later keys may be in; null at the end. */
   private @Nullable Revision window;
@@ -48,6 +50,12 @@ public final class SourceRemoval {
    * @param input the new rows as sorted windows that share no key; not closed
    */
   public SourceRemoval(String source, long lastCommit, VersionCursor input, VersionRank rank) {
+ this(source, lastCommit, input, rank, network -> true);
+ }
+
+ /** The same within some networks; rows of the source in others stay as they are. */
+ public SourceRemoval(String source, long lastCommit, VersionCursor input, VersionRank rank, Predicate<String> networks) {
+ this.networks = networks;
     this.source = source;
     this.lastCommit = lastCommit;
     this.input = input;
@@ -86,9 +94,10 @@ public final class SourceRemoval {
       RowKey rowKey = all.key(key);
       int other = next < others.keys() && others.key(next).equals(rowKey) ? next++ : NONE;
       int group = inputGroup(rowKey, keys);
-      boolean deleted = group < 0 && other == NONE;
+      boolean included = networks.test(rowKey.station().network());
+ boolean deleted = included && group < 0 && other == NONE;
       keys.accept(rowKey, deleted);
-      if (!deleted) {
+      if (included && !deleted) {
         correct(new Row(all, key, others, other, group), corrections);
       }
     }

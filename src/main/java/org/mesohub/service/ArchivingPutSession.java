@@ -93,7 +93,7 @@ final class ArchivingPutSession implements PutSession {
         options.dryRun(),
         options.principal(),
         options.hints(),
-        options.passedOn());
+        options.passedOn(), options.scope());
   }
 
   private PutSession rows() {

@@ -1,5 +1,8 @@
 package org.mesohub.service;
 
+import org.mesohub.catalog.CatalogueState;
+import java.util.HashSet;
+import java.util.Set;
 import static org.mesohub.retrieval.ApiErrors.translated;
 
 import io.vertx.core.Future;
@@ -168,13 +171,14 @@ public final class LocalNode implements NodeApi {
   private final Parts parts;
   private final Self self;
   private final boolean skipsDamage;
-  private final long startedNanos = System.nanoTime();
+  private final long startedNanos;
 
   public LocalNode(Parts parts, Self self) {
-    this(parts, self, false);
+    this(parts, self, false, System.nanoTime());
   }
 
-  private LocalNode(Parts parts, Self self, boolean skipsDamage) {
+  private LocalNode(Parts parts, Self self, boolean skipsDamage, long startedNanos) {
+this.startedNanos = startedNanos;
     this.skipsDamage = skipsDamage;
     this.parts = parts;
     this.self = self;
@@ -310,7 +314,18 @@ public final class LocalNode implements NodeApi {
   }
 
   @Override
-  public Future<DayFingerprints> fingerprints(TimeRange range) {
+  public Future<Set<String>> networks() {
+ return translated(parts.retrieval.pinned(LocalNode::networksOf));
+ }
+
+ private static Set<String> networksOf(CatalogueState state) {
+ var networks = new HashSet<String>();
+ state.days().values().forEach(day -> networks.addAll(day.networks()));
+ return new TreeSet<>(networks);
+ }
+
+ @Override
+ public Future<DayFingerprints> fingerprints(TimeRange range) {
     return translated(parts.retrieval.fingerprints(range));
   }
 
@@ -349,22 +364,22 @@ public final class LocalNode implements NodeApi {
   /** A leader asks the others all the same: it may have been one. */
   @Override
   public NodeApi allowing(Duration staleness) {
-    return parts.place.follows(staleness) ? new LocalNode(parts.stale(), self, skipsDamage) : this;
+    return parts.place.follows(staleness) ? new LocalNode(parts.stale(), self, skipsDamage, startedNanos) : this;
   }
 
   @Override
   public NodeApi skippingDamage() {
-    return new LocalNode(parts, self, true);
+    return new LocalNode(parts, self, true, startedNanos);
   }
 
   @Override
   public NodeApi relayed(int clusters) {
-    return new LocalNode(parts.reading(parts.retrieval.relayed(clusters)), self, skipsDamage);
+    return new LocalNode(parts.reading(parts.retrieval.relayed(clusters)), self, skipsDamage, startedNanos);
   }
 
   @Override
   public NodeApi calledBy(Caller caller) {
-    return new LocalNode(parts.reading(parts.retrieval.calledBy(caller)), self, skipsDamage);
+    return new LocalNode(parts.reading(parts.retrieval.calledBy(caller)), self, skipsDamage, startedNanos);
   }
 
   /** Whether readers wait for others to end. */
@@ -408,8 +423,7 @@ public final class LocalNode implements NodeApi {
                   led && !current && damage.isEmpty()
                       ? Inventory.ofRows(state, parts.chunks)
                       : Inventory.readableRows(state, parts.chunks);
-              var networks = new TreeSet<String>();
-              state.days().values().forEach(day -> networks.addAll(day.networks()));
+              Set<String> networks = networksOf(state);
               return new NodeStatus(
                   self.identity.clusterId(),
                   self.identity.nodeId(),

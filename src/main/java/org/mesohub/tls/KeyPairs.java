@@ -1,5 +1,8 @@
 package org.mesohub.tls;
 
+import java.util.List;
+import java.util.stream.Stream;
+import java.security.cert.X509Certificate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -28,15 +31,16 @@ final class KeyPairs {
 
   private KeyPairs() {}
 
-  /** Throws IllegalStateException with what is wrong unless they belong together. */
-  static void check(Path certificate, Path key) {
-    PublicKey shown;
-    try {
-      shown = chain(certificate)[0].getPublicKey();
+  /** Reads a certificate and its key; throws IllegalStateException unless they belong together. */
+  static RotatingKeyManager.Material load(Path certificate, Path key) {
+ List<X509Certificate> chain;
+ try {
+ chain = Stream.of(chain(certificate)).map(X509Certificate.class::cast).toList();
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException(certificate + " holds no certificate in PEM: " + e, e);
     }
-    PrivateKey own;
+    PublicKey shown = chain.get(0).getPublicKey();
+PrivateKey own;
     try {
       own = key(key, shown);
     } catch (IOException | GeneralSecurityException e) {
@@ -46,6 +50,7 @@ final class KeyPairs {
       if (!signs(own, shown)) {
         throw apart(certificate, key, null);
       }
+ return new RotatingKeyManager.Material(chain, own);
     } catch (GeneralSecurityException e) {
       throw apart(certificate, key, e);
     }

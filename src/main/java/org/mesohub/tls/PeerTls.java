@@ -1,5 +1,9 @@
 package org.mesohub.tls;
 
+import java.security.cert.CertificateException;
+import java.util.function.Consumer;
+import io.vertx.core.Vertx;
+import java.security.cert.X509Certificate;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
@@ -31,8 +35,8 @@ public record PeerTls(Path certificate, Path key, Path authority) {
     options
         .setSsl(true)
         .setSslEngineOptions(engine())
-        .setKeyCertOptions(new PemIdentity(certificate, key))
-        .setTrustOptions(trust())
+        .setKeyCertOptions(rotatingIdentity())
+        .setTrustOptions(new PemAuthority(authority))
         .setEnabledSecureTransportProtocols(PROTOCOLS);
     if (options instanceof HttpClientOptions http) {
       http.setUseAlpn(true).setVerifyHost(true);
@@ -44,8 +48,8 @@ public record PeerTls(Path certificate, Path key, Path authority) {
     options
         .setSsl(true)
         .setSslEngineOptions(engine())
-        .setKeyCertOptions(new PemIdentity(certificate, key))
-        .setTrustOptions(trust())
+        .setKeyCertOptions(rotatingIdentity())
+        .setTrustOptions(new PemAuthority(authority))
         .setClientAuth(ClientAuth.REQUIRED)
         .setEnabledSecureTransportProtocols(PROTOCOLS);
     if (options instanceof HttpServerOptions http) {
@@ -65,7 +69,7 @@ public record PeerTls(Path certificate, Path key, Path authority) {
 
   /** Throws IllegalStateException with what is wrong unless the key is the certificate's. */
   public void check() {
-    KeyPairs.check(certificate, key);
+    KeyPairs.load(certificate, key);
   }
 
   /** What this node shows on the event bus, whose options must be of Vert.x' own kinds. */
@@ -77,4 +81,25 @@ public record PeerTls(Path certificate, Path key, Path authority) {
   public PemTrustOptions trust() {
     return new PemTrustOptions().addCertPath(authority.toString());
   }
+
+/**
+ * Reads replacement files. Throws IllegalStateException unless other members would accept them.
+ *
+ * @return makes all that this object has secured on a Vert.x instance use them for new connections
+ */
+ public Consumer<Vertx> prepareRotation(PeerTls next) {
+ RotatingKeyManager.Material material = next.rotatingIdentity().load();
+ var trust = new PemAuthority(next.authority).load();
+ try {
+ trust.checkClientTrusted(material.chain().toArray(X509Certificate[]::new), material.key().getAlgorithm());
+ } catch (CertificateException e) {
+ throw new IllegalStateException("%s is not valid under the authority %s (%s): issue it again with mesohub cert".formatted(next.certificate, next.authority, e.getMessage()), e);
+ }
+ return vertx -> {
+ new PemAuthority(authority).rotate(vertx, trust);
+ rotatingIdentity().rotate(vertx, material);
+ };
+ }
+
+ private PemIdentity rotatingIdentity() { return new PemIdentity("member", certificate, key); }
 }

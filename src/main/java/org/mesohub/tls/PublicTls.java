@@ -1,5 +1,8 @@
 package org.mesohub.tls;
 
+import java.security.cert.CertificateException;
+import java.util.function.Consumer;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
@@ -47,7 +50,7 @@ public record PublicTls(Path certificate, Path key) {
 
   /** Throws IllegalStateException with what is wrong unless the key is the certificate's. */
   public void check() {
-    KeyPairs.check(certificate, key);
+    KeyPairs.load(certificate, key);
   }
 
   /** The DNS names that the certificate is for; throws IllegalStateException if unreadable. */
@@ -65,7 +68,17 @@ public record PublicTls(Path certificate, Path key) {
     }
   }
 
-  private KeyCertOptions identity() {
-    return new PemIdentity(certificate, key);
+  /** As {@link PeerTls#prepareRotation}; an expired certificate is refused. */
+ public Consumer<Vertx> prepareRotation(PublicTls next) {
+ RotatingKeyManager.Material material = next.identity().load();
+ try {
+ material.chain().get(0).checkValidity();
+ } catch (CertificateException e) {
+ throw new IllegalStateException("%s is not valid now (%s): replace it".formatted(next.certificate, e.getMessage()), e);
+ }
+ return vertx -> identity().rotate(vertx, material);
+ }
+
+ private PemIdentity identity() { return new PemIdentity("public", certificate, key);
   }
 }

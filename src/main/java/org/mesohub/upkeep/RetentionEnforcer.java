@@ -1,5 +1,8 @@
 package org.mesohub.upkeep;
 
+import org.mesohub.access.Audit;
+import java.util.Collections;
+import java.util.Set;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,12 +73,18 @@ final class RetentionEnforcer {
       }
       any = true;
       dropped.add(task.inputs().size());
+ audit(state, task.inputs().keySet());
       task = next();
     }
     return any;
   }
 
-  private CompactionPlan.@Nullable Task next() {
+  private static void audit(CatalogueState before, Set<Day> days) {
+ long rows = before.days().entrySet().stream().filter(day -> days.contains(day.getKey())).mapToLong(day -> day.getValue().rows()).sum();
+ Audit.record("retention", Audit.SYSTEM, "", "OK", Map.of("firstDay", Collections.min(days), "lastDay", Collections.max(days), "days", days.size(), "rows", rows));
+ }
+
+ private CompactionPlan.@Nullable Task next() {
     if (kept == null) {
       return null;
     }

@@ -15,8 +15,11 @@ public final class CapturedLog implements AutoCloseable {
     System.setErr(new PrintStream(written, true, UTF_8));
   }
 
-  public List<String> lines() {
-    return written.toString(UTF_8).lines().toList();
+  public String text() {
+ return written.toString(UTF_8);
+}
+
+public List<String> lines() { return text().lines().toList();
   }
 
   @Override

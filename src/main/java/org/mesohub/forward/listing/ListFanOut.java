@@ -78,7 +78,7 @@ public final class ListFanOut {
         listing,
         local,
         local.canonical(selection),
-        Ticket.issue(id, settings.cluster(), settings.hops()),
+        Ticket.issue(id, settings.cluster(), settings.hops(), reach.anonymous()),
         settings.patience(),
         reach);
   }

@@ -1,5 +1,6 @@
 package org.mesohub.forward.objects;
 
+import org.mesohub.api.Reach;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -95,11 +96,9 @@ public final class ObjectLocator {
   }
 
   /** A client of this cluster, with a question of its own. */
-  public Asker client(long deadlineNanos) {
+  public Asker client(Reach reach) {
     return new Asker(
-        Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops()),
-        settings.patience(),
-        deadlineNanos);
+        Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous()), settings.patience(), reach.deadlineNanos());
   }
 
   /** Those that may hold objects of these times, and may be asked. */

@@ -64,7 +64,7 @@ public final class FanOut {
     /** The same for which somebody else is told what to let go of as well. */
     Ask untilGone(Consumer<Runnable> whenGone) {
       var both =
-          new Reach(reach.scope(), reach.deadlineNanos(), reach.whenGone().andThen(whenGone));
+          reach.cancelledBy( reach.whenGone().andThen(whenGone));
       return new Ask(local, query, order, scope, ticket, patience, both);
     }
 
@@ -119,7 +119,7 @@ public final class FanOut {
    * @param part what each cluster answers
    */
   private Future<PreparedRead> prepare(Ask ask, FanOutPlan asking, Query part) {
-    String name = "%s %d %b".formatted(asking.name(), ask.query().limit(), ask.query().stamped());
+    String name = "%s %s %d %b".formatted(ask.ticket().origin(), asking.name(), ask.query().limit(), ask.query().stamped());
     // The merge needs key order.
     return ask.here(part.hinting(ScanHint.NONE))
         .map(
@@ -267,7 +267,7 @@ public final class FanOut {
     return unknown.isEmpty()
         ? Future.succeededFuture()
         : ask.local()
-            .relayed(ask.ticket().path().size() + 1)
+            .relayed(ask.ticket().clusters() + 1)
             .query(new Query(ask.query().selection(), unknown, "source", 0, false, 1))
             .onSuccess(AnswerStream::close);
   }

@@ -71,7 +71,7 @@ public final class ForwardedQueryHandler {
     NodeApi here =
         local
             .calledBy(new Caller(ticket.caller(), reach.deadlineNanos()))
-            .relayed(ticket.path().size());
+            .relayed(ticket.clusters());
     // What is asked for is what the caller wants of this cluster and of those behind it.
     Future<AnswerStream> answer =
         settings.transit() && verdict == Visits.Verdict.FIRST

@@ -102,7 +102,7 @@ public final class SubqueryAttempts {
 
   /** Only the cluster that a client asked repeats: all on the way would make many of one. */
   boolean mayRepeat() {
-    return asked.ticket().path().size() == 1 && !isForeign() && !waiting.isOver();
+    return asked.ticket().clusters() == 1 && !isForeign() && !waiting.isOver();
   }
 
   /** Whether another endpoint could be asked at the same time. */

@@ -72,6 +72,7 @@ public final class Call {
   private final Principal principal;
   private final long startedNanos = System.nanoTime();
   private final Caller caller;
+ private final CallAudit audit;
   private final StallWatch stalls;
   private long deadlineTimer = -1;
   private boolean done;
@@ -99,7 +100,7 @@ public final class Call {
       GrpcServerRequest<Buffer, Buffer> request,
       GrpcMetrics metrics,
       String method,
-      Principal principal) {
+      Principal principal, Caller caller, CallAudit audit) {
     this.vertx = vertx;
     this.request = request;
     this.response = request.response();
@@ -107,7 +108,8 @@ public final class Call {
     this.metrics = metrics;
     this.method = method;
     this.principal = principal;
-    this.caller = new Caller(callerName(), deadlineNanos(request.timeout()));
+    this.caller = caller;
+ this.audit = audit;
     this.account = bytes.openAccount(caller.name());
     // Below the gRPC response, which would copy every message.
     this.outflow = new Outflow(bytes.response(), account);
@@ -117,14 +119,6 @@ public final class Call {
             bytes::stalledMillis,
             () -> outflow.sentBytes() + bytes.response().bytesWritten(),
             this::cut);
-  }
-
-  private String callerName() {
-    SocketAddress from = request.connection().remoteAddress();
-    String relayed = request.headers().get(ProxyHeaders.HOST);
-    return !principal.equals(Principal.ANONYMOUS) || from == null
-        ? principal.name()
-        : relayed == null ? String.valueOf(from.hostAddress()) : relayed;
   }
 
   /** Watches over the call from now on; it may have to end at once. */
@@ -202,7 +196,11 @@ public final class Call {
     return caller;
   }
 
-  public Principal principal() {
+  public CallAudit audit() {
+return audit;
+}
+
+public Principal principal() {
     return principal;
   }
 
@@ -345,6 +343,7 @@ public final class Call {
   }
 
   public void end(MessageLite message) {
+ audit.succeeded(message);
     end(Buffer.buffer(message.toByteArray()));
   }
 
@@ -358,7 +357,10 @@ public final class Call {
     if (done) {
       return;
     }
-    StatusException status = status(failure);
+    if ((failure instanceof CompletionException ? failure.getCause() : failure) instanceof ApiException e && e.isDenial()) {
+ audit.refused(e);
+ }
+ StatusException status = status(failure);
     if (done(status.status())) {
       if (failure instanceof ApiException e && e.reason() == ApiException.Reason.OVERLOADED) {
         response.trailers().set(RETRY_AFTER, Long.toString(retryAfterMillis()));
@@ -429,7 +431,8 @@ public final class Call {
       vertx.cancelTimer(deadlineTimer);
     }
     stalls.end();
-    metrics.ended(method, status, System.nanoTime() - startedNanos);
+    audit.ended(status);
+metrics.ended(method, status, System.nanoTime() - startedNanos);
     request.messageHandler(null);
     request.endHandler(null);
     bytes.leave();

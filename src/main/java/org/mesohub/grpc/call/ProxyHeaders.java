@@ -27,7 +27,7 @@ public final class ProxyHeaders {
   /** Name of the caller, percent-encoded. */
   public static final String PRINCIPAL = "mesohub-principal";
 
-  /** What the caller may do, separated by commas. */
+  /** What the caller may do; see {@link GrantHeader}. */
   public static final String RIGHTS = "mesohub-rights";
 
   /** Id of the node that relayed the call; such a call is never relayed again. */
@@ -57,8 +57,7 @@ public final class ProxyHeaders {
 
   private static final List<String> INTERNAL = List.of(PRINCIPAL, RIGHTS, RELAYED, HOST, CERTIFIED);
 
-  /** Lets nodes in with what they say of the caller. */
-  public static final Authenticator INTERNAL_PORT = ProxyHeaders::admit;
+  
 
   private ProxyHeaders() {}
 
@@ -81,7 +80,7 @@ public final class ProxyHeaders {
       MultiMap headers, Principal principal, String nodeId, HttpServerRequest request) {
     headers.set(PRINCIPAL, URLEncoder.encode(principal.name(), StandardCharsets.UTF_8));
     headers.set(
-        RIGHTS, principal.rights().stream().map(Right::toString).collect(Collectors.joining(",")));
+        RIGHTS, GrantHeader.write(principal));
     headers.set(RELAYED, nodeId);
     headers.set(HOST, host(request));
   }
@@ -98,7 +97,7 @@ public final class ProxyHeaders {
 
   /** Who calls, as far as callers take turns. */
   public static String caller(HttpServerRequest request, Principal principal) {
-    return principal.equals(Principal.ANONYMOUS) ? host(request) : principal.name();
+    return principal.isAnonymous() ? host(request) : principal.name();
   }
 
   public static String host(HttpServerRequest request) {
@@ -106,31 +105,4 @@ public final class ProxyHeaders {
     return from == null ? "" : String.valueOf(from.hostAddress());
   }
 
-  private static Principal admit(MultiMap headers, @Nullable Right right) {
-    if (right == null) {
-      return Principal.ANONYMOUS;
-    }
-    String name = headers.get(PRINCIPAL);
-    String rights = headers.get(RIGHTS);
-    if (name == null || rights == null || !headers.contains(RELAYED)) {
-      throw new ApiException(
-          ApiException.Reason.UNAUTHENTICATED,
-          "this port is internal to the cluster: use the public port");
-    }
-    var principal = new Principal(URLDecoder.decode(name, StandardCharsets.UTF_8), parse(rights));
-    Principals.demand(principal, right);
-    return principal;
-  }
-
-  private static Set<Right> parse(String rights) {
-    var set = EnumSet.noneOf(Right.class);
-    for (String right : rights.split(",", -1)) {
-      for (Right known : Right.values()) {
-        if (known.toString().equals(right.strip().toLowerCase(Locale.ROOT))) {
-          set.add(known);
-        }
-      }
-    }
-    return set;
-  }
 }

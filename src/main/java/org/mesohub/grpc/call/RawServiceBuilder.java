@@ -1,5 +1,8 @@
 package org.mesohub.grpc.call;
 
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
+import io.vertx.core.net.SocketAddress;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
@@ -71,7 +74,11 @@ public final class RawServiceBuilder {
     return stream(
         method,
         right,
-        call -> Inbound.one(call, bytes -> handler.accept(call, Messages.parse(parser, bytes))));
+        call -> Inbound.one(call, bytes -> {
+T message = Messages.parse(parser, bytes);
+call.audit().requested(message);
+handler.accept(call, message);
+}));
   }
 
   /** The handler reads the request's messages and ends the call. */
@@ -89,9 +96,13 @@ public final class RawServiceBuilder {
       @Nullable Right right,
       Consumer<Call> handler) {
     Principal principal = Principal.STRANGER;
-    RuntimeException refusal = null;
+    SocketAddress from = request.connection().remoteAddress();
+ String address = admission.address(from == null ? "" : String.valueOf(from.hostAddress()), request.headers());
+ Caller caller = new Caller(address, Call.deadlineNanos(request.timeout()));
+ RuntimeException refusal = null;
     try {
       principal = admission.admit(request.headers(), right);
+ caller = admission.enter(principal, address, caller.deadlineNanos());
     } catch (RuntimeException e) {
       refusal = e;
     }
@@ -101,8 +112,12 @@ public final class RawServiceBuilder {
               GrpcStatus.UNIMPLEMENTED,
               "grpc-encoding " + request.encoding() + " is not supported: use identity or gzip");
     }
-    var call =
-        new Call(vertx, request, metrics, name.fullyQualifiedName() + "/" + method, principal);
+    String fullName = name.fullyQualifiedName() + "/" + method;
+ var audit = new CallAudit(admission.refusals(), fullName, right, refusal == null ? principal.name() : admission.claimedName(request.headers()), address);
+ if (refusal instanceof ApiException refused) {
+ audit.refused(refused);
+ }
+ var call = new Call(vertx, request, metrics, fullName, principal, caller, audit);
     call.open();
     if (refusal != null) {
       call.fail(refusal);

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.legacy;
 
+import org.mesohub.grpc.Principal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
@@ -43,7 +44,7 @@ public final class LegacyService {
             admission,
             metrics,
             ContractProto.getDescriptor().findServiceByName("CommunicationService"))
-        .stream("putHandler", Right.PUT, call -> LegacyPut.handle(node, call))
+        .stream("putHandler", Right.PUT, call -> LegacyPut.handle(node.calledBy(call.caller()), call))
             .serverStream(
                 "getHandler",
                 Right.READ,
@@ -55,7 +56,7 @@ public final class LegacyService {
                 "getLeaderNode",
                 Right.READ,
                 ReplicationRequest.parser(),
-                (who, ask) -> service.leader())
+                (who, ask) -> service.leader(who))
             .serverStream(
                 "getUniqueDateIds",
                 Right.READ,
@@ -65,7 +66,7 @@ public final class LegacyService {
                 "getClientStatus",
                 Right.READ,
                 ReplicationRequest.parser(),
-                (who, ask) -> service.self())
+                (who, ask) -> service.self(who))
             .build();
   }
 
@@ -79,13 +80,11 @@ public final class LegacyService {
     return Future.succeededFuture(BoolResponse.newBuilder().setResult(true).build());
   }
 
-  private Future<ReplicationRequest> leader() {
-    return node.status()
+  private Future<ReplicationRequest> leader(Principal who) { return node.calledBy(who.caller()).status()
         .map(status -> ReplicationRequest.newBuilder().setId(status.leaderNumber()).build());
   }
 
-  private Future<ClientResponse> self() {
-    return node.status()
+  private Future<ClientResponse> self(Principal who) { return node.calledBy(who.caller()).status()
         .map(
             status ->
                 ClientResponse.newBuilder()

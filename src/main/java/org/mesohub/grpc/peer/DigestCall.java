@@ -1,5 +1,6 @@
 package org.mesohub.grpc.peer;
 
+import org.mesohub.api.Caller;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -35,6 +36,7 @@ final class DigestCall {
   private static final long LATE_MS = 60_000;
 
   private final Call call;
+ private final PeerScope scope;
   private final FederationApi federation;
   private final int protocol;
   private final DigestBacklog backlog;
@@ -52,6 +54,7 @@ final class DigestCall {
   private DigestCall(
       Call call, FederationApi federation, int protocol, Map<Subject, Integer> known) {
     this.call = call;
+ this.scope = new PeerScope(call);
     this.federation = federation;
     this.protocol = protocol;
     this.backlog = new DigestBacklog(known);
@@ -72,7 +75,11 @@ final class DigestCall {
   }
 
   private void tell(Told told) {
-    latest = told;
+    if (call.caller().revoked().getAsBoolean()) {
+ call.fail(Caller.revocation());
+ return;
+ }
+ latest = told;
     latestNanos = System.nanoTime();
     signDue = true;
     backlog.now(digests(told));
@@ -98,9 +105,9 @@ final class DigestCall {
     return digests;
   }
 
-  private static void put(Map<Subject, Digest> to, Subject subject, @Nullable Digest digest) {
+  private void put(Map<Subject, Digest> to, Subject subject, @Nullable Digest digest) {
     if (digest != null) {
-      to.put(subject, digest);
+      to.put(subject, scope.digest(digest));
     }
   }
 
@@ -160,7 +167,7 @@ final class DigestCall {
         sign.setDigest(FederationCodec.write(digest));
         Digest less = told.beyond();
         if (less != null) {
-          sign.setBeyond(FederationCodec.write(less));
+          sign.setBeyond(FederationCodec.write(scope.digest(less)));
         }
       }
     } else {

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.peer;
 
+import org.mesohub.api.NodeApi;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -61,7 +62,10 @@ import org.mesohub.segment.Tombstone;
 public final class FederationService {
   private final FederationApi federation;
 
-  private FederationService(FederationApi federation) {
+  private final NodeApi node;
+
+ private FederationService(FederationApi federation, NodeApi node) {
+this.node = node;
     this.federation = federation;
   }
 
@@ -69,12 +73,12 @@ public final class FederationService {
       Vertx vertx,
       Authenticator admission,
       GrpcMetrics metrics,
-      GrpcServices.Federated served,
+      NodeApi node, GrpcServices.Federated served,
       ObjectReadLimiter turns) {
     FederationApi federation = served.api();
     String nodeId = served.nodeId();
     SharedPeers list = served.list();
-    var service = new FederationService(federation);
+    var service = new FederationService(federation, node);
     var objects = new PeerObjectCalls(federation, turns);
     return new RawServiceBuilder(
             vertx, admission, metrics, FederationServiceGrpcService.SERVICE_DESCRIPTOR)
@@ -183,6 +187,10 @@ public final class FederationService {
         passed.getDeletionsList().stream()
             .map(deletion -> VersionCodec.read(deletion, from))
             .toList();
+ deletions.forEach(new PeerScope(call)::require);
+ if (!deletions.isEmpty()) {
+call.audit().include(passed);
+}
     call.vertx()
         .executeBlocking(() -> federation.deletions().take(from, deletions), false)
         .map(accepted -> TakenDeletions.newBuilder().setAccepted(accepted).build())
@@ -196,7 +204,7 @@ public final class FederationService {
 
   private void query(Call call, RelayedQuery query) {
     federation
-        .answer(query, name(call.principal()), reach(call))
+        .answer(new PeerScope(call).query(query, node::canonical), name(call.principal()), reach(call))
         .onComplete(
             answer -> ForwardedQueryResponse.write(call, answer, !query.alone()), call::fail);
   }
@@ -204,19 +212,19 @@ public final class FederationService {
   private void stations(Call call, RelayedList ask) {
     federation
         .stations(FederationCodec.read(ask), name(call.principal()), reach(call))
-        .onComplete(list -> ObservationReads.writeStations(call, list), call::fail);
+        .map(new PeerScope(call)::stations).onComplete(list -> ObservationReads.writeStations(call, list), call::fail);
   }
 
   private void days(Call call, RelayedList ask) {
     federation
         .days(FederationCodec.read(ask), name(call.principal()), reach(call))
-        .onComplete(list -> ObservationReads.writeDays(call, list), call::fail);
+        .map(new PeerScope(call)::days).onComplete(list -> ObservationReads.writeDays(call, list), call::fail);
   }
 
   private void take(Call call, PassedRows passed) {
     Principals.demand(call.principal(), Right.PUT);
     call.vertx()
-        .executeBlocking(() -> PassedCodec.read(passed), false)
+        .executeBlocking(() -> new PeerScope(call).require(PassedCodec.read(passed)), false)
         .compose(
             rows ->
                 federation.take(

@@ -17,6 +17,7 @@ import org.mesohub.proto.v1.RelayedObjects;
 /** Serves other clusters' requests for objects and object lists. */
 record PeerObjectCalls(FederationApi federation, ObjectReadLimiter turns) {
   void object(Call call, RelayedObject ask) {
+ new PeerScope(call).requireAll("objects");
     org.mesohub.api.RelayedObject meant = ObjectCodec.read(ask);
     Supplier<Future<FoundObject>> find =
         () ->
@@ -27,7 +28,7 @@ record PeerObjectCalls(FederationApi federation, ObjectReadLimiter turns) {
     if (meant.endBlock() > 0) {
       turns.open(
           call,
-          meant.ticket().path().size(),
+          meant.ticket().clusters(),
           find,
           PeerObjectCalls::close,
           found -> give(call, found),
@@ -71,6 +72,7 @@ record PeerObjectCalls(FederationApi federation, ObjectReadLimiter turns) {
   }
 
   void objects(Call call, RelayedObjects ask) {
+ new PeerScope(call).requireAll("objects");
     federation
         .objects(
             ObjectCodec.read(ask),

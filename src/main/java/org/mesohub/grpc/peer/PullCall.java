@@ -42,7 +42,8 @@ final class PullCall {
     if (Math.max(ask.getNetworksCount(), ask.getGivenCount()) > RequestCodec.LIST_MAX) {
       throw invalid("networks, given: at most " + RequestCodec.LIST_MAX);
     }
-    var choice =
+    new PeerScope(call).requireNamed(ask.getNetworksList());
+var choice =
         new Choice(
             new TreeSet<>(ask.getNetworksList()),
             new TreeSet<>(),

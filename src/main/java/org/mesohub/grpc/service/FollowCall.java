@@ -66,7 +66,7 @@ final class FollowCall {
         new FollowCall(
             call,
             new NewRounds(
-                call.vertx(), node.calledBy(call.caller()), query, request.getAfterCommit()));
+                call.vertx(), node.calledBy(call.caller()), query, request.getAfterCommit(), call.caller()));
     Outbound.pumpLater(call, follow::next);
     call.cleanup(
         () -> {

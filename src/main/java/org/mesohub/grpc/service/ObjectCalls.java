@@ -41,7 +41,7 @@ public final class ObjectCalls {
     var calls = new ObjectCalls(node, turns);
     return new RawServiceBuilder(
             vertx, admission, metrics, ObjectServiceGrpcService.SERVICE_DESCRIPTOR)
-        .stream("Put", Right.PUT, call -> ObjectPut.handle(node, call))
+        .stream("Put", Right.PUT, call -> ObjectPut.handle(node.calledBy(call.caller()), call))
             .serverStream("Get", Right.READ, GetObjectRequest.parser(), calls::get)
             .serverStream("Stat", Right.READ, StatObjectRequest.parser(), calls::stat)
             .serverStream("List", Right.READ, ListObjectsRequest.parser(), calls::list)
@@ -49,7 +49,7 @@ public final class ObjectCalls {
                 "Delete",
                 Right.DELETE,
                 DeleteObjectRequest.parser(),
-                (who, ask) -> node.objects().delete(ask.getId()).map(ObjectResponses::info))
+                (who, ask) -> node.calledBy(who.caller()).objects().delete(ask.getId()).map(ObjectResponses::info))
             .build();
   }
 
@@ -59,7 +59,7 @@ public final class ObjectCalls {
       throw invalid("max_staleness_ms: must not be negative; use 0 for a linearizable read");
     }
     return (maxStalenessMillis == 0 ? node : node.allowing(Duration.ofMillis(maxStalenessMillis)))
-        .reaching(ReadCalls.reach(call, scope))
+        .calledBy(call.caller()).reaching(ReadCalls.reach(call, scope))
         .objects();
   }
 

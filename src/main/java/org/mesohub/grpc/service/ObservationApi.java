@@ -59,7 +59,7 @@ public final class ObservationApi {
     var reads = new ObservationReads(node, results);
     return new RawServiceBuilder(
             vertx, admission, metrics, ObservationServiceGrpcService.SERVICE_DESCRIPTOR)
-        .stream("Put", Right.PUT, call -> ObservationPut.handle(node, call))
+        .stream("Put", Right.PUT, call -> ObservationPut.handle(node.calledBy(call.caller()), call))
             .unary("Delete", Right.DELETE, DeleteRequest.parser(), api::delete)
             .serverStream("Query", Right.READ, QueryRequest.parser(), reads::query)
             .serverStream("Latest", Right.READ, LatestRequest.parser(), reads::latest)
@@ -77,29 +77,29 @@ public final class ObservationApi {
                 StationsRequest.parser(),
                 (call, ask) -> {
                   if (ask.getSkipDamaged()) {
-                    ReadableStationsCall.handle(node, call, ask);
+                    ReadableStationsCall.handle(node.calledBy(call.caller()), call, ask);
                   } else {
                     reads.stations(call, ask);
                   }
                 })
             .serverStream("Days", Right.READ, DaysRequest.parser(), reads::days)
-            .unary("Rejects", Right.READ, RejectsRequest.parser(), (who, ask) -> api.rejects(ask))
+            .unary("Rejects", Right.READ, RejectsRequest.parser(), api::rejects)
             .unary(
                 "Status",
                 Right.READ,
                 StatusRequest.parser(),
                 (who, ask) ->
-                    node.status().map(status -> ResponseCodec.status(status, results.counts())))
+                    node.calledBy(who.caller()).status().map(status -> ResponseCodec.status(status, results.counts())))
             .unary(
                 "Compact",
                 Right.ADMIN,
                 CompactRequest.parser(),
-                (who, ask) -> node.compact().map(ResponseCodec::compact))
+                (who, ask) -> node.calledBy(who.caller()).compact().map(ResponseCodec::compact))
             .unary(
                 "Scrub",
                 Right.ADMIN,
                 ScrubRequest.parser(),
-                (who, ask) -> node.scrub(ask.getStart()).map(ResponseCodec::scrub))
+                (who, ask) -> node.calledBy(who.caller()).scrub(ask.getStart()).map(ResponseCodec::scrub))
             .build();
   }
 
@@ -115,16 +115,16 @@ public final class ObservationApi {
     }
     PutOptions.@Nullable Token token =
         request.hasToken() ? RequestCodec.token("token", request.getToken()) : null;
-    return node.delete(selection, token, request.getDryRun(), who.name())
+    return node.calledBy(who.caller()).delete(selection, token, request.getDryRun(), who.name())
         .map(ResponseCodec::delete);
   }
 
-  private Future<RejectsResponse> rejects(RejectsRequest request) {
+  private Future<RejectsResponse> rejects(Principal who, RejectsRequest request) {
     int limit = request.getLimit() == 0 ? REJECTS_DEFAULT : request.getLimit();
     if (limit < 0 || limit > REJECTS_MAX) {
       throw invalid("limit: " + limit + " is not in 1.." + REJECTS_MAX + "; filter by put_id");
     }
     String put = request.getPutId().isEmpty() ? null : request.getPutId();
-    return node.rejects(put, limit).map(ResponseCodec::rejects);
+    return node.calledBy(who.caller()).rejects(put, limit).map(ResponseCodec::rejects);
   }
 }

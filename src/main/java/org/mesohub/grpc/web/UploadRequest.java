@@ -1,5 +1,6 @@
 package org.mesohub.grpc.web;
 
+import org.mesohub.access.TrustedProxies;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
@@ -27,6 +28,7 @@ final class UploadRequest extends HeaderOverrideRequest {
       UploadBody body,
       HttpServerResponse response) {
     super(request, headers(token));
+ request.headers().getAll(TrustedProxies.HEADER).forEach(hops -> headers().add(TrustedProxies.HEADER, hops));
     this.body = body;
     this.response = response;
   }

@@ -1,5 +1,6 @@
 package org.mesohub.http.body;
 
+import org.mesohub.access.NetworkView;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -71,6 +72,8 @@ public final class Exchange {
   private @Nullable Consumer<Throwable> onNotFound;
   private Completeness completeness;
   private Caller caller = Caller.ANYBODY;
+ private @Nullable String token;
+ private NetworkView view = NetworkView.ALL;
   private @Nullable Reservation reservation;
 
   /** How an interface words its refusals. */
@@ -103,8 +106,9 @@ public final class Exchange {
     rc.response().putHeader("access-control-expose-headers", EXPOSED);
     guarded(
         () -> {
-          String name = web.access().demand(token(tokenOfUrl), Right.READ);
-          caller = new Caller(name.isEmpty() ? host() : name, Long.MAX_VALUE);
+          token = token(tokenOfUrl);
+ caller = web.access().reader(token, host(), rc.request());
+ view = NetworkView.of(caller.scope(), web.federation());
           node = web.node().calledBy(caller);
           completeness = completeness(PartialPolicy.allows(rc.request(), web.partialAllowed()));
           action.run();
@@ -200,7 +204,12 @@ public final class Exchange {
     return caller;
   }
 
-  /** Disk space for temporary files. */
+  /** What the caller may see; part of the key of whatever is cached for it. */
+ public NetworkView view() {
+return view;
+}
+
+/** Disk space for temporary files. */
   public Spool spool() {
     return web.guard().spool();
   }
@@ -429,9 +438,9 @@ public final class Exchange {
     return packer.isGzip() && !packed ? new CompressedBody(vertx(), shared, packer) : shared;
   }
 
-  /** The URL, which has no spaces, without what tells who asks. */
+  /** The URL, which has no spaces, with the caller's view in place of its token. */
   private String question() {
-    return TOKEN.matcher(rc.request().uri()).replaceAll("$1");
+    return view.key() + TOKEN.matcher(rc.request().uri()).replaceAll("$1");
   }
 
   private boolean isOwnWanted() {
@@ -452,6 +461,9 @@ public final class Exchange {
       return;
     }
     int status = refusal.httpStatus();
+ if (status == 401 || status == 403 || (status == 429 && caller.equals(Caller.ANYBODY))) {
+ web.access().refused(token, host(), rc.request(), refusal);
+}
     Consumer<Throwable> handler = onNotFound;
     if (handler != null && status == 404) {
       onNotFound = null;
@@ -487,7 +499,7 @@ public final class Exchange {
     }
     then(
         web.guard().dayVersions().of(node, range),
-        versions -> unlessKnown(tag(versions, tagSeed + rc.request().uri() + range + parts), next));
+        versions -> unlessKnown(tag(versions, tagSeed + question() + range + parts), next));
   }
 
   /** The same for an answer that depends on nothing but its URL and what has a name. */

@@ -1,5 +1,6 @@
 package org.mesohub.http.erddap;
 
+import org.mesohub.http.metadata.MetadataCaches;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
@@ -42,13 +43,11 @@ public final class ErddapRoutes {
   private static final String VERSION = "2.25";
 
   private final Web web;
-  private final StationCache stations;
-  private final ColumnCache columns;
+  private final MetadataCaches caches;
 
-  public ErddapRoutes(Web web, StationCache stations, ColumnCache columns) {
+  public ErddapRoutes(Web web, MetadataCaches caches) {
     this.web = web;
-    this.stations = stations;
-    this.columns = columns;
+    this.caches = caches;
   }
 
   public void mount(Router router) {
@@ -194,12 +193,12 @@ public final class ErddapRoutes {
   }
 
   private Future<StationCache.Known> confirmed(Exchange exchange) {
-    return stations.confirmed(exchange, listScope(exchange), Selection.ALL);
+    return caches.stations(exchange).confirmed(exchange, listScope(exchange), Selection.ALL);
   }
 
   private CategoryLookup categoryBook(Exchange exchange, StationCache.Known known) {
     Scope scope = listScope(exchange);
-    return new CategoryLookup(dataset -> columns.confirmed(exchange, scope, known, dataset));
+    return new CategoryLookup(dataset -> caches.columns(exchange).confirmed(exchange, scope, known, dataset));
   }
 
   /** rerddap takes every dataset that this list lacks for a grid. */
@@ -216,7 +215,7 @@ public final class ErddapRoutes {
       return;
     }
     exchange.then(
-        new TableCall(exchange, stations, columns, id, listScope(exchange)).confirmed(),
+        table(exchange, id, listScope(exchange)).confirmed(),
         schema -> reply(exchange, DatasetList.info(schema.dataset(), schema.columns()), type));
   }
 
@@ -233,7 +232,7 @@ public final class ErddapRoutes {
       Future<?> exists =
           ofDatasets
               ? Future.succeededFuture()
-              : new TableCall(exchange, stations, columns, id, Scope.AUTO).cached();
+              : table(exchange, id, Scope.AUTO).cached();
       exchange.then(exists, found -> redirect(exchange, page));
       return;
     }
@@ -244,7 +243,7 @@ public final class ErddapRoutes {
     if (ofDatasets) {
       allDatasets(exchange, format, scope, guard);
     } else {
-      new TableCall(exchange, stations, columns, id, scope).serve(format, guard);
+      table(exchange, id, scope).serve(format, guard);
     }
   }
 
@@ -263,8 +262,7 @@ public final class ErddapRoutes {
     TableWriter writer = format.writer(AllDatasets.DATASET, request.written(), guard);
     String base = base(exchange);
     exchange.then(
-        stations
-            .confirmed(exchange, scope, Selection.ALL)
+        caches.stations(exchange).confirmed(exchange, scope, Selection.ALL)
             .compose(
                 known -> {
                   known.readable().requireComplete(TimeRange.ALL);
@@ -287,4 +285,8 @@ public final class ErddapRoutes {
     writer.tail(out, Map.of());
     return out;
   }
+
+private TableCall table(Exchange exchange, String id, Scope scope) {
+ return new TableCall(exchange, caches.stations(exchange), caches.columns(exchange), id, scope);
+}
 }

@@ -1,5 +1,6 @@
 package org.mesohub.http.events;
 
+import org.mesohub.http.metadata.MetadataCaches;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
@@ -31,13 +32,11 @@ public final class EventRoutes {
   private static final String SINCE = ".since";
 
   private final Web web;
-  private final StationCache stations;
-  private final ColumnCache columns;
+  private final MetadataCaches caches;
 
-  public EventRoutes(Web web, StationCache stations, ColumnCache columns) {
+  public EventRoutes(Web web, MetadataCaches caches) {
     this.web = web;
-    this.stations = stations;
-    this.columns = columns;
+    this.caches = caches;
   }
 
   public void mount(Router router) {
@@ -63,7 +62,7 @@ public final class EventRoutes {
   private void serve(Exchange exchange, RoutingContext rc) {
     long since = since(rc.request().getHeader("last-event-id"), rc.request().query());
     exchange.then(
-        Future.all(stations.local(), columns.columns(Set.of())),
+        Future.all(caches.stations(exchange).local(), caches.columns(exchange).columns(Set.of())),
         both -> {
           StationCache.Known known = both.resultAt(0);
           List<Column> answer = both.resultAt(1);
@@ -93,8 +92,7 @@ public final class EventRoutes {
               "text/event-stream",
               new BodyEncoder(false),
               new EventStreamBody(
-                  exchange.vertx(),
-                  exchange.local(),
+                  exchange,
                   rows,
                   since,
                   () -> listeners.give(caller, 1)));

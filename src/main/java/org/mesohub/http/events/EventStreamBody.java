@@ -1,5 +1,6 @@
 package org.mesohub.http.events;
 
+import org.mesohub.http.body.Exchange;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -31,8 +32,8 @@ final class EventStreamBody implements BodySource {
   /**
    * @param since commit after which rows are new; below 0 for that of now
    */
-  EventStreamBody(Vertx vertx, NodeApi node, NewRows rows, long since, Runnable onClose) {
-    this.rounds = new NewRounds(vertx, node, rows.query(), since);
+  EventStreamBody(Exchange exchange, NewRows rows, long since, Runnable onClose) {
+    this.rounds = new NewRounds(exchange.vertx(), exchange.local(), rows.query(), since, exchange.caller());
     this.rows = rows;
     this.onClose = onClose;
   }

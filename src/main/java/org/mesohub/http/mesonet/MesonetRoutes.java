@@ -1,5 +1,6 @@
 package org.mesohub.http.mesonet;
 
+import org.mesohub.http.metadata.MetadataCaches;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -57,11 +58,11 @@ public final class MesonetRoutes {
   private static final int KEYED_CANDIDATES_MAX = 2_000;
 
   private final Web web;
-  private final StationCache book;
+  private final MetadataCaches caches;
 
-  public MesonetRoutes(Web web, StationCache book) {
+  public MesonetRoutes(Web web, MetadataCaches caches) {
     this.web = web;
-    this.book = book;
+    this.caches = caches;
   }
 
   public void mount(Router router) {
@@ -120,7 +121,7 @@ public final class MesonetRoutes {
         exchange,
         request.output().mediaType,
         "",
-        book.confirmed(
+        caches.stations(exchange).confirmed(
             exchange,
             scope(params),
             request.resolvesIn(List.of()) ? request.listing() : Selection.ALL),
@@ -136,7 +137,7 @@ public final class MesonetRoutes {
         exchange,
         JSON,
         "" + now,
-        book.confirmed(exchange, scope(params), Selection.ALL),
+        caches.stations(exchange).confirmed(exchange, scope(params), Selection.ALL),
         known -> known.readable().requireComplete(TimeRange.ALL),
         sites -> 0,
         sites -> MesonetText.networks(sites, choice, now, notes(exchange)));
@@ -202,7 +203,7 @@ public final class MesonetRoutes {
     MesonetRequest request = MesonetRequest.parse(kind, params, exchange.nowMicros());
     Scope scope = kind == Kind.LATENCY ? localOnly(exchange, params) : scope(params);
     exchange.then(
-        new MesonetStations(web, book).of(exchange, scope, request),
+        new MesonetStations(web, caches.stations(exchange)).of(exchange, scope, request),
         sites ->
             admit(
                 exchange,

@@ -1,5 +1,6 @@
 package org.mesohub.http.pages;
 
+import org.mesohub.http.metadata.MetadataCaches;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -45,7 +46,7 @@ public final class PageRoutes {
 
   private final Vertx vertx;
   private final Web web;
-  private final StationCache book;
+  private final MetadataCaches caches;
   private final StaticAssets files;
   private final StatusPageData status;
   private final PlotRoute plot;
@@ -54,13 +55,13 @@ public final class PageRoutes {
   private List<Site> toldOf = List.of();
   private Future<String> told = Future.succeededFuture("");
 
-  public PageRoutes(Vertx vertx, Web web, StationCache book) {
+  public PageRoutes(Vertx vertx, Web web, MetadataCaches caches) {
     this.vertx = vertx;
     this.web = web;
-    this.book = book;
+    this.caches = caches;
     this.files = new StaticAssets(vertx, web);
     this.status = new StatusPageData(web);
-    this.plot = new PlotRoute(vertx, web, book);
+    this.plot = new PlotRoute(vertx, web, caches);
   }
 
   public void mount(Router router) {
@@ -68,7 +69,7 @@ public final class PageRoutes {
     path(router, "/pages/series", this::series);
     path(router, "/pages/stations", this::stations);
     path(router, "/plot.png", plot::handle);
-    path(router, "/pages/cluster", (e, p) -> e.then(status.cluster(), json -> reply(e, json)));
+    path(router, "/pages/cluster", (e, p) -> e.then(status.cluster(e.local()), json -> reply(e, json)));
     path(router, "/pages/holdings", this::holdings);
     file(router, "/pages/:file", rc -> files.serve(rc, "", rc.pathParam("file")));
     file(
@@ -154,14 +155,14 @@ public final class PageRoutes {
         sites(
                 exchange,
                 scope,
-                book.known(exchange, scope, Selection.ALL, known -> !known.sites().isEmpty()))
+                caches.stations(exchange).known(exchange, scope, Selection.ALL, known -> !known.sites().isEmpty()))
             .compose(sites -> vertx.executeBlocking(() -> search.json(sites), false)),
         json -> reply(exchange, json));
   }
 
   private void holdings(Exchange exchange, Params params) {
     Scope scope = MesonetRoutes.scope(params);
-    Future<StationCache.Known> known = book.known(exchange, scope, Selection.ALL, any -> true);
+    Future<StationCache.Known> known = caches.stations(exchange).known(exchange, scope, Selection.ALL, any -> true);
     // Without the station book, sites() falls back to a list that is complete or fails.
     Future<String> warning = known.map(all -> StationCache.warning(all.readable())).otherwise("");
     exchange.then(
@@ -184,7 +185,7 @@ public final class PageRoutes {
         sites(
             exchange,
             scope,
-            book.known(exchange, scope, selection, known -> !known.sites().isEmpty())),
+            caches.stations(exchange).known(exchange, scope, selection, known -> !known.sites().isEmpty())),
         sites -> exchange.then(told(sites), told -> field(exchange, params, sites, told)));
   }
 

@@ -1,5 +1,6 @@
 package org.mesohub.http.pages;
 
+import org.mesohub.http.metadata.MetadataCaches;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -48,12 +49,12 @@ final class PlotRoute {
   private static final int LENGTH_MAX = 90;
 
   private final Web web;
-  private final StationCache book;
+  private final MetadataCaches caches;
   private final WorkerExecutor workers;
 
-  PlotRoute(Vertx vertx, Web web, StationCache book) {
+  PlotRoute(Vertx vertx, Web web, MetadataCaches caches) {
     this.web = web;
-    this.book = book;
+    this.caches = caches;
     this.workers = vertx.createSharedWorkerExecutor("mesohub-plot", DRAWN_MAX);
   }
 
@@ -65,12 +66,12 @@ final class PlotRoute {
         new Selection(
             TimeRange.ALL, request.query(false).selection().stations(), Set.of(), null, List.of());
     Future<StationCache.Known> known =
-        book.local()
+        caches.stations(exchange).local()
             .compose(
                 own ->
                     site(exchange, own.sites(), request).isPresent()
                         ? Future.succeededFuture(own)
-                        : book.confirmed(exchange, scope, network));
+                        : caches.stations(exchange).confirmed(exchange, scope, network));
     exchange.then(
         PageRoutes.sites(exchange, scope, known),
         sites -> {

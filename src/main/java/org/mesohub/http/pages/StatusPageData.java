@@ -1,5 +1,6 @@
 package org.mesohub.http.pages;
 
+import org.mesohub.api.Listed;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -45,11 +46,11 @@ final class StatusPageData {
   }
 
   /** The node, its cluster and the other clusters: quick, to be asked often. */
-  Future<JsonObject> cluster() {
+  Future<JsonObject> cluster(NodeApi node) {
     ClusterApi cluster = web.cluster();
     Future<@Nullable ClusterStatus> among =
         cluster == null ? Future.succeededFuture() : cluster.clusterStatus().map(told -> told);
-    return Future.all(web.node().status(), among)
+    return Future.all(node.status(), among)
         .map(
             both -> {
               NodeStatus status = both.resultAt(0);
@@ -166,7 +167,8 @@ final class StatusPageData {
             .compose(answer -> BatchDrain.of(answer, reporting::latest))
             .recover(unknown -> Future.succeededFuture());
 
-    return Future.all(node.days(TimeRange.ALL), node.rejects(null, REJECTS_MAX), delays, warning)
+    Future<List<Rejected>> rejects = exchange.caller().scope().isAll() ? node.rejects(null, REJECTS_MAX) : Future.succeededFuture(List.of());
+ return Future.all(node.listDays(TimeRange.ALL).map(Listed::items), rejects, delays, warning)
         .map(
             all -> {
               long time = FieldRequest.latest(sites, web.clockMicros().getAsLong());

@@ -1,5 +1,6 @@
 package org.mesohub.ingest.commit;
 
+import org.mesohub.api.PutOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -89,9 +90,9 @@ public final class SourceCleanup {
    *
    * @throws ApiException if the removal would need too many tombstones
    */
-  public Survey survey(String source, PutRows input) {
+  public Survey survey(PutOptions put, PutRows input) {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
-      return plan(pinned.state(), source, Long.MAX_VALUE, input, null, null).survey;
+      return plan(pinned.state(), put, Long.MAX_VALUE, input, null, null).survey;
     }
   }
 
@@ -100,12 +101,12 @@ public final class SourceCleanup {
    *
    * @return the last commit that it made, 0 for none; null after a write conflict
    */
-  public @Nullable Long tryRemove(String source, long lastCommit, PutRows input, Survey survey) {
+  public @Nullable Long tryRemove(PutOptions put, long lastCommit, PutRows input, Survey survey) {
     RunUpload upload = uploads.get();
     boolean settled = true;
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState basis = pinned.state();
-      Plan plan = plan(basis, source, lastCommit, input, survey.days, upload);
+      Plan plan = plan(basis, put, lastCommit, input, survey.days, upload);
       var commits = new Commits(basis);
       RunRef.Body body = upload.finish(0);
       if (body != null && !commits.correct(body, plan.corrected)) {
@@ -134,17 +135,18 @@ public final class SourceCleanup {
    */
   private Plan plan(
       CatalogueState state,
-      String source,
+      PutOptions put,
       long lastCommit,
       PutRows input,
       @Nullable Set<Day> only,
       @Nullable RunUpload upload) {
-    var stored = new StoredVersions(engine, state);
+    String source = put.source();
+var stored = new StoredVersions(engine, state);
     var ranges = new DeletionRanges(TOMBSTONES_MAX, SELECTORS_MAX);
     var corrected = new DayTally();
     Set<Day> days = new HashSet<>();
     try (VersionCursor windows = input.windows(Origin.local(source, ""))) {
-      var removal = new SourceRemoval(source, lastCommit, windows, stored.rank());
+      var removal = new SourceRemoval(source, lastCommit, windows, stored.rank(), put.scope()::permits);
       for (Map.Entry<Day, DayEntry> entry : state.days().entrySet()) {
         Day day = entry.getKey();
         if (only == null ? !stored.mayHave(day, removal::isReplaced) : !only.contains(day)) {

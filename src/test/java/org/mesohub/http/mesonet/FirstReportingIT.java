@@ -1,5 +1,6 @@
 package org.mesohub.http.mesonet;
 
+import org.mesohub.http.metadata.MetadataCaches;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -84,7 +85,7 @@ class FirstReportingIT {
             null,
             null);
     Router router = Router.router(vertx);
-    new MesonetRoutes(web, new StationCache(vertx, node, () -> true)).mount(router);
+    new MesonetRoutes(web, new MetadataCaches(vertx, web)).mount(router);
     server = await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
   }
 

@@ -98,11 +98,11 @@ class AnswersHeldIT {
             null,
             null,
             null);
-    var book = new StationCache(vertx, node, () -> true);
+    var book = new MetadataCaches(vertx, web);
     Router router = Router.router(vertx);
     new MesonetRoutes(web, book).mount(router);
     new PageRoutes(vertx, web, book).mount(router);
-    new ErddapRoutes(web, book, new ColumnCache(node)).mount(router);
+    new ErddapRoutes(web, book).mount(router);
     server = await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
   }
 

@@ -1,0 +1,54 @@
+package org.mesohub.access;
+
+import org.mesohub.api.ApiException;
+import org.mesohub.api.FederationApi;
+import io.vertx.core.Future;
+import java.util.HashSet;
+import org.mesohub.api.NodeApi;
+import java.util.Set;
+import java.util.stream.Stream;
+/** Lists the networks that a read could return, so that "all but these" becomes a selection. Thread-safe. */
+final class KnownNetworks {
+ private record Stored(long epoch, Set<String> networks) {}
+
+ private final FederationApi federation;
+ private volatile Stored stored = new Stored(-1, Set.of());
+
+ KnownNetworks(FederationApi federation) {
+ this.federation = federation;
+ }
+
+ /** Includes those of every put acknowledged before the call. */
+ Future<Set<String>> of(NodeApi node, boolean withPeers) {
+ if (!withPeers || federation.peers().isEmpty()) {
+ return local(node);
+ }
+ return node.peerVersions(true).compose(confirmed -> local(node)).map(this::withPeers);
+ }
+
+ private Future<Set<String>> local(NodeApi node) {
+ return node.version().compose(now -> {
+ Stored known = stored;
+ return known.epoch == now.epoch() ? Future.succeededFuture(known.networks) : read(node, now.epoch());
+ });
+ }
+
+ private Future<Set<String>> read(NodeApi node, long epoch) {
+ return node.networks().map(networks -> {
+ stored = new Stored(epoch, networks);
+ return networks;
+ });
+ }
+
+ private Set<String> withPeers(Set<String> local) {
+ var networks = new HashSet<>(local);
+ for (FederationApi.PeerState peer : federation.peers()) {
+ if (peer.dial().equals("contract")) {
+ throw new ApiException(ApiException.Reason.INVALID, "cluster %s cannot list its networks, so an anonymous query must name the networks that it reads, or use scope local".formatted(peer.cluster()));
+ }
+ Stream.concat(Stream.ofNullable(peer.digest()), peer.seen().behind().stream().flatMap(behind -> Stream.ofNullable(behind.digest())))
+ .forEach(digest -> networks.addAll(digest.networks()));
+ }
+ return networks;
+ }
+}

@@ -1,0 +1,51 @@
+package org.mesohub.api;
+
+import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
+/**
+ * The networks that a caller may read and change.
+ *
+ * @param networks the permitted ones, by their stored names; empty for no such limit
+ * @param publicOnly whether networks that a sharing policy restricts are excluded
+ */
+public record NetworkScope(Set<String> networks, boolean publicOnly) {
+  public static final NetworkScope ALL = new NetworkScope(Set.of(), false);
+
+  /** The scope of anonymous readers. */
+  public static final NetworkScope PUBLIC = new NetworkScope(Set.of(), true);
+
+  public NetworkScope {
+    networks = Collections.unmodifiableSortedSet(new TreeSet<>(networks));
+  }
+
+  /** The scope of a token with this list of networks; an empty list does not limit it. */
+  public static NetworkScope of(Set<String> networks) {
+    return new NetworkScope(networks, false);
+  }
+
+  public boolean isAll() {
+    return networks.isEmpty() && !publicOnly;
+  }
+
+  /** Whether the list permits a network. Sharing policies are not considered. */
+  public boolean permits(String network) {
+    return networks.isEmpty() || networks.contains(network);
+  }
+
+  /** Fails as FORBIDDEN unless the list permits a network. */
+  public void require(String network) {
+    if (!permits(network)) {
+      throw forbidden("network '" + network + "'");
+    }
+  }
+
+  /** The error for something outside this scope. */
+  public ApiException forbidden(String object) {
+    return new ApiException(
+        ApiException.Reason.FORBIDDEN,
+        publicOnly
+            ? "no anonymous access to " + object + ": send a token with the right to read"
+            : "no access to %s: this token is limited to the networks %s; use those, or another token".formatted(object, networks));
+  }
+}
