@@ -1,5 +1,7 @@
 package org.mesohub.access;
 
+import java.util.List;
+import org.mesohub.query.Selection;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import io.vertx.core.Future;
@@ -19,11 +21,24 @@ final class KnownNetworks {
  }
 
  /** Includes those of every put acknowledged before the call. */
- Future<Set<String>> of(NodeApi node, boolean withPeers) {
+ Future<Set<String>> of(NodeApi node, Selection selection, boolean withPeers) {
  if (!withPeers || federation.peers().isEmpty()) {
  return local(node);
  }
- return node.peerVersions(true).compose(confirmed -> local(node)).map(this::withPeers);
+ return node.peerVersions(true).compose(confirmed -> local(node)).compose(local -> {
+ List<FederationApi.PeerState> peers = federation.peers();
+ Set<String> networks = withDigests(local, peers);
+ return peers.stream().allMatch(FederationApi.PeerState::current) ? Future.succeededFuture(networks) : withListed(networks, node, selection);
+ });
+ }
+
+ /** Asks peers whose digests may be stale. One that fails may hold any network: a name that no cluster owns makes the read ask it too, and report its failure. */
+ private static Future<Set<String>> withListed(Set<String> networks, NodeApi node, Selection selection) {
+ return node.skippingDamage().listStations(selection.filteredBy(null, List.of())).map(listed -> {
+ listed.items().forEach(station -> networks.add(station.key().network()));
+ networks.addAll(NetworkView.NO_NETWORK);
+ return networks;
+ });
  }
 
  private Future<Set<String>> local(NodeApi node) {
@@ -40,9 +55,9 @@ final class KnownNetworks {
  });
  }
 
- private Set<String> withPeers(Set<String> local) {
+ private static Set<String> withDigests(Set<String> local, List<FederationApi.PeerState> peers) {
  var networks = new HashSet<>(local);
- for (FederationApi.PeerState peer : federation.peers()) {
+ for (FederationApi.PeerState peer : peers) {
  if (peer.dial().equals("contract")) {
  throw new ApiException(ApiException.Reason.INVALID, "cluster %s cannot list its networks, so an anonymous query must name the networks that it reads, or use scope local".formatted(peer.cluster()));
  }

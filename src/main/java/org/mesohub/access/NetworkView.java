@@ -33,7 +33,7 @@ public record NetworkView(NetworkScope scope, SortedSet<String> restricted) {
  public static final NetworkView ALL = new NetworkView(NetworkScope.ALL, Collections.emptySortedSet());
 
  /** Stands for "no network", since an empty set selects all. No policy can restrict this name. */
- private static final Set<String> NO_NETWORK = Set.of("(none)");
+ static final Set<String> NO_NETWORK = Set.of("(none)");
 
  /** The view of a scope now. */
  public static NetworkView of(NetworkScope scope, @Nullable FederationApi federation) {

@@ -99,7 +99,7 @@ public final class ScopedNode implements NodeApi {
  if (view.showsAll() || view.checkNamed(selection)) {
  return Future.succeededFuture(selection);
  }
- Future<Set<String>> candidates = scope().publicOnly() ? shared.networks.of(node, withPeers) : Future.succeededFuture(scope().networks());
+ Future<Set<String>> candidates = scope().publicOnly() ? shared.networks.of(node, selection, withPeers) : Future.succeededFuture(scope().networks());
  return candidates.map(networks -> view.select(selection, networks));
  });
  }
@@ -133,7 +133,7 @@ public final class ScopedNode implements NodeApi {
  @Override public PutSession put(PutOptions options) { return node.put(options.within(scope())); }
 
  @Override public Future<DeleteOutcome> delete(Selection selection, PutOptions.@Nullable Token token, boolean dryRun, String principal) {
- return selection.equals(Selection.ALL) ? forbidden("all networks") : narrow(view(), selection, false).compose(narrowed -> node.delete(narrowed, token, dryRun, principal));
+ return selection.equals(Selection.ALL) ? forbidden("all networks") : narrow(view(), selection, false).compose(narrowed -> node.delete(narrowed, token == null ? null : token.ofPrincipal(principal), dryRun, principal));
  }
 
  /** Lists are filtered afterwards: they have no limit, and include networks without rows. */
@@ -193,4 +193,6 @@ public final class ScopedNode implements NodeApi {
  @Override public Selection canonical(Selection selection) { return node.canonical(selection); }
 
  @Override public Future<Void> ready() { return node.ready(); }
+
+@Override public void checkAccess(Selection selection) { view().checkNamed(node.canonical(selection)); }
 }

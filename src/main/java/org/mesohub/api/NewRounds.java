@@ -55,6 +55,7 @@ public final class NewRounds {
  /** A feed that fails when the subscriber's credentials are revoked. */
  public NewRounds(Vertx vertx, NodeApi node, Query query, long since, Caller subscriber) {
  this.subscriber = subscriber;
+ 
     this.vertx = vertx;
     this.node = node;
     this.query = query.stamp();

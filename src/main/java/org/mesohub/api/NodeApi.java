@@ -239,7 +239,10 @@ public interface NodeApi {
     return selection;
   }
 
-  /** Copies of everything, out of here and into here. */
+  /** Throws FORBIDDEN if a selection names a network that the caller may not read. */
+ default void checkAccess(Selection selection) {}
+
+/** Copies of everything, out of here and into here. */
   Backups backups();
 
   /** Any bytes under an id. */

@@ -1,5 +1,7 @@
 package org.mesohub.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.UUID;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadSettings;
@@ -82,7 +84,12 @@ public record PutOptions(
    * @param client client name, 1 to 64 UTF-8 bytes
    * @param sequence ascending within the client, at least 0
    */
-  public record Token(String client, long sequence) {}
+  public record Token(String client, long sequence) {
+ /** The same in a principal's own namespace, where it cannot expire the tokens of others. */
+ public Token ofPrincipal(String principal) {
+ return new Token(UUID.nameUUIDFromBytes((principal + " " + client).getBytes(UTF_8)).toString(), sequence);
+ }
+ }
 
   /** No token, source not named. */
   public static PutOptions plain(String principal) {
@@ -91,6 +98,6 @@ public record PutOptions(
 
 /** The same, failing as FORBIDDEN if the input has a network outside the scope. */
  public PutOptions within(NetworkScope other) {
- return new PutOptions(token, source, licence, defaultNetwork, format, dryRun, principal, hints, passedOn, other);
+ return new PutOptions(token == null ? null : token.ofPrincipal(principal), source, licence, defaultNetwork, format, dryRun, principal, hints, passedOn, other);
  }
 }

@@ -43,8 +43,8 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
  if ((running.secure() == null) != (next.secure() == null) || (running.cluster().tls() == null) != (next.cluster().tls() == null)) {
  throw restartFor("tls is switched on or off");
  }
- if (next.access().anonymousRead() && !running.access().anonymousRead() && !(running.federation().closed().equals(next.federation().closed()) && running.networks().aliases().equals(next.networks().aliases()))) {
- throw restartFor("security.anonymous is enabled together with a change of federation.policies or networks.aliases");
+ if (next.access().anonymousRead()  && !(running.federation().closed().equals(next.federation().closed()) && running.networks().aliases().equals(next.networks().aliases()))) {
+ throw restartFor("federation.policies or networks.aliases has changed, and anonymous readers would still get the old rules");
  }
  }
 

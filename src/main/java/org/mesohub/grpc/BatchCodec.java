@@ -40,7 +40,8 @@ public final class BatchCodec {
 
   /** A serialized {@link QueryResponse} that holds the batch. */
   public static byte[] queryResponse(AnswerBatch batch) {
-    return BatchEncoder.message(QueryResponse.BATCH_FIELD_NUMBER, batch);
+ // Unused origins may name the files of networks that the client may not read.
+    return BatchEncoder.message(QueryResponse.BATCH_FIELD_NUMBER, batch.compact());
   }
 
   /** The batch in as many such messages as it takes for another cluster. */

@@ -28,7 +28,7 @@ final class ConfigReload {
  LOG.warn("changes under {} in {} take effect only at a restart", String.join(", ", change.needRestart()), file);
  }
  LOG.info("reloaded tokens, certificates and log settings from {}", file);
- Audit.record("reload", Audit.SYSTEM, "", "OK", Map.of("principals", next.tokens().stream().map(NodeConfig.Token::principal).toList(), "anonymous", next.access().anonymousRead()));
+ Audit.record("reload", Audit.SYSTEM, "", "OK", Map.of("principals", next.tokens().stream().map(NodeConfig.Token::principal).toList(), "anonymous", next.access().anonymousRead(), "needRestart", String.join(", ", change.needRestart())));
  return next;
  } catch (ConfigException | RuntimeException e) {
  security.reloadFailed();

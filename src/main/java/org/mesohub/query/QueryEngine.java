@@ -246,7 +246,7 @@ public final class QueryEngine {
         Projection.identity(List.copyOf(columns)),
         new VersionRead.Context(
             VisibilityFilter.of(Long.MAX_VALUE, at.tombstones(), scope).tombstones(),
-            box == null ? Set.of() : box.listed()));
+            box == null ? Set.of() : box.listed()).within(query.selection().networks()));
   }
 
   /**

@@ -1,5 +1,6 @@
 package org.mesohub.query;
 
+import java.util.function.Predicate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -48,11 +49,20 @@ public record VersionRead(List<Days> unfiltered) {
 
     /** For a cluster that must not learn of some networks. */
     public Context without(Set<String> networks) {
+ return filtered(network -> !networks.contains(network));
+ }
+
+ /** Only what concerns the selected networks; an empty set selects all. */
+ Context within(Set<String> networks) {
+ return networks.isEmpty() ? this : filtered(networks::contains);
+ }
+
+ private Context filtered(Predicate<String> networks) {
       return new Context(
           deletions.stream()
-              .flatMap(t -> t.ofNetworks(n -> !networks.contains(n)).stream())
+              .flatMap(t -> t.ofNetworks(networks).stream())
               .toList(),
-          listed.stream().filter(s -> !networks.contains(s.network())).collect(Collectors.toSet()));
+          listed.stream().filter(s -> networks.test(s.network())).collect(Collectors.toSet()));
     }
   }
 

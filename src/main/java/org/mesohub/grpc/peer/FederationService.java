@@ -112,7 +112,7 @@ this.node = node;
                 "Peers",
                 Right.READ,
                 PeersRequest.parser(),
-                (who, ask) -> Future.succeededFuture(service.peers(nodeId)))
+                (who, ask) -> Future.succeededFuture(service.peers(who, nodeId)))
             .unary(
                 "AddPeer",
                 Right.ADMIN,
@@ -262,10 +262,11 @@ call.audit().include(passed);
     return principal.equals(Principal.ANONYMOUS) ? null : principal.name();
   }
 
-  private PeersResponse peers(String nodeId) {
+  private PeersResponse peers(Principal who, String nodeId) {
     var response = PeersResponse.newBuilder().setCluster(federation.cluster()).setNode(nodeId);
     federation.peers().forEach(peer -> response.addPeers(peer(peer)));
-    return response.addAllNotices(federation.notices()).build();
+    // Notices may name networks.
+ return response.addAllNotices(who.scope().isAll() ? federation.notices() : List.of()).build();
   }
 
   private static PassStatus passed(Passed passed) {

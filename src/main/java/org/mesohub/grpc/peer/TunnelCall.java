@@ -1,5 +1,6 @@
 package org.mesohub.grpc.peer;
 
+import org.mesohub.api.Caller;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -135,7 +136,10 @@ final class TunnelCall implements LinkEnd {
     vertx.setTimer(
         PING_MS,
         next -> {
-          if (call.isDone()) {
+ if (call.caller().revoked().getAsBoolean()) {
+ call.fail(Caller.revocation());
+}
+ if (call.isDone()) {
             return;
           }
           HttpConnection over = call.request().connection();

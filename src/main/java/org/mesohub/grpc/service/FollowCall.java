@@ -55,7 +55,9 @@ final class FollowCall {
                 false,
                 0)
             .with(RequestCodec.quality(request.getQuality()));
-    String caller = call.caller().name();
+    NodeApi reader = node.calledBy(call.caller());
+ reader.checkAccess(query.selection());
+String caller = call.caller().name();
     if (!followers.tryTake(caller, 1)) {
       throw new ApiException(
           ApiException.Reason.OVERLOADED,
@@ -66,7 +68,7 @@ final class FollowCall {
         new FollowCall(
             call,
             new NewRounds(
-                call.vertx(), node.calledBy(call.caller()), query, request.getAfterCommit(), call.caller()));
+                call.vertx(), reader, query, request.getAfterCommit(), call.caller()));
     Outbound.pumpLater(call, follow::next);
     call.cleanup(
         () -> {

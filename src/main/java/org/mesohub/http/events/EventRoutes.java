@@ -79,6 +79,7 @@ public final class EventRoutes {
                     + " remove them");
           }
           var rows = new NewRows(request);
+ exchange.local().checkAccess(rows.query().selection());
           Shares listeners = web.guard().listeners();
           String caller = exchange.caller().name();
           if (!listeners.tryTake(caller, 1)) {

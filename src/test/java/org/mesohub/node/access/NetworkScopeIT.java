@@ -72,7 +72,7 @@ class NetworkScopeIT {
  }
 
  @ParameterizedTest
- @ValueSource(strings = {"get" + DAYS, "get --limit=1" + DAYS, "get --count" + DAYS, "get --station=A --as-of=1" + DAYS, "latest", "stations", "days", "stats --vars=TMPF" + DAYS})
+ @ValueSource(strings = {"get" + DAYS, "get --limit=1" + DAYS, "get --count" + DAYS, "get --station=A --as-of=1" + DAYS, "latest", "stations", "days", "stats --var=TMPF" + DAYS})
  void commands_return_only_visible_networks(String command) {
  compare(client -> client.ok(command));
  }
@@ -90,7 +90,6 @@ class NetworkScopeIT {
  client -> client.get("/pages/holdings").expect(200).text(),
  client -> client.get(TABLE + ".nc").expect(200).text(),
  client -> client.ok("get --history" + DAYS),
- client -> client.post(CALL + "Status", "{}").expect(200).text(),
  client -> client.post(CALL + "Stations", "{\"skipDamaged\":true}").expect(200).text(),
  client -> client.post("/grpcComm.CommunicationService/getUniqueDateIds", "{}").expect(200).text(),
  client -> client.post("/grpcComm.CommunicationService/getHandler", legacy).expect(200).text())) {
@@ -113,7 +112,8 @@ class NetworkScopeIT {
  for (String command : List.of("get --network=secret" + DAYS, "get --network=open,alias" + DAYS, "latest --station=secret/A", "stations --network=secret")) {
  assertThat(client.refused(command, "")).contains("access to network 'secret'");
  }
- client.post(CALL + "Rejects", "{}").expect(403);
+ client.get("/events?&network=%22secret%22").expect(403);
+client.post(CALL + "Rejects", "{}").expect(403);
  }
  feed.post("/mesohub.v1.ObjectService/List", "{}").expect(403);
  anonymous.post("/mesohub.v1.ObjectService/Stat", "{\"id\":\"sources/1/file.csv\"}").expect(403);
@@ -137,6 +137,11 @@ class NetworkScopeIT {
  var all = new Client(port, "ops-token");
  var limited = new Client(port, "feed-token");
  all.ok("put - --source=mixed", HEADER + OPEN + SECRET);
+ all.ok("put - --source=hidden-file", HEADER + SECRET.replace("77", "76"));
+ all.ok("compact");
+ String history = "{\"history\":true}";
+ assertThat(all.post(CALL + "Query", history).text()).contains("hidden-file");
+ assertThat(limited.post(CALL + "Query", history).text()).contains("mixed").doesNotContain("hidden-file");
  String before = all.ok("get" + DAYS);
  String secret = all.ok("get --network=secret" + DAYS);
 
@@ -175,6 +180,13 @@ class NetworkScopeIT {
  }
  assertThat(client.ok("get --count" + DAYS).strip()).isEqualTo(count.toString());
  });
+
+ var visitor = new Client(port, "");
+ new Client(port, "ops-token").ok("put -", HEADER + "here,A,2018-03-01T12:00:00Z,40,-111,50\n");
+ assertThat(visitor.post(CALL + "Days", "{}").text()).contains("\"rows\":\"3\"");
+ both.stop("far");
+ both.start("near", SECURITY + "owner: {here: near}", both.peer("far", "token: near-token"));
+ assertThat(visitor.refused("get --from=2018-03-01T00:00 --to=2018-03-01T23:00", "")).contains("far");
  }
  }
 }

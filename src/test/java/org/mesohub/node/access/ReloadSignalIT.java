@@ -45,7 +45,7 @@ class ReloadSignalIT {
  try (var node = new NodeProcess(folder.resolve("data"), settings("old-token", ""))) {
  var http = new HttpProbe(node.port());
  String path = "/v2/networks?token=";
- InputStream subscription = http.open("/events?&.token=old-token");
+ InputStream subscription = http.open("/events?&token=old-token");
 
  reload(node, settings("new-token", "anonymus: [read],"), "FAILED");
  http.get(path + "old-token").expect(200);
