@@ -16,4 +16,5 @@ mvn -B -ntp verify -Pslow "$@"
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/chaos.sh --minutes 5
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/members.sh
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/federation.sh
+test-cluster/rotate.sh
 exec mvn -B -ntp test -Pfuzz

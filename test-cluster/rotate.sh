@@ -1,0 +1,96 @@
+#!/usr/bin/env bash
+# Runs the three nodes of docs/operations/public-server.md on loopback, and replaces the feed's token and all certificates under load.
+# Clients do not retry. Exits with 0 if no request failed, every put is stored and a subscription stayed open.
+set -euo pipefail
+# shellcheck source=test-cluster/lib.sh
+. "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
+jar=$(readlink -f "${MESOHUB_JAR:-$root/target/mesohub.jar}")
+work=$(mktemp -d)
+cd "$work"
+nodes=() clients=()
+trap 'jobs -p | xargs -r kill 2>/dev/null; wait' EXIT
+
+host() { echo "127.0.77.$1"; }
+request() { curl -sS --fail-with-body --noproxy '*' --cacert authority.pem "https://$(host "$1"):8080$2" "${@:3}"; }
+secret() { od -An -N16 -tx8 /dev/urandom | tr -d ' '; }
+
+await() {
+  for _ in $(seq 120); do
+    "$@" >/dev/null 2>&1 && return
+    sleep 1
+  done
+  fail "timed out on: $*; the logs are in $work"
+}
+
+issue_certificates() {
+  for n in 1 2 3; do
+    java -jar "$jar" cert node "n$n" --host "$(host "$n")" --authority . -o issued >/dev/null
+  done
+  mv issued/* .
+}
+
+reloads=0
+all_reloaded() { [ "$(grep -c '"action":"reload".*"outcome":"OK"' audit.log)" = "$reloads" ]; }
+reload() {
+  reloads=$((reloads + 3))
+  kill -HUP "${nodes[@]}"
+  await all_reloaded
+  sleep 5
+}
+
+client() {
+  local n=$1 name=$2 i=0
+  while [ ! -f stop ]; do
+    i=$((i + 1))
+    printf 'station,time,TMPF\n%s,2024-01-01T00:00Z,%s\n' "$name$i" "$i" |
+      request "$n" '/observations?network=mesonet' -m 30 -H "Authorization: Bearer $(cat current.token)" --data-binary @- >"$name.out"
+    echo "$name$i" >>acknowledged
+    request "$n" "/erddap/tabledap/observations.csv0?station&station=%22$name$i%22" -m 30 >"$name.out"
+    grep -q "^$name$i" "$name.out"
+  done
+}
+
+java -jar "$jar" cert authority -o . >/dev/null
+issue_certificates
+for name in ops backup feed next; do secret >"$name.token"; done
+cp feed.token current.token
+# shellcheck disable=SC2016  # the node expands ${NODE}
+sed -n '/^   node: /,/^   log: /s/^   //p' "$root/docs/operations/public-server.md" |
+  sed -E 's/n([123])\.example\.org/127.0.77.\1/g; s/0\.0\.0\.0/127.0.77.${NODE}/; s|/var/lib/mesohub/data|data${NODE}|; s|/var/log/mesohub/||
+    s/^security:/&\n  rateLimit: {burst: 1000000}/' >node.yaml
+for n in 1 2 3; do
+  NODE=$n env --default-signal=HUP java "${jvm[@]}" -jar "$jar" serve --config node.yaml >"n$n.log" 2>&1 &
+  nodes+=($!)
+done
+for n in 1 2 3; do await request "$n" /health/ready; done
+
+request 1 '/events?station&.since=0' -N >events 2>events.log &
+for n in 1 2 3; do
+  for name in A B; do
+    client "$n" "N$n$name" &
+    clients+=($!)
+  done
+done
+sleep 10
+
+sed -i '/feed\.token/{p;s/feed\.token/next.token/}' node.yaml
+reload
+cp next.token switched.token && mv switched.token current.token
+issue_certificates
+reload
+sed -i '/feed\.token/d' node.yaml
+reload
+touch stop
+for pid in "${clients[@]}"; do wait "$pid" || fail "a request failed; the logs and last responses are in $work"; done
+
+for n in 1 2 3; do
+  request "$n" /health/ready --pinnedpubkey "sha256//$(openssl pkey -in "n$n-key.pem" -pubout -outform der | openssl sha256 -binary | base64)" \
+    >/dev/null || fail "n$n does not present its new certificate"
+  [[ $(request "$n" "/v2/networks?token=$(cat feed.token)" 2>&1) == *"unknown token"* ]] || fail "n$n still accepts the old token"
+done
+request 1 '/erddap/tabledap/observations.csv0?station' | tr -d '\r' | sort | cmp - <(sort acknowledged) || fail "stored and acknowledged rows differ"
+await grep -q "\"$(tail -n 1 acknowledged)\"" events
+echo "GOOD: $(wc -l <acknowledged) puts and as many anonymous reads, none failed"
+kill "${nodes[@]}"
+wait
+rm -r "$work"
