@@ -1,7 +1,6 @@
 package org.mesohub.cli.backup;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -9,79 +8,107 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
-import org.mesohub.cli.terminal.CliException;
 import org.mesohub.segment.ChunkId;
 
-/** Verifies that a backup folder is complete and intact. */
+/** Verifies generations of a backup folder. A chunk that several share is read once. */
 final class BackupCheck {
-  /** Faults that are told one by one. */
-  private static final int TOLD_MAX = 5;
+  /** Faults that are reported one by one. */
+  private static final int REPORTED_MAX = 5;
 
-  private BackupCheck() {}
+  private final Path folder;
+  private final Set<ChunkId> intact = ConcurrentHashMap.newKeySet();
+
+  /** A generation cannot be restored; the message names the files. */
+  static final class Damaged extends Exception {
+    private static final long serialVersionUID = 1;
+
+    Damaged(String faults) {
+      super(faults);
+    }
+  }
 
   /**
-   * Reads all of a backup; gives its chunks and their bytes.
-   *
-   * @param read told the bytes of each chunk; by any thread
-   * @throws CliException with what is damaged or missing
+   * @param verified chunks that need not be read again
    */
-  static Map<ChunkId, Long> of(Path folder, BackupLabel label, LongConsumer read)
-      throws IOException {
-    content(BackupFolder.catalogue(folder, label), label.catalogue());
-    byte[] list = content(BackupFolder.list(folder, label), label.list());
-    Map<ChunkId, Long> chunks = BackupFolder.parseList(new String(list, StandardCharsets.US_ASCII));
-    if (chunks.size() != label.chunks()) {
-      throw damaged(folder, List.of(chunks.size() + " chunks are listed, not " + label.chunks()));
-    }
+  BackupCheck(Path folder, Set<ChunkId> verified) {
+    this.folder = folder;
+    intact.addAll(verified);
+  }
+
+  /**
+   * Reads all of a generation, and returns its chunks.
+   *
+   * @param progress receives the size of each chunk, on any thread
+   */
+  Set<ChunkId> verify(Generations.Entry entry, LongConsumer progress) throws Damaged {
+    Map<ChunkId, Long> chunks = listed(entry);
+    content(entry.catalogue(), entry.label().catalogue());
     List<String> faults =
         chunks.entrySet().parallelStream()
-            .map(chunk -> fault(folder, chunk.getKey(), chunk.getValue(), read))
+            .map(chunk -> fault(chunk.getKey(), chunk.getValue(), progress))
             .flatMap(Optional::stream)
             .toList();
     if (!faults.isEmpty()) {
-      throw damaged(folder, faults);
+      int reported = Math.min(REPORTED_MAX, faults.size());
+      String more = faults.size() > reported ? "; and " + (faults.size() - reported) + " more" : "";
+      throw new Damaged(String.join("; ", faults.subList(0, reported)) + more);
+    }
+    return chunks.keySet();
+  }
+
+  /** The sizes of a generation's chunks, from its verified list. */
+  static Map<ChunkId, Long> listed(Generations.Entry entry) throws Damaged {
+    if (entry.content() == null) {
+      throw new Damaged(entry.fault());
+    }
+    byte[] list = content(entry.list(), entry.label().list());
+    Map<ChunkId, Long> chunks = BackupFolder.parseList(new String(list, StandardCharsets.US_ASCII));
+    if (chunks.size() != entry.label().chunks()) {
+      throw new Damaged(chunks.size() + " chunks are listed, not " + entry.label().chunks());
     }
     return chunks;
   }
 
-  private static Optional<String> fault(Path folder, ChunkId id, long bytes, LongConsumer read) {
-    Path file = BackupFolder.chunk(folder, id);
-    byte[] content;
+  private Optional<String> fault(ChunkId id, long bytes, LongConsumer progress) {
     try {
-      content = Files.readAllBytes(file);
-    } catch (NoSuchFileException e) {
-      return Optional.of(file + " is missing");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      if (!intact.contains(id)) {
+        content(BackupFolder.chunk(folder, id), id);
+        intact.add(id);
+      }
+      progress.accept(bytes);
+      return Optional.empty();
+    } catch (Damaged e) {
+      return Optional.of(String.valueOf(e.getMessage()));
     }
-    read.accept(content.length);
-    return content.length == bytes && ChunkId.of(content).equals(id)
-        ? Optional.empty()
-        : Optional.of(file + " is damaged");
   }
 
-  private static byte[] content(Path file, ChunkId id) throws IOException {
+  /** The bytes of a file that must have this hash. */
+  private static byte[] content(Path file, ChunkId id) throws Damaged {
     byte[] content;
     try {
       content = Files.readAllBytes(file);
     } catch (NoSuchFileException e) {
-      throw damaged(file, List.of("it is missing"));
+      throw new Damaged(file + " is missing");
+    } catch (IOException e) {
+      throw new Damaged(file + " cannot be read: " + e);
     }
     if (!ChunkId.of(content).equals(id)) {
-      throw damaged(file, List.of("its content does not match the hash in its name"));
+      throw new Damaged(file + " is damaged");
     }
     return content;
   }
 
-  private static CliException damaged(Path what, List<String> faults) {
-    int told = Math.min(TOLD_MAX, faults.size());
-    String more = faults.size() > told ? "; and " + (faults.size() - told) + " more" : "";
-    return CliException.usage(
-        what
-            + ": this backup is incomplete or damaged, nothing was sent: "
-            + String.join("; ", faults.subList(0, told))
-            + more
-            + "; 'backup --verify' into the same folder repairs it while the cluster runs");
+  /** The next step for a damaged generation. */
+  static String remedy(Generations.Entry entry) {
+    if (!entry.isNewest()) {
+      return "copy the files from another backup, or delete %s to give up this generation"
+          .formatted(entry.file());
+    }
+    return entry.content() == null
+        ? "'backup --replace' into the same folder writes a new backup"
+        : "'backup --verify' into the same folder repairs it while the cluster runs";
   }
 }

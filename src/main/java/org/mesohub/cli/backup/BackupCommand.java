@@ -8,10 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,7 @@ public final class BackupCommand implements Callable<Integer> {
   private static final Duration STILL_HERE = Duration.ofMinutes(1);
 
   private final Console console;
+  private final DurableFiles disk = new DurableFiles();
   private long bytesPerSecond;
 
   @Mixin ConnectionOptions connection = new ConnectionOptions();
@@ -54,6 +57,16 @@ public final class BackupCommand implements Callable<Integer> {
       description =
           "Backup folder. Backups are incremental: existing chunks are not fetched again.")
   @Nullable Path folder;
+
+  @Option(
+      names = "--keep",
+      paramLabel = "N",
+      description =
+          "Keep the newest N backups as generations that share chunks, and remove older ones. Later"
+              + " backups without --keep add a generation and remove none.")
+  @Nullable Integer keep;
+
+  @Mixin GenerationListing listing = new GenerationListing();
 
   @Option(
       names = "--to",
@@ -80,7 +93,7 @@ public final class BackupCommand implements Callable<Integer> {
       description = "Verify every chunk in the folder and fetch it again if damaged.")
   boolean verify;
 
-  @Option(names = "--prune", description = "Afterwards, remove chunks that only older backups use.")
+  @Option(names = "--prune", description = "Afterwards, remove chunks that no kept backup uses.")
   boolean prune;
 
   @Option(
@@ -111,22 +124,36 @@ public final class BackupCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Path target = folder;
+    if (listing.isRequested()) {
+      boolean writes =
+          verify
+              || prune
+              || replace
+              || skipDamaged
+              || keep != null || rate != null || to != null;
+      if (target == null || writes) {
+        throw CliException.usage("--list takes no backup: specify only a folder and --format");
+      }
+      return listing.print(console, target);
+    }
     if ((target == null) == (to == null)) {
       throw CliException.usage("missing destination: specify a folder or --to HOST:PORT");
     }
-    if (target == null && (verify || prune || replace)) {
-      throw CliException.usage("--verify, --prune and --replace require a folder");
+    if (target == null && (verify || prune || replace || keep != null)) {
+      throw CliException.usage("--keep, --verify, --prune and --replace require a folder");
+    }
+    if (keep != null && keep < 1) {
+      throw CliException.usage("--keep " + keep + ": expected at least 1 generation");
     }
     if (target != null && (toToken != null || toAuthority != null)) {
       throw CliException.usage("--to-token and --to-ca require --to");
     }
     bytesPerSecond = rate == null ? Long.MAX_VALUE : bytesPerSecond(rate);
     try (NodeClient client = connection.connect(console)) {
-      if (target == null) {
-        pipe(client);
-      } else {
-        save(client, target);
+      if (target != null) {
+        return save(client, target);
       }
+      pipe(client);
       return ExitCode.OK;
     } catch (IOException | UncheckedIOException e) {
       throw new CliException(
@@ -144,11 +171,15 @@ public final class BackupCommand implements Callable<Integer> {
                         .formatted(rate, Units.formatSize(BackupStream.RATE_MIN))));
   }
 
-  private void save(NodeClient client, Path target) throws IOException {
-    try (BackupFolder files = BackupFolder.toWrite(target);
+  private int save(NodeClient client, Path target) throws IOException {
+    Instant taken = Instant.now();
+    try (BackupFolder files = BackupFolder.toWrite(target, disk);
         BackupStream copy = BackupStream.open(client, skipDamaged)) {
       if (!replace) {
         checkBefore(target, copy.header());
+      }
+      if (keep != null) {
+        files.enableGenerations();
       }
       files.writeCatalogue(catalogue(copy));
       Map<ChunkId, Integer> chunks = copy.chunks();
@@ -158,30 +189,70 @@ public final class BackupCommand implements Callable<Integer> {
       Map<ChunkId, Long> fetched = fetch(copy, files, missing, chunks);
       copy.end();
       sizes.putAll(fetched);
-      files.finish(BackupLabel.of(copy.header(), files.writeList(sizes)));
-      files.writeLeftOut(leftOut(copy.header()));
+      BackupLabel label = BackupLabel.of(copy.header(), files.writeList(sizes));
+      long number = files.finish(label, taken, leftOut(copy.header()).lines().toList());
       tell(copy.header(), target, fetched);
       reportLeftOut(copy.header());
-      if (prune) {
+      if (files.hasGenerations()) {
         console.report(
-            Numbers.grouped(files.prune(sizes.keySet())) + " files of older backups removed");
+            "generation "
+                + number
+                + " written"
+                + (keep == null ? "; older ones stay until a backup with --keep N" : ""));
+      }
+      cleanUp(target);
+      return verify ? verifyOlder(target, sizes.keySet()) : ExitCode.OK;
+    }
+  }
+
+  private void cleanUp(Path target) {
+    try {
+      new BackupCleanup(target, disk, console::report)
+          .run(keep == null ? Integer.MAX_VALUE : keep, prune || keep != null);
+    } catch (IOException | UncheckedIOException e) {
+      throw new CliException(
+          ExitCode.PARTIAL,
+          "%s: the backup is complete, but old files cannot be removed: %s; check the folder's permissions"
+              .formatted(target, e));
+    }
+  }
+
+  /** The node serves only the chunks of the current snapshot, so others cannot be fetched again. */
+  private int verifyOlder(Path target, Set<ChunkId> verified) throws IOException {
+    var check = new BackupCheck(target, verified);
+    int exitCode = ExitCode.OK;
+    for (Generations.Entry entry : Generations.read(target).all()) {
+      try {
+        if (!entry.isNewest()) {
+          check.verify(entry, bytes -> {});
+        }
+      } catch (BackupCheck.Damaged e) {
+        console.message(
+            "the backup is complete, but generation %d is damaged: %s; %s"
+                .formatted(entry.number(), e.getMessage(), BackupCheck.remedy(entry)));
+        exitCode = ExitCode.PARTIAL;
       }
     }
+    return exitCode;
   }
 
   /** A cluster that has lost its rows, or is another one, must not take their last copy along. */
   private static void checkBefore(Path target, BackupHeader next) throws IOException {
-    if (!Files.exists(target.resolve(BackupFolder.LABEL))) {
+    Generations.Entry newest = Generations.read(target).newest().orElse(null);
+    if (newest == null) {
       return;
     }
-    BackupLabel before = BackupFolder.label(target);
+    if (newest.content() == null) {
+      throw CliException.usage(newest.fault() + "; choose another folder, or pass --replace");
+    }
+    BackupLabel before = newest.label();
     if (!before.cluster().equals(next.getCluster()) || before.commit() > next.getCommit()) {
       throw CliException.usage(
           "%s holds commit %d of cluster %s, and this is commit %d of cluster %s: choose another folder, or pass --replace"
               .formatted(
                   target, before.commit(), before.cluster(), next.getCommit(), next.getCluster()));
     }
-    if (next.hasLeftOut() && !BackupFolder.leftOut(target).equals(leftOut(next))) {
+    if (next.hasLeftOut() && !newest.generation().leftOut().equals(leftOut(next).lines().toList())) {
       throw CliException.usage(
           "%s holds a backup that may contain the lost chunks, and this one would replace it: run 'mesohub repair --from %s' first, choose another folder, or pass --replace"
               .formatted(target, target));

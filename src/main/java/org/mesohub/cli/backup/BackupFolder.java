@@ -1,22 +1,19 @@
 package org.mesohub.cli.backup;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.segment.ChunkId;
 
@@ -29,6 +26,7 @@ import org.mesohub.segment.ChunkId;
  *   catalogue-SHA256    the catalogue
  *   list-SHA256         every chunk that it names: id, space, bytes; in order of id
  *   chunks/ab/abcd…     chunks by their SHA-256, of this backup and perhaps of older ones
+ *   generations/        only after --keep: BACKUP-N, catalogue and list of each older backup
  * </pre>
  *
  * <p>Every file is written aside, synced, and then given its name. A backup that was cut off leaves
@@ -37,17 +35,20 @@ import org.mesohub.segment.ChunkId;
 final class BackupFolder implements AutoCloseable {
   static final String LABEL = "BACKUP";
   static final String LEFT_OUT = "LEFT-OUT";
-  private static final String LOCK = ".lock";
-  private static final String CATALOGUE = "catalogue-";
-  private static final String LIST = "list-";
+  static final String GENERATIONS = "generations";
+  static final String ARCHIVED_LABEL = LABEL + "-";
+  static final String CATALOGUE = "catalogue-";
+  static final String LIST = "list-";
   static final String CHUNKS = "chunks";
-  private static final String PART = ".part";
+  private static final String LOCK = ".lock";
 
   private final Path folder;
+  private final DurableFiles disk;
   private final FileChannel lock;
 
-  private BackupFolder(Path folder, FileChannel lock) {
+  private BackupFolder(Path folder, DurableFiles disk, FileChannel lock) {
     this.folder = folder;
+    this.disk = disk;
     this.lock = lock;
   }
 
@@ -56,49 +57,36 @@ final class BackupFolder implements AutoCloseable {
    *
    * @throws CliException when another process writes to it
    */
-  static BackupFolder toWrite(Path folder) throws IOException {
+  static BackupFolder toWrite(Path folder, DurableFiles disk) throws IOException {
     Files.createDirectories(folder.resolve(CHUNKS));
-    return locked(
-        folder,
-        FileChannel.open(
-            folder.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE));
-  }
-
-  private static BackupFolder locked(Path folder, FileChannel channel) throws IOException {
-    FileLock lock;
-    try {
-      lock = channel.tryLock();
-    } catch (OverlappingFileLockException e) {
-      lock = null;
-    }
+    FileChannel lock = tryLock(folder.resolve(LOCK));
     if (lock == null) {
-      channel.close();
       throw CliException.usage("another backup is writing to " + folder);
     }
-    return new BackupFolder(folder, channel);
+    return new BackupFolder(folder, disk, lock);
   }
 
-  /** What the folder is a backup of. */
-  static BackupLabel label(Path folder) throws IOException {
+  /** A channel that locks the file exclusively until it is closed; null if the lock is taken. */
+  static @Nullable FileChannel tryLock(Path file) throws IOException {
+    FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    boolean locked = false;
     try {
-      return BackupLabel.parse(Files.readString(folder.resolve(LABEL)));
-    } catch (NoSuchFileException e) {
-      throw CliException.usage(
-          folder
-              + " holds no complete backup: it has no file "
-              + LABEL
-              + ", which is written last");
-    } catch (IllegalArgumentException e) {
-      throw CliException.usage(folder.resolve(LABEL) + ": " + e.getMessage());
+      locked = channel.tryLock() != null;
+      return locked ? channel : null;
+    } catch (OverlappingFileLockException e) {
+      return null;
+    } finally {
+      if (!locked) {
+        channel.close();
+      }
     }
   }
 
-  static Path catalogue(Path folder, BackupLabel label) {
-    return folder.resolve(CATALOGUE + label.catalogue());
-  }
-
-  static Path list(Path folder, BackupLabel label) {
-    return folder.resolve(LIST + label.list());
+  static List<Path> chunkDirectories(Path folder) throws IOException {
+    try (Stream<Path> all = Files.list(folder.resolve(CHUNKS))) {
+      return all.filter(Files::isDirectory).toList();
+    }
   }
 
   static Path chunk(Path folder, ChunkId id) {
@@ -122,30 +110,14 @@ final class BackupFolder implements AutoCloseable {
 
   /** Writes the catalogue; durable with {@link #finish}. */
   void writeCatalogue(byte[] catalogue) throws IOException {
-    write(folder.resolve(CATALOGUE + ChunkId.of(catalogue)), catalogue);
+    disk.write(folder.resolve(CATALOGUE + ChunkId.of(catalogue)), catalogue);
   }
 
   /** Writes a chunk, in place of one that is damaged; durable with {@link #finish}. */
   void writeChunk(ChunkId id, byte[] bytes) throws IOException {
     Path file = chunk(folder, id);
     Files.createDirectories(file.getParent());
-    write(file, bytes);
-  }
-
-  /** What the folder's backup lacks; empty when it is complete. */
-  static String leftOut(Path folder) throws IOException {
-    Path file = folder.resolve(LEFT_OUT);
-    return Files.exists(file) ? Files.readString(file) : "";
-  }
-
-  /** Notes what the backup lacks; empty: nothing. */
-  void writeLeftOut(String text) throws IOException {
-    if (text.isEmpty()) {
-      Files.deleteIfExists(folder.resolve(LEFT_OUT));
-    } else {
-      write(folder.resolve(LEFT_OUT), text.getBytes(StandardCharsets.UTF_8));
-    }
-    sync(folder);
+    disk.write(file, bytes);
   }
 
   /** Writes the list of chunks; gives its SHA-256. */
@@ -155,78 +127,69 @@ final class BackupFolder implements AutoCloseable {
         .forEach((id, bytes) -> text.append(id).append(' ').append(bytes).append('\n'));
     byte[] list = text.toString().getBytes(StandardCharsets.US_ASCII);
     ChunkId id = ChunkId.of(list);
-    write(folder.resolve(LIST + id), list);
+    disk.write(folder.resolve(LIST + id), list);
     return id;
   }
 
-  /** Makes what was written the backup of the folder; the catalogue and list before it go. */
-  void finish(BackupLabel label) throws IOException {
-    try (DirectoryStream<Path> chunkFolders = Files.newDirectoryStream(folder.resolve(CHUNKS))) {
-      for (Path each : chunkFolders) {
-        sync(each);
-      }
+  /** From now on, a backup into this folder keeps the previous one. */
+  void enableGenerations() throws IOException {
+    Files.createDirectories(folder.resolve(GENERATIONS));
+    if (!Files.exists(RemovalLock.file(folder))) {
+      Files.createFile(RemovalLock.file(folder));
     }
-    sync(folder.resolve(CHUNKS));
-    sync(folder);
-    write(folder.resolve(LABEL), label.text().getBytes(StandardCharsets.UTF_8));
-    sync(folder);
-    Set<String> kept = Set.of(CATALOGUE + label.catalogue(), LIST + label.list());
-    remove(folder, name -> isOurs(name) && !kept.contains(name));
   }
 
-  private static boolean isOurs(String name) {
-    return name.startsWith(CATALOGUE) || name.startsWith(LIST);
+  boolean hasGenerations() {
+    return Files.exists(folder.resolve(GENERATIONS));
   }
 
-  /** Removes chunks that a backup does not name; gives how many. */
-  long prune(Set<ChunkId> named) throws IOException {
-    long removed = 0;
-    try (DirectoryStream<Path> chunkFolders = Files.newDirectoryStream(folder.resolve(CHUNKS))) {
-      for (Path each : chunkFolders) {
-        removed += remove(each, name -> name.endsWith(PART) || !isNamed(name, named));
-      }
+  /** Makes what was written the newest generation, and returns its number. */
+  long finish(BackupLabel label, Instant taken, List<String> leftOut) throws IOException {
+    Generations.Entry previous = Generations.read(folder).newest().orElse(null);
+    if (previous != null && previous.content() != null && hasGenerations()) {
+      archive(previous);
     }
-    return removed;
-  }
-
-  /** Files that are no chunks stay. */
-  private static boolean isNamed(String name, Set<ChunkId> named) {
-    return !name.matches("[0-9a-f]{64}") || named.contains(ChunkId.ofHex(name));
-  }
-
-  private static long remove(Path folder, Predicate<String> which) throws IOException {
-    long removed = 0;
-    try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(folder, file -> which.test(file.getFileName().toString()))) {
-      for (Path file : files) {
-        Files.delete(file);
-        removed++;
-      }
+    for (Path directory : chunkDirectories(folder)) {
+      disk.sync(directory);
     }
-    return removed;
+    disk.sync(folder.resolve(CHUNKS));
+    disk.sync(folder);
+    var next = new Generation(previous == null ? 1 : previous.number() + 1, taken, label, leftOut);
+    writeText(folder.resolve(LABEL), next.text());
+    disk.sync(folder);
+    if (leftOut.isEmpty()) {
+      disk.delete(folder.resolve(LEFT_OUT));
+    } else {
+      writeText(folder.resolve(LEFT_OUT), String.join("\n", leftOut) + "\n");
+    }
+    disk.sync(folder);
+    return next.number();
   }
 
-  private static void write(Path file, byte[] bytes) throws IOException {
-    Path part = file.resolveSibling(file.getFileName() + PART);
-    try (FileChannel out =
-        FileChannel.open(
-            part,
-            StandardOpenOption.CREATE,
-            StandardOpenOption.TRUNCATE_EXISTING,
-            StandardOpenOption.WRITE)) {
-      ByteBuffer left = ByteBuffer.wrap(bytes);
-      while (left.hasRemaining()) {
-        out.write(left);
-      }
-      out.force(true);
-    }
-    Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
+  /** Copies, because the originals are the newest generation until its label is replaced. */
+  private void archive(Generations.Entry entry) throws IOException {
+    Path archive = folder.resolve(GENERATIONS);
+    copy(entry.catalogue(), entry.label().catalogue(), archive);
+    copy(entry.list(), entry.label().list(), archive);
+    disk.sync(archive);
+    writeText(archive.resolve(ARCHIVED_LABEL + entry.number()), entry.generation().text());
+    disk.sync(archive);
   }
 
-  private static void sync(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-      channel.force(true);
+  /** A lost file must not prevent a new backup, nor a damaged one overwrite a shared copy. */
+  private void copy(Path file, ChunkId id, Path directory) throws IOException {
+    if (Files.notExists(file)) {
+      return;
     }
+    byte[] bytes = Files.readAllBytes(file);
+    Path target = directory.resolve(file.getFileName());
+    if (ChunkId.of(bytes).equals(id) || Files.notExists(target)) {
+      disk.write(target, bytes);
+    }
+  }
+
+  private void writeText(Path file, String text) throws IOException {
+    disk.write(file, text.getBytes(StandardCharsets.UTF_8));
   }
 
   @Override

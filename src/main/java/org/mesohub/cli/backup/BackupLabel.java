@@ -76,15 +76,7 @@ record BackupLabel(
    * @throws IllegalArgumentException with the name of what is wrong
    */
   static BackupLabel parse(String text) {
-    Map<String, String> values = new HashMap<>();
-    text.lines()
-        .forEach(
-            line -> {
-              int colon = line.indexOf(": ");
-              if (colon > 0) {
-                values.put(line.substring(0, colon), line.substring(colon + 2));
-              }
-            });
+    Map<String, String> values = values(text);
     int format = value(values, "format", Integer::parseInt);
     if (format != BackupStream.FORMAT) {
       throw new IllegalArgumentException(
@@ -106,7 +98,20 @@ record BackupLabel(
         value(values, "bytes", Long::parseLong));
   }
 
-  private static <T> T value(Map<String, String> values, String name, Function<String, T> parse) {
+  static Map<String, String> values(String text) {
+    Map<String, String> values = new HashMap<>();
+    text.lines()
+        .forEach(
+            line -> {
+              int colon = line.indexOf(": ");
+              if (colon > 0) {
+                values.put(line.substring(0, colon), line.substring(colon + 2));
+              }
+            });
+    return values;
+  }
+
+  static <T> T value(Map<String, String> values, String name, Function<String, T> parse) {
     String value = values.get(name);
     if (value == null) {
       throw new IllegalArgumentException("the line '" + name + "' is missing");

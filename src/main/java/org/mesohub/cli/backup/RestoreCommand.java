@@ -5,8 +5,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,17 @@ public final class RestoreCommand implements Callable<Integer> {
   @Parameters(paramLabel = "DIR", description = "Folder written by 'backup'.")
   @Nullable Path folder;
 
-  @Option(names = "--check", description = "Only verify the backup.")
+  @Option(
+      names = "--generation",
+      paramLabel = "N",
+      description = "Generation to restore, as numbered by --list (default: the newest).")
+  @Nullable Long generation;
+
+  @Mixin GenerationListing listing = new GenerationListing();
+
+  @Option(
+      names = "--check",
+      description = "Only verify the backup: every generation, or that of --generation.")
   boolean check;
 
   @Option(
@@ -53,40 +64,81 @@ public final class RestoreCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Path source = Objects.requireNonNull(folder);
-    try {
-      BackupLabel label = BackupFolder.label(source);
-      var checked = new AtomicLong();
-      Map<ChunkId, Long> chunks;
-      try (var meter = meter(checked, label.bytes())) {
-        chunks = BackupCheck.of(source, label, checked::addAndGet);
+    if (listing.isRequested()) {
+      if (check || generation != null) {
+        throw CliException.usage("--list cannot be combined with --check or --generation");
       }
-      if (check) {
-        console.line(
-            source
-                + " is intact: commit "
-                + label.commit()
-                + " of cluster "
-                + label.cluster()
-                + ", "
-                + Numbers.grouped(label.chunks())
-                + " chunks");
-      } else {
-        send(source, label, chunks);
-      }
-      return ExitCode.OK;
+      return listing.print(console, source);
+    }
+    try (RemovalLock unused = RemovalLock.forReading(source)) {
+      return run(source, Generations.readExisting(source));
     } catch (IOException | UncheckedIOException e) {
       throw CliException.usage(source + ": cannot be read: " + e);
     }
   }
 
-  private void send(Path source, BackupLabel label, Map<ChunkId, Long> chunks) throws IOException {
+  private List<Generations.Entry> chosen(Generations generations) {
+    if (generation != null) {
+      return List.of(generations.numbered(generation));
+    }
+    return check ? generations.all() : List.of(generations.newest().orElseThrow());
+  }
+
+  private int run(Path source, Generations generations) throws IOException {
+    boolean several = generations.all().size() > 1;
+    var verifier = new BackupCheck(source, Set.of());
+    int exitCode = ExitCode.OK;
+    for (Generations.Entry entry : chosen(generations)) {
+      String name = (several ? "generation " + entry.number() + " of " : "") + source;
+      if (entry.content() == null && !several) {
+        throw CliException.usage(entry.fault());
+      }
+      try {
+        Set<ChunkId> chunks = verify(verifier, entry);
+        List<String> leftOut = entry.generation().leftOut();
+        if (!leftOut.isEmpty()) {
+          console.message(name + " omits lost chunks:\n" + String.join("\n", leftOut));
+        }
+        if (check) {
+          BackupLabel label = entry.label();
+          console.line(
+              "%s is intact: commit %s of cluster %s, %s chunks"
+                  .formatted(
+                      name, label.commit(), label.cluster(), Numbers.grouped(label.chunks())));
+        } else {
+          send(source, entry, chunks);
+        }
+      } catch (BackupCheck.Damaged e) {
+        console.message(
+            "%s: this backup is incomplete or damaged, nothing was sent: %s; %s%s"
+                .formatted(
+                    name,
+                    e.getMessage(),
+                    BackupCheck.remedy(entry),
+                    several && !check ? "; --generation restores another one" : ""));
+        exitCode = ExitCode.USAGE;
+      }
+    }
+    return exitCode;
+  }
+
+  private Set<ChunkId> verify(BackupCheck verifier, Generations.Entry entry)
+      throws BackupCheck.Damaged {
+    var checked = new AtomicLong();
+    try (var meter = meter(checked, entry.content() == null ? 0 : entry.label().bytes())) {
+      return verifier.verify(entry, checked::addAndGet);
+    }
+  }
+
+  private void send(Path source, Generations.Entry entry, Set<ChunkId> chunks) throws IOException {
+    BackupLabel label = entry.label();
     var sent = new AtomicLong();
     try (NodeClient client = connection.connect(console);
         var restore = new RestoreStream(client, label.header(), sent::addAndGet);
         var meter = meter(sent, label.bytes())) {
-      byte[] catalogue = Files.readAllBytes(BackupFolder.catalogue(source, label));
+      byte[] catalogue = Files.readAllBytes(entry.catalogue());
       restore.catalogue(UnsafeByteOperations.unsafeWrap(catalogue));
-      for (ChunkId id : chunks.keySet()) {
+      for (ChunkId id : chunks) {
         restore.chunk(id, Files.readAllBytes(BackupFolder.chunk(source, id)));
       }
       RestoreResponse restored = finish(restore);

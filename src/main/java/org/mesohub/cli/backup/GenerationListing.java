@@ -1,0 +1,66 @@
+package org.mesohub.cli.backup;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.ListOutput;
+import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.format.FormulaGuard;
+import picocli.CommandLine.Option;
+
+/** The option {@code --list} of {@code backup} and {@code restore}. */
+final class GenerationListing {
+  @Option(names = "--list", description = "Only list the folder's generations; needs no node.")
+  boolean list;
+
+  @Option(
+      names = {"--format", "-f"},
+      paramLabel = "FORMAT",
+      description = "Format of --list: table (the default on a terminal) or csv.")
+  @Nullable String format;
+
+  boolean isRequested() {
+    if (format != null && !list) {
+      throw CliException.usage("--format requires --list");
+    }
+    return list;
+  }
+
+  /** Returns the exit code. */
+  int print(Console console, Path folder) {
+    var output =
+        new ListOutput(
+            console, format, "generation", "taken", "cluster", "commit", "chunks", "bytes", "complete");
+    int exitCode = ExitCode.OK;
+    try {
+      for (Generations.Entry entry : Generations.readExisting(folder).all()) {
+        if (entry.content() == null) {
+          console.message("generation " + entry.number() + " is damaged: " + entry.fault());
+          exitCode = ExitCode.USAGE;
+        } else {
+          add(output, entry.generation());
+        }
+      }
+    } catch (IOException e) {
+      throw CliException.usage(folder + ": cannot be read: " + e);
+    }
+    console.print(output.render(FormulaGuard.ON));
+    return exitCode;
+  }
+
+  private static void add(ListOutput output, Generation generation) {
+    BackupLabel label = generation.label();
+    output.row(
+        Long.toString(generation.number()),
+        generation.taken().truncatedTo(ChronoUnit.SECONDS).toString(),
+        label.cluster(),
+        Long.toString(label.commit()),
+        Long.toString(label.chunks()),
+        output.isTable() ? Numbers.bytes(label.bytes()) : Long.toString(label.bytes()),
+        Boolean.toString(generation.leftOut().isEmpty()));
+  }
+}
