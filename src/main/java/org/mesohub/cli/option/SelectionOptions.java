@@ -1,11 +1,10 @@
 package org.mesohub.cli.option;
 
-import java.util.ArrayList;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.Selection;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Which rows, by key; mixed into the commands that select. */
@@ -24,22 +23,10 @@ public final class SelectionOptions {
       description = "End time, exclusive; same formats as --from (default: unbounded).")
   @Nullable String to;
 
-  @Option(
-      names = {"--station", "-s"},
-      paramLabel = "ID",
-      split = ",",
-      description = "Station: KSLC in any network, 1/KSLC in one. Repeatable or comma-separated.")
-  List<String> stations = new ArrayList<>();
-
-  @Option(
-      names = {"--network", "-n"},
-      paramLabel = "ID",
-      split = ",",
-      description = "Network id. Repeatable or comma-separated.")
-  List<String> networks = new ArrayList<>();
+  @Mixin StationOptions stations = new StationOptions();
 
   public boolean isEmpty() {
-    return from == null && to == null && stations.isEmpty() && networks.isEmpty();
+    return from == null && to == null && stations.isEmpty();
   }
 
   /**
@@ -48,7 +35,7 @@ public final class SelectionOptions {
    * @param nowMicros what {@code now} means
    */
   public Selection.Builder selection(long nowMicros) {
-    var selection = Selection.newBuilder().addAllStations(stations).addAllNetworks(networks);
+    var selection = stations.selection();
     if (from != null || to != null) {
       long first =
           from == null ? TimeRange.TIME_MIN_MICROS : TimeArgument.parse("--from", from, nowMicros);

@@ -4,9 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.option.BboxArgument;
+import org.mesohub.cli.option.StationOptions;
 import org.mesohub.cli.option.WhereArgument;
 import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.StatsRequest;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code stats} that make up its request. The node validates them. */
@@ -64,19 +66,7 @@ final class StatsOptions {
   @Option(names = "--from-start", description = "Count periods from --from, as for water years.")
   boolean fromStart;
 
-  @Option(
-      names = {"--station", "-s"},
-      paramLabel = "ID",
-      split = ",",
-      description = "Station: KSLC in any network, 1/KSLC in one. Repeatable or comma-separated.")
-  List<String> stations = new ArrayList<>();
-
-  @Option(
-      names = {"--network", "-n"},
-      paramLabel = "ID",
-      split = ",",
-      description = "Network id. Repeatable or comma-separated.")
-  List<String> networks = new ArrayList<>();
+  @Mixin StationOptions stations = new StationOptions();
 
   @Option(names = "--bbox", paramLabel = "W,S,E,N", description = "Bounding box, in degrees.")
   @Nullable String bbox;
@@ -179,11 +169,11 @@ final class StatsOptions {
             .setCap(cap)
             .setSectors(sectors)
             .addAllSpeeds(speeds);
-    var selection = request.getSelectionBuilder().addAllStations(stations).addAllNetworks(networks);
+    var selection = stations.selection();
     if (bbox != null) {
       selection.setBbox(BboxArgument.parse(bbox));
     }
     where.forEach(text -> selection.addWhere(WhereArgument.parse(text)));
-    return request;
+    return request.setSelection(selection);
   }
 }
