@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
@@ -58,7 +59,8 @@ public final class Aggregation {
     this.store = new SummaryStore(workspace);
     var byName = new LinkedHashMap<List<String>, SeriesInput>();
     for (Subject subject : request.subjects()) {
-      SeriesInput.of(request, subject, columns)
+      Stream.concat(Stream.of(subject), subject.namesake().stream())
+          .flatMap(one -> SeriesInput.of(request, one, columns).stream())
           .forEach(input -> byName.putIfAbsent(input.identity(), input));
     }
     this.inputs = List.copyOf(byName.values());

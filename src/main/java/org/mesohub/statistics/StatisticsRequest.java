@@ -183,6 +183,7 @@ public final class StatisticsRequest {
     var variables = new LinkedHashSet<String>();
     for (Subject subject : subjects) {
       variables.addAll(subject.variables());
+      subject.namesake().ifPresent(own -> variables.add(own.variable()));
       if (subject.kind() != Subject.Kind.WIND_SPEED || has(Measure::isWind)) {
         variables.add(subject.companion());
       }

@@ -1,6 +1,7 @@
 package org.mesohub.statistics;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
@@ -8,6 +9,7 @@ import org.mesohub.observation.Named;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derived;
@@ -85,6 +87,18 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
       return Kind.WIND_SPEED;
     }
     return variable.unit().equals("Cel") ? Kind.TEMPERATURE : Kind.NUMBER;
+  }
+
+  /**
+   * A file's own column whose heading is also a source's name of this variable, such as {@code
+   * temperature}. It is aggregated separately.
+   */
+  Optional<Subject> namesake() {
+    return name.equals(variable)
+            || name.equals(PRECIPITATION)
+            || VariableDictionary.named(name).isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Subject(name, Kind.UNKNOWN, name, 0));
   }
 
   /** Its name in results. */
