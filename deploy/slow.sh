@@ -11,6 +11,7 @@ install_missing
 install_windninja
 install_forged parquet bin/python MESOHUB_PARQUET_PYTHON python=3.12 polars pyarrow fsspec aiohttp requests
 install_forged spark bin/python MESOHUB_SPARK_PYTHON python=3.12 pyspark
+install_forged jdk21 bin/java '' openjdk=21
 install_breakers
 mvn -B -ntp verify -Pslow "$@"
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/chaos.sh --minutes 5
