@@ -6,7 +6,7 @@
 
   <groupId>org.mesohub</groupId>
   <artifactId>mesohub</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>jar</packaging>
   <name>Mesohub</name>
   <description>A distributed store for weather observations</description>
@@ -24,6 +24,7 @@
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
     <main.class>org.mesohub.Mesohub</main.class>
     <fat.jar>${project.build.directory}/mesohub.jar</fat.jar>
+    <cyclonedx.skip>false</cyclonedx.skip>
 
     <!-- Which tagged tests run; -Dgroups= and -DexcludedGroups= override. Profile `all` adds the `long` ones, `slow` turns it round. -->
     <groups/>
@@ -674,6 +675,51 @@
       </plugin>
 
       <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>licenses</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <includes>**/*LICENSE*,**/*NOTICE*,**/THIRD-PARTY*</includes>
+              <excludes>**/*.class</excludes>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/licenses</outputDirectory>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <stripVersion>true</stripVersion>
+              <stripType>true</stripType>
+              <overWriteReleases>true</overWriteReleases>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+        <version>2.9.3</version>
+        <executions>
+          <execution>
+            <id>sbom</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>makeBom</goal>
+            </goals>
+            <configuration>
+              <projectType>application</projectType>
+              <includeProvidedScope>false</includeProvidedScope>
+              <outputFormat>json</outputFormat>
+              <outputDirectory>${project.build.outputDirectory}/META-INF/sbom</outputDirectory>
+              <outputName>mesohub.cdx</outputName>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
+      <plugin>
         <artifactId>maven-shade-plugin</artifactId>
         <version>3.6.2</version>
         <executions>
@@ -736,6 +782,13 @@
                     <exclude>META-INF/INDEX.LIST</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <!-- They would overwrite each other: each library has a folder in META-INF/licenses. -->
+                    <exclude>LICENSE*</exclude>
+                    <exclude>NOTICE*</exclude>
+                    <exclude>THIRD-PARTY*</exclude>
+                    <exclude>META-INF/*LICENSE*</exclude>
+                    <exclude>META-INF/*NOTICE*</exclude>
+                    <exclude>META-INF/license/**</exclude>
                     <!-- Of no use in this jar, and present in many: keeps the overlap warnings readable. -->
                     <exclude>META-INF/DEPENDENCIES</exclude>
                     <exclude>META-INF/native-image/**</exclude>
@@ -746,10 +799,21 @@
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
-                  <addHeader>false</addHeader>
-                  <projectName>Mesohub</projectName>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>LICENSE</resource>
+                  <file>${project.basedir}/LICENSE</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>NOTICE</resource>
+                  <file>${project.basedir}/NOTICE</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                  <file>${project.basedir}/LICENSE</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                  <file>${project.basedir}/NOTICE</file>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/io.netty.versions.properties</resource>
@@ -788,6 +852,8 @@
           <systemPropertyVariables>
             <!-- ITs that start real processes start this jar. -->
             <mesohub.jar>${fat.jar}</mesohub.jar>
+            <cyclonedx.skip>${cyclonedx.skip}</cyclonedx.skip>
+            <maven.offline>${settings.offline}</maven.offline>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -829,14 +895,163 @@
   </build>
 
   <profiles>
-    <!-- For the inner loop: compiles in a fraction of the time, without error-prone, NullAway and the check of the format. -->
+    <!-- For the inner loop: compiles in a fraction of the time, without error-prone, NullAway, the format check and the SBOM. -->
     <profile>
       <id>fast</id>
       <properties>
         <lint.main>-Xlint:none</lint.main>
         <lint.test>-Xlint:none</lint.test>
         <spotless.check.skip>true</spotless.check.skip>
+        <cyclonedx.skip>true</cyclonedx.skip>
       </properties>
+    </profile>
+    <!-- mvn -Prelease package: also the tar.gz and the Debian package. Declared after `fast`, to override its cyclonedx.skip. -->
+    <profile>
+      <id>release</id>
+      <properties>
+        <cyclonedx.skip>false</cyclonedx.skip>
+        <release.name>mesohub-${project.version}</release.name>
+        <!-- The unpacked tar.gz, from which the Debian package takes its files. -->
+        <release.tree>${project.build.directory}/${release.name}/${release.name}</release.tree>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <id>completion</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-cp</argument>
+                    <classpath/>
+                    <argument>org.mesohub.cli.Completion</argument>
+                    <argument>${project.build.directory}/completion.bash</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <version>3.7.1</version>
+            <executions>
+              <execution>
+                <id>archive</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>deploy/archive.xml</descriptor>
+                  </descriptors>
+                  <finalName>${release.name}</finalName>
+                  <appendAssemblyId>false</appendAssemblyId>
+                  <attach>false</attach>
+                  <tarLongFileMode>posix</tarLongFileMode>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.vafer</groupId>
+            <artifactId>jdeb</artifactId>
+            <version>1.15</version>
+            <executions>
+              <execution>
+                <id>deb</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>jdeb</goal>
+                </goals>
+                <configuration>
+                  <controlDir>${project.basedir}/deploy/debian/control</controlDir>
+                  <dataSet>
+                    <data>
+                      <type>directory</type>
+                      <src>${release.tree}</src>
+                      <includes>mesohub.jar,mesohub.cdx.json,monitoring/**</includes>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/mesohub</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${release.tree}/mesohub</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/mesohub</prefix>
+                        <filemode>755</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${release.tree}/doc</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/doc/mesohub</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>file</type>
+                      <src>${project.basedir}/deploy/debian/copyright</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/doc/mesohub</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${release.tree}/completion</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/bash-completion/completions</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${release.tree}/systemd</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/lib/systemd/system</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${project.basedir}/deploy/debian/etc</src>
+                      <conffile>true</conffile>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/etc/mesohub</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>link</type>
+                      <linkName>/usr/bin/mesohub</linkName>
+                      <linkTarget>../share/mesohub/mesohub</linkTarget>
+                    </data>
+                  </dataSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- mvn verify -Pall: the tests tagged `long` too, as CI runs them. -->
     <profile>

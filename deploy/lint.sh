@@ -69,7 +69,7 @@ stage_javascript() {
 }
 
 check_shell() {
-  find_files '*.sh' .ci/run deploy/mesohub
+  find_files '*.sh' .ci/run deploy/mesohub 'deploy/debian/control/p*'
   run shellcheck -x -S warning -e SC1091 "${files[@]}"
 }
 
@@ -94,11 +94,12 @@ check_types() {
 }
 
 check_systemd() {
-  # Java may be installed elsewhere on this machine.
-  sed 's|/usr/bin/java|/bin/true|' deploy/systemd/mesohub.service >"$work/mesohub.service"
-  run systemd-analyze verify "$work/mesohub.service" 2>&1 | tee "$work/systemd.log"
+  cp deploy/systemd/* "$work"
+  # The package need not be installed on this machine.
+  sed -i 's|/usr/bin/mesohub|/bin/true|' "$work"/*.service
+  run systemd-analyze verify "$work"/*.{service,timer} 2>&1 | tee "$work/systemd.log"
   # An unknown key or an invalid value is only a warning to systemd.
-  ! grep -q mesohub.service "$work/systemd.log"
+  ! grep -q mesohub "$work/systemd.log"
 }
 
 check_compose() { run "${MESOHUB_DOCKER_COMPOSE:-docker-compose}" -f deploy/docker/compose.yaml config -q; }

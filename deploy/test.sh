@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what is missing: a JDK (17 or newer), Maven (3.8 or newer), curl, memcached, h2load, nginx, Chromium and the linters (shellcheck,
-# yamllint, flake8, ESLint, TypeScript); with micromamba also MongoDB, erddapy and grpcurl. Then runs deploy/lint.sh, builds the jar and
-# runs the tests, except those tagged slow (deploy/slow.sh).
+# yamllint, flake8, ESLint, TypeScript); with micromamba also MongoDB, erddapy, grpcurl and Prometheus. Then runs deploy/lint.sh,
+# builds the jar and the packages and runs the tests, except those tagged slow (deploy/slow.sh).
 # Arguments go to Maven:  deploy/test.sh -Pslow
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -10,6 +10,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 install_missing
 install_program curl curl
+install_program iproute2 ip
 install_program memcached memcached
 install_program nghttp2-client h2load
 install_program nginx-light nginx /usr/sbin/nginx
@@ -17,8 +18,10 @@ install_program nginx-light nginx /usr/sbin/nginx
 install_mongod
 install_erddapy
 install_forged grpcurl bin/grpcurl MESOHUB_GRPCURL grpcurl=1.9
+install_forged prometheus bin/promtool MESOHUB_PROMETHEUS prometheus
 deploy/lint.sh --install
-mvn -B -ntp verify -Pall "$@"
+mvn -B -ntp verify -Pall,release "$@"
+deploy/test-package.sh
 # Fuzz targets and benchmarks are run by hand: here they are only compiled.
 mvn -B -ntp -q -Pfuzz test-compile
 classes=$(mktemp -d)

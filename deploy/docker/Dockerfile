@@ -2,7 +2,7 @@
 # This file has not been built or checked with hadolint.
 FROM maven:3.9-eclipse-temurin-17 AS build
 WORKDIR /src
-COPY pom.xml ./
+COPY pom.xml LICENSE NOTICE ./
 COPY .mvn .mvn
 COPY src src
 RUN mvn -B -ntp -q package -DskipTests -Dspotless.check.skip
