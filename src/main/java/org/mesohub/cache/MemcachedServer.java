@@ -4,12 +4,18 @@ import com.google.code.yanf4j.core.impl.StandardSocketOption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import net.rubyeye.xmemcached.MemcachedClient;
 import net.rubyeye.xmemcached.XMemcachedClientBuilder;
 import net.rubyeye.xmemcached.exception.MemcachedException;
+import net.rubyeye.xmemcached.exception.MemcachedServerException;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.routing.Breaker;
 import org.slf4j.Logger;
@@ -18,7 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * One memcached. After some calls without an answer it is not asked for a while, then by one call
  * at a time. What comes back is believed only with its key and checksum: a server can be restarted,
- * shared with others, or broken. Methods block for {@link #CALL_MS} at most; thread-safe.
+ * shared with others, or broken. A server that refuses an item, as too large or for lack of memory,
+ * stays in use. Each round trip blocks for {@link #CALL_MS} at most; thread-safe.
  */
 final class MemcachedServer {
   /** Longest wait for an answer, milliseconds: by then computing is as good. */
@@ -46,10 +53,20 @@ final class MemcachedServer {
   private static final long PAUSE_MIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
   private static final long PAUSE_MAX_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+  /** The default and the minimum of memcached's {@code -I}. */
+  private static final int ITEM_BYTES_DEFAULT = 1 << 20;
+
+  private static final int ITEM_BYTES_MIN = 1 << 10;
+
   private final String name;
   private final InetSocketAddress address;
   private final Breaker breaker = new Breaker(FAILURES_MAX, PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
   private final LongAdder failures = new LongAdder();
+  private final AtomicBoolean refusalLogged = new AtomicBoolean();
+
+  /** A power of two, lowered whenever the server refuses an item as too large. */
+  private final AtomicInteger itemBytesMax = new AtomicInteger(ITEM_BYTES_DEFAULT);
+
   private @Nullable MemcachedClient client;
   private boolean closed;
   private volatile boolean silent;
@@ -79,7 +96,7 @@ final class MemcachedServer {
     return breaker.isOpen();
   }
 
-  /** Calls without an answer, and answers that were not what was put. */
+  /** Calls without an answer, values that were refused, and answers that were not what was put. */
   long failures() {
     return failures.sum();
   }
@@ -91,6 +108,12 @@ final class MemcachedServer {
     }
     byte[] value = CacheEnvelope.open(key, stored);
     if (value == null) {
+      MemcachedFragments index = MemcachedFragments.index(key, stored);
+      if (index != null) {
+        Map<String, byte[]> items =
+            call(memcached -> memcached.get(index.keys(), CALL_MS, RawBytesTranscoder.TRANSCODER));
+        return items == null ? null : index.join(items);
+      }
       failures.increment();
       if (!garbage) {
         garbage = true;
@@ -103,10 +126,46 @@ final class MemcachedServer {
   }
 
   void put(String key, byte[] value) {
-    byte[] sealed = CacheEnvelope.seal(key, value);
-    call(
-        memcached ->
-            memcached.set(key, KEPT_SECONDS, sealed, RawBytesTranscoder.TRANSCODER, CALL_MS));
+    call(memcached -> store(memcached, key, value));
+  }
+
+  /** Stores a value, in fragments if necessary; false if the server refuses it. */
+  private boolean store(MemcachedClient memcached, String key, byte[] value)
+      throws TimeoutException, InterruptedException, MemcachedException {
+    int limit = itemBytesMax.get();
+    Map<String, byte[]> items =
+        MemcachedFragments.split(key, value, limit, ThreadLocalRandom.current().nextLong());
+    if (items.isEmpty()) {
+      refused("its item limit is too small for " + value.length + " bytes. Raise -I to 1m.");
+      return false;
+    }
+    try {
+      for (Map.Entry<String, byte[]> item : items.entrySet()) {
+        memcached.set(
+            item.getKey(), KEPT_SECONDS, item.getValue(), RawBytesTranscoder.TRANSCODER, CALL_MS);
+      }
+      return true;
+    } catch (MemcachedServerException e) {
+      String reason = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
+      if (reason.contains("too large") && limit > ITEM_BYTES_MIN) {
+        if (itemBytesMax.compareAndSet(limit, limit / 2) && limit == ITEM_BYTES_DEFAULT) {
+          LOG.info("memcached {} has an item limit (-I) below 1 MiB; large entries are split", name);
+        }
+        return store(memcached, key, value);
+      }
+      if (!reason.contains("out of memory")) {
+        throw e;
+      }
+      refused("it is out of memory. Raise -m, and run it without -M so that it evicts.");
+      return false;
+    }
+  }
+
+  private void refused(String reason) {
+    failures.increment();
+    if (!refusalLogged.getAndSet(true)) {
+      LOG.warn("memcached {} does not store some results: {}", name, reason);
+    }
   }
 
   /** Asks a silent server, when it is time to, whether it answers again. */
@@ -127,6 +186,9 @@ final class MemcachedServer {
       breaker.succeeded();
       if (silent) {
         silent = false;
+        // It may have been restarted with other limits.
+        itemBytesMax.set(ITEM_BYTES_DEFAULT);
+        refusalLogged.set(false);
         LOG.info("memcached {} responds again", name);
       }
       return answer;

@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -23,9 +24,11 @@ public final class Memcached implements AutoCloseable {
   private final String program;
   private final int port;
   private final int megabytes;
+  private final List<String> options;
   private @Nullable Process process;
 
-  private Memcached(String program, int port, int megabytes) {
+  private Memcached(String program, int port, int megabytes, List<String> options) {
+    this.options = options;
     this.program = program;
     this.port = port;
     this.megabytes = megabytes;
@@ -33,6 +36,11 @@ public final class Memcached implements AutoCloseable {
 
   /** Starts one with some room; skips the test when none is installed. */
   public static Memcached start(int megabytes) throws Exception {
+    return start(megabytes, List.of());
+  }
+
+  /** The same with further command-line options. */
+  public static Memcached start(int megabytes, List<String> options) throws Exception {
     @Nullable String program =
         Stream.of(PLACES, List.<String>of())
             .flatMap(List::stream)
@@ -40,7 +48,7 @@ public final class Memcached implements AutoCloseable {
             .findFirst()
             .orElse(null);
     assumeTrue(program != null, "no memcached here: apt-get install memcached");
-    var server = new Memcached(program, FreePorts.one(), megabytes);
+    var server = new Memcached(program, FreePorts.one(), megabytes, options);
     server.start();
     return server;
   }
@@ -51,9 +59,11 @@ public final class Memcached implements AutoCloseable {
 
   /** Starts it, empty, and waits until it listens. */
   public void start() throws Exception {
+    List<String> command = new ArrayList<>(List.of(program, "-u", "nobody", "-l", "127.0.0.1"));
+    command.addAll(List.of("-p", "" + port, "-m", "" + megabytes));
+    command.addAll(options);
     process =
-        new ProcessBuilder(
-                program, "-u", "nobody", "-l", "127.0.0.1", "-p", "" + port, "-m", "" + megabytes)
+        new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.DISCARD)
             .start();
