@@ -28,10 +28,13 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
   /** Time without a write after which the embedded engine shrinks its file. */
   private static final Duration IDLE = Duration.ofSeconds(5);
 
+  /** How long a starting node waits for a configured server, which may be starting too. */
+  private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
+
   static Future<NodeStore> start(Vertx vertx, NodeConfig config) {
     String uri = config.mongoUri();
     if (uri != null) {
-      var mongo = new MongoVerticle(MongoOptions.of(uri));
+      var mongo = new MongoVerticle(MongoOptions.of(uri), STARTUP_TIMEOUT);
       return vertx.deployVerticle(mongo).map(id -> new NodeStore(null, mongo));
     }
     return vertx

@@ -16,10 +16,27 @@ public record DatabaseSpace(long usedBytes, DiskSpace disk) {
 
   /**
    * Reads an answer to {@code dbStats}. Files of WiredTiger do not shrink, and grow a minute later:
-   * so the documents count, which are as long there, being compressed already.
+   * so the documents count, which are as long there, being compressed already. Through mongos
+   * the disk is that of the fullest shard, since any put may need it.
    */
   @Internal
   public static DatabaseSpace of(JsonObject stats) {
+    if (!(stats.getValue("raw") instanceof JsonObject shards)) {
+      return ofServer(stats);
+    }
+    long used = 0;
+    DiskSpace fullest = DiskSpace.UNKNOWN;
+    for (String name : shards.fieldNames()) {
+      DatabaseSpace shard = ofServer(shards.getJsonObject(name));
+      used += shard.usedBytes;
+      if (shard.disk.usableBytes() < fullest.usableBytes()) {
+        fullest = shard.disk;
+      }
+    }
+    return new DatabaseSpace(used, fullest);
+  }
+
+  private static DatabaseSpace ofServer(JsonObject stats) {
     long documents = bytes(stats, "dataSize");
     long unused = Math.max(0, bytes(stats, "storageSize") - documents);
     long disk = bytes(stats, "fsTotalSize");

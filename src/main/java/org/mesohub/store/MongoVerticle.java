@@ -1,10 +1,11 @@
 package org.mesohub.store;
 
+import com.mongodb.MongoException;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.mongo.MongoClient;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -13,9 +14,14 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.store.connection.DriverFailure;
+import org.mesohub.store.connection.MongoConnector;
+import org.mesohub.store.connection.StartupRetry;
+import org.mesohub.store.connection.TopologyMonitor;
 import org.mesohub.store.mongo.Bulkhead;
 import org.mesohub.store.mongo.EngineChunks;
 import org.mesohub.store.mongo.IdentityClaim;
+import org.mesohub.store.mongo.MajorityLookup;
 import org.mesohub.store.mongo.MongoChunkStore;
 import org.mesohub.store.mongo.MongoCommands;
 import org.mesohub.store.mongo.MongoRejectStore;
@@ -30,15 +36,13 @@ public final class MongoVerticle extends VerticleBase {
   /** Threads that verify what was read. */
   private static final int VERIFIERS = 2;
 
-  /** Milliseconds the driver keeps a connection that nobody uses. */
-  private static final int IDLE_MS = 60_000;
-
   /** The first write of a database that has just started may take long. */
   private static final int CLAIMS_MAX = 6;
 
   private final MongoOptions options;
   private final @Nullable EmbeddedMongo engine;
   private final Supplier<Future<Void>> compactor;
+  private final Duration startupTimeout;
   private volatile @Nullable MongoClient client;
   private @Nullable WorkerExecutor verifiers;
   private volatile @Nullable MongoCommands database;
@@ -48,7 +52,12 @@ public final class MongoVerticle extends VerticleBase {
 
   /** For a server that reclaims space by itself. */
   public MongoVerticle(MongoOptions options) {
-    this(options, null, Future::succeededFuture);
+    this(options, Duration.ZERO);
+  }
+
+  /** For a server that may not be up yet: deployment retries until {@code startupTimeout}. */
+  public MongoVerticle(MongoOptions options, Duration startupTimeout) {
+    this(options, null, Future::succeededFuture, startupTimeout);
   }
 
   /**
@@ -59,6 +68,15 @@ public final class MongoVerticle extends VerticleBase {
    */
   public MongoVerticle(
       MongoOptions options, @Nullable EmbeddedMongo engine, Supplier<Future<Void>> compactor) {
+    this(options, engine, compactor, Duration.ZERO);
+  }
+
+  private MongoVerticle(
+      MongoOptions options,
+      @Nullable EmbeddedMongo engine,
+      Supplier<Future<Void>> compactor,
+      Duration startupTimeout) {
+    this.startupTimeout = startupTimeout;
     this.options = options;
     this.engine = engine;
     this.compactor = compactor;
@@ -66,49 +84,52 @@ public final class MongoVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    JsonObject config =
-        new JsonObject()
-            .put("connection_string", options.connectionString())
-            .put("db_name", options.database())
-            .put("maxPoolSize", options.inFlightMax())
-            .put("maxIdleTimeMS", IDLE_MS)
-            .put("waitQueueTimeoutMS", options.deadlineMs())
-            .put("serverSelectionTimeoutMS", options.deadlineMs())
-            .put("connectTimeoutMS", options.deadlineMs())
-            .put("socketTimeoutMS", 2 * options.deadlineMs())
-            // A write counts when a majority has it in its journal; the embedded engine always
-            // syncs.
-            .put("w", "majority")
-            .put("journal", true)
-            .put("wtimeoutMS", options.deadlineMs());
     WorkerExecutor workers = vertx.createSharedWorkerExecutor("mesohub-store-verify", VERIFIERS);
     verifiers = workers;
     // Loading the driver and its commands takes long enough to be noticed on an event loop.
-    return vertx
-        .executeBlocking(
-            () -> {
-              MongoClient created = MongoClient.create(vertx, config);
-              client = created;
-              MongoCommands opened = new MongoCommands(created, new Bulkhead(vertx, options));
-              database = opened;
-              ChunkStore store =
-                  new MongoChunkStore(
-                      opened,
-                      engine == null ? null : engine.chunks(options.database()),
-                      workers,
-                      compactor);
-              chunks = store;
-              rejects = new MongoRejectStore(opened, RejectStore.KEPT_MAX);
-              identity = new IdentityClaim(opened);
-              return store.probe();
-            })
-        .compose(probing -> probing);
+    return StartupRetry.run(
+        vertx,
+        startupTimeout,
+        () -> vertx.executeBlocking(() -> open(workers).probe()).compose(probing -> probing))
+        .recover(failure -> stop().transform(stopped -> Future.failedFuture(failure)));
+  }
+
+  /** Creates the client and the stores, unless an earlier attempt has. */
+  private ChunkStore open(WorkerExecutor workers) {
+    ChunkStore store = chunks;
+    if (store == null) {
+      MongoCommands opened = connect();
+      database = opened;
+      rejects = new MongoRejectStore(opened, RejectStore.KEPT_MAX);
+      identity = new IdentityClaim(opened);
+      EngineChunks direct = engine == null ? null : engine.chunks(options.database());
+      store = new MongoChunkStore(opened, direct, workers, compactor);
+      chunks = store;
+    }
+    return store;
+  }
+
+  private MongoCommands connect() {
+    var monitor = new TopologyMonitor(engine == null);
+    MongoClient created;
+    try {
+      created = MongoConnector.connect(vertx, options, monitor);
+    } catch (MongoException e) {
+      // The DNS look-up of a mongodb+srv:// URI.
+      throw new StoreException(StoreException.Reason.UNAVAILABLE, DriverFailure.explain(e), e);
+    }
+    client = created;
+    // Half the deadline, so that the look-up's own message precedes the bulkhead's timeout.
+    return new MongoCommands(
+        created,
+        new Bulkhead(vertx, options, monitor::problem),
+        engine == null ? new MajorityLookup(vertx, created, options.deadlineMs() / 2) : null);
   }
 
   @Override
   public Future<?> stop() {
     MongoClient opened = client;
-    Future<Void> closed = opened == null ? Future.succeededFuture() : opened.close();
+    Future<Void> closed = opened == null ? Future.succeededFuture() : MongoConnector.close(vertx, opened);
     return closed.eventually(
         () -> verifiers == null ? Future.succeededFuture() : verifiers.close());
   }

@@ -1,9 +1,11 @@
 package org.mesohub.store.mongo;
 
+import com.mongodb.MongoTimeoutException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +25,17 @@ public final class Bulkhead {
   private final Vertx vertx;
   private final MongoOptions options;
   private final AsyncSemaphore inFlight;
+  private final Supplier<Optional<String>> outage;
 
   public Bulkhead(Vertx vertx, MongoOptions options) {
+    this(vertx, options, Optional::empty);
+  }
+
+  /**
+   * @param outage why no server is available, if none is; explains timeouts
+   */
+  public Bulkhead(Vertx vertx, MongoOptions options, Supplier<Optional<String>> outage) {
+    this.outage = outage;
     this.vertx = vertx;
     this.options = options;
     this.inFlight = new AsyncSemaphore(options.inFlightMax());
@@ -37,16 +48,7 @@ public final class Bulkhead {
     long timer =
         vertx.setTimer(
             options.deadlineMs(),
-            id ->
-                on(
-                    caller,
-                    () ->
-                        promise.tryFail(
-                            unavailable(
-                                what
-                                    + " timed out after "
-                                    + options.deadlineMs()
-                                    + " ms. Check the load and the disk of the database, then try again."))));
+            id -> on(caller, () -> promise.tryFail(timedOut(what))));
     promise.future().onComplete(ended -> vertx.cancelTimer(timer));
     Consumer<AsyncSemaphore.Permit> start =
         permit -> {
@@ -64,7 +66,7 @@ public final class Bulkhead {
                           if (result.succeeded()) {
                             promise.tryComplete(result.result());
                           } else {
-                            promise.tryFail(MongoErrors.of(what, result.cause()));
+                            promise.tryFail(failed(what, result.cause()));
                           }
                         });
                   });
@@ -78,6 +80,19 @@ public final class Bulkhead {
                   + " operations are waiting already. Slow down and try again."));
     }
     return promise.future();
+  }
+
+  private StoreException timedOut(String what) {
+    String advice =
+        outage.get().orElse("Check the load and the disk of the database, then try again.");
+    return unavailable(what + " timed out after " + options.deadlineMs() + " ms. " + advice);
+  }
+
+  private StoreException failed(String what, Throwable cause) {
+    Optional<String> problem = outage.get();
+    return cause instanceof MongoTimeoutException && problem.isPresent()
+        ? unavailable(what + " timed out. " + problem.get())
+        : MongoErrors.of(what, cause);
   }
 
   private static <T extends @Nullable Object> Future<T> begin(Supplier<Future<T>> operation) {

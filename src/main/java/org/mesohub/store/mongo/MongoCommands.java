@@ -33,8 +33,17 @@ public final class MongoCommands {
 
   private final MongoClient client;
   private final Bulkhead gate;
+  private final @Nullable MajorityLookup majority;
 
   public MongoCommands(MongoClient client, Bulkhead gate) {
+    this(client, gate, null);
+  }
+
+  /**
+   * @param majority null for the embedded engine, whose look-ups wait for its commit in flight
+   */
+  public MongoCommands(MongoClient client, Bulkhead gate, @Nullable MajorityLookup majority) {
+    this.majority = majority;
     this.client = client;
     this.gate = gate;
   }
@@ -62,7 +71,20 @@ public final class MongoCommands {
                     cause ->
                         MongoErrors.isOnlyDuplicates(cause)
                             ? Future.succeededFuture(duplicates(cause, documents.size()))
-                            : Future.failedFuture(cause)));
+                            : Future.failedFuture(cause)))
+        // A duplicate may stem from a write that never reached a majority, and mongos omits the
+        // write concern error of a batch in which every insert was a duplicate.
+        .compose(
+            there ->
+                awaitMajority(collection, ids(there.stream().map(documents::get).toList()))
+                    .map(there));
+  }
+
+  /** Waits until each of some documents that a read has seen is majority-committed, or gone. */
+  private Future<Void> awaitMajority(String collection, List<String> ids) {
+    return majority == null || ids.isEmpty()
+        ? Future.succeededFuture()
+        : present(collection, ids).mapEmpty();
   }
 
   private static List<Integer> duplicates(Throwable cause, int documents) {
@@ -94,7 +116,9 @@ public final class MongoCommands {
     return gate.run(
         "a look-up of " + ids.size() + " ids in " + collection,
         () ->
-            client
+            majority != null
+                ? majority.present(collection, ids)
+                : client
                 .findWithOptions(collection, in(ids), new FindOptions().setFields(ONLY_ID.copy()))
                 .map(MongoCommands::ids));
   }
@@ -195,7 +219,7 @@ public final class MongoCommands {
                 .map(DatabaseSpace::of));
   }
 
-  private static JsonObject in(Collection<String> ids) {
+  static JsonObject in(Collection<String> ids) {
     return new JsonObject().put(ID, new JsonObject().put("$in", new JsonArray(List.copyOf(ids))));
   }
 

@@ -4,6 +4,7 @@ import com.mongodb.MongoBulkWriteException;
 import com.mongodb.MongoException;
 import org.mesohub.store.StoreException;
 import org.mesohub.store.StoreException.Reason;
+import org.mesohub.store.connection.DriverFailure;
 
 /** Translates failures of the MongoDB driver to {@code StoreException}s. */
 final class MongoErrors {
@@ -30,10 +31,7 @@ final class MongoErrors {
     }
     return new StoreException(
         Reason.UNAVAILABLE,
-        what
-            + " failed: "
-            + cause.getMessage()
-            + ". Check that the database of this node runs and can be reached.",
+        what + " failed: " + DriverFailure.explain(cause),
         cause);
   }
 
