@@ -33,8 +33,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
 
   /**
    * Sets the level and the format of this process's log; may be called again at any time. The audit
-   * log stays at INFO, and libraries log no more than warnings. With JSON, lines printed to {@code
-   * System.err} become JSON too. Has no effect with {@code -Dlogback.configurationFile}.
+   * log stays at INFO, and libraries log no more than warnings. With JSON, lines printed to standard
+   * error become JSON too. Has no effect with {@code -Dlogback.configurationFile}.
    *
    * @param level error, warn, info, debug or trace
    * @throws IllegalArgumentException for any other level; nothing is changed then

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +35,9 @@ import org.slf4j.LoggerFactory;
 public final class ElectionWarmup {
   private static final Logger LOG = LoggerFactory.getLogger(ElectionWarmup.class);
 
-  private static final String CLUSTER = "rehearsal";
+  /** Random, so that no real cluster has the same Raft group. */
+  static final String CLUSTER = "warmup-" + UUID.randomUUID().toString().substring(0, 8);
+
   private static final List<String> VOTERS = List.of("a", "b", "c");
   private static final int TERMS = 4;
   private static final long PATIENCE_MS = 30_000;

@@ -16,9 +16,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.mesohub.api.Right;
+import org.mesohub.cluster.RaftConfig;
 import org.mesohub.config.History;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
@@ -62,7 +65,10 @@ public final class JvmWarmup {
   private static final long BYTES_MAX = 1 << 20;
   private static final List<Column> COLUMNS = VariableDictionary.mesowest().subList(0, 3);
 
-  private static final NodeConfig.Cluster ALONE = NodeConfig.Cluster.alone("rehearsal");
+  private static final NodeConfig.Cluster ALONE = NodeConfig.Cluster.alone(ElectionWarmup.CLUSTER);
+
+  /** Threads of a closed node may still log while they exit. */
+  private static final long MUTED_AFTER_SECONDS = 10;
 
   /** Other local users can reach the port, and must not use it to write into the data folder. */
   private static final NodeConfig.Token TOKEN =
@@ -77,21 +83,44 @@ public final class JvmWarmup {
     this.node = SocketAddress.inetSocketAddress(port, "127.0.0.1");
   }
 
-  /** {@link #play} on a thread of its own: a node makes its event loops from none of another's. */
+  /**
+   * Runs the warm-up on a thread of its own, so that it shares no event loop with the real node.
+   * Completes with whether it succeeded, once nothing is left of it.
+   *
+   * @param data folder in which it creates its own
+   */
   public static Future<Boolean> begin(Path data) {
     var over = new CompletableFuture<Boolean>();
-    new Thread(() -> play(data).onSuccess(over::complete), "mesohub-rehearsal").start();
+    new Thread(() -> over.complete(run(data.resolve("rehearsal"))), "mesohub-rehearsal").start();
     return Future.fromCompletionStage(over);
   }
 
-  /**
-   * Completes when it is over and nothing is left of it, with whether it went well.
-   *
-   * @param data folder to make its own in
-   */
-  static Future<Boolean> play(Path data) {
-    Path stage = data.resolve("rehearsal");
+  private static boolean run(Path stage) {
     long begin = System.nanoTime();
+    try {
+      playMuted(stage);
+      LOG.debug("JVM warm-up finished ms={}", (System.nanoTime() - begin) / 1_000_000);
+      return true;
+    } catch (RuntimeException e) {
+      LOG.info("JVM warm-up failed; the first puts may be slow", e);
+      return false;
+    }
+  }
+
+  private static void playMuted(Path stage) {
+    UUID group = RaftConfig.alone("rehearsal", ElectionWarmup.CLUSTER, stage).groupId();
+    var filter = new WarmupLogFilter(RaftGroupId.valueOf(group).toString());
+    filter.muteCurrentThread();
+    try {
+      play(stage).toCompletionStage().toCompletableFuture().join();
+    } finally {
+      filter.unmuteCurrentThread();
+      CompletableFuture.delayedExecutor(MUTED_AFTER_SECONDS, TimeUnit.SECONDS)
+          .execute(filter::remove);
+    }
+  }
+
+  private static Future<?> play(Path stage) {
     Vertx vertx = Vertx.vertx();
     GrpcClient client = GrpcClient.client(vertx);
     return clear(stage)
@@ -110,12 +139,7 @@ public final class JvmWarmup {
                     }))
         .eventually(() -> clear(stage))
         .eventually(client::close)
-        .eventually(vertx::close)
-        .onSuccess(
-            done ->
-                LOG.debug("JVM warm-up finished ms={}", (System.nanoTime() - begin) / 1_000_000))
-        .onFailure(failure -> LOG.info("JVM warm-up failed; the first puts may be slow", failure))
-        .transform(done -> Future.succeededFuture(done.succeeded()));
+        .eventually(vertx::close);
   }
 
   /** Of a node that is given a few rows. */
