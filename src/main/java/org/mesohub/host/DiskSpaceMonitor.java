@@ -57,6 +57,9 @@ public final class DiskSpaceMonitor {
       lends = room.lends(usedBytes, disk.usableBytes(), disk.totalBytes());
       Room here = after(disk);
       room = here.full() ? here : after(stored.disk());
+      if (room.full()) {
+        room = SpaceDeficit.explain(room, usedBytes, disk, stored.disk());
+      }
     }
     return room;
   }
