@@ -1,7 +1,8 @@
 package org.mesohub.host;
 
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.tls.PeerTls;
 import org.mesohub.tls.PublicTls;
@@ -20,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Warns before certificates expire. Those of a cluster are mostly issued on one day, so all nodes
- * would stop trusting each other at once. It checks the certificates as loaded at start-up, which
+ * would stop trusting each other at once. It checks the certificates as last loaded, which
  * are the ones that the ports present.
  */
 public final class CertificateExpiryMonitor {
@@ -29,34 +31,51 @@ public final class CertificateExpiryMonitor {
   private static final long DAY_MS = Duration.ofDays(1).toMillis();
 
   private final LongSupplier clockMicros;
-  private final Map<Path, Instant> ends = new TreeMap<>();
+  private volatile Map<Path, Instant> ends;
+  private @Nullable MultiGauge gauges;
 
   /** Reads the certificates; throws IllegalStateException for a file that holds none. */
   public CertificateExpiryMonitor(NodeConfig config, LongSupplier clockMicros) {
     this.clockMicros = clockMicros;
+    this.ends = read(config);
+  }
+
+  /** Reads the certificates again after a reload; throws as the constructor does. */
+  public void reload(NodeConfig config) {
+    ends = read(config);
+    publish();
+  }
+
+  private static Map<Path, Instant> read(NodeConfig config) {
+    Map<Path, Instant> ends = new TreeMap<>();
     PeerTls members = config.cluster().tls();
     if (members != null) {
-      read(members.certificate());
-      read(members.authority());
+      ends.computeIfAbsent(members.certificate(), Validity::end);
+      ends.computeIfAbsent(members.authority(), Validity::end);
     }
     PublicTls secure = config.secure();
     if (secure != null) {
-      read(secure.certificate());
+      ends.computeIfAbsent(secure.certificate(), Validity::end);
+    }
+    return ends;
+  }
+
+  private synchronized void publish() {
+    if (gauges != null) {
+      List<MultiGauge.Row<?>> rows = new ArrayList<>();
+      ends.forEach(
+          (file, end) ->
+              rows.add(
+                  MultiGauge.Row.of(
+                      Tags.of("file", file.toString()), () -> left(end).toSeconds())));
+      gauges.register(rows, true);
     }
   }
 
-  private void read(Path file) {
-    ends.put(file, Validity.end(file));
-  }
-
-  /** Tells at once, and once a day. */
-  public void start(Vertx vertx, MeterRegistry registry) {
-    ends.forEach(
-        (file, end) ->
-            Gauge.builder("mesohub.certificate.left.seconds", this, w -> w.left(end).toSeconds())
-                .tag("file", file.toString())
-                .strongReference(true)
-                .register(registry));
+  /** Checks at once, and then once a day. */
+  public synchronized void start(Vertx vertx, MeterRegistry registry) {
+    gauges = MultiGauge.builder("mesohub.certificate.left.seconds").register(registry);
+    publish();
     if (!ends.isEmpty()) {
       vertx.setPeriodic(1, DAY_MS, day -> warnings().forEach(due -> LOG.warn("{}", due)));
     }
@@ -74,11 +93,11 @@ public final class CertificateExpiryMonitor {
           Duration left = left(end);
           if (left.isNegative()) {
             due.add(
-                "the certificate %s expired on %s and is no longer trusted: replace it, then restart the node"
+                "the certificate %s expired on %s and is no longer trusted: replace it, then reload or restart the node"
                     .formatted(file, end));
           } else if (left.compareTo(AHEAD) < 0) {
             due.add(
-                "the certificate %s expires on %s: replace it before then, and restart the node"
+                "the certificate %s expires on %s: replace it before then, and reload or restart the node"
                     .formatted(file, end));
           }
         });

@@ -52,6 +52,14 @@ class CertificateExpiryMonitorTest {
                 .gauge()
                 .value())
         .isEqualTo(Duration.ofDays(29).toSeconds());
+
+    NodeConfig renewed = config();
+    Files.writeString(folder.resolve("node.pem"), Files.readString(folder.resolve("authority.pem")));
+    watch.reload(renewed);
+    assertThat(watch.warnings()).isEmpty();
+    assertThat(registry.get("mesohub.certificate.left.seconds").gauges())
+        .hasSize(2)
+        .allMatch(gauge -> gauge.value() == (double) Duration.ofDays(929).toSeconds());
     NodeFixture.await(vertx.close());
   }
 
