@@ -1,7 +1,5 @@
 package org.mesohub.node;
 
-import io.micrometer.prometheusmetrics.PrometheusConfig;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -33,6 +31,7 @@ import org.mesohub.host.SystemClock;
 import org.mesohub.ingest.Ingest;
 import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.Space;
+import org.mesohub.node.metrics.NodeRegistry;
 import org.mesohub.objects.ObjectParts;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
@@ -91,8 +90,7 @@ public final class Node {
   private final NodeConfig config;
   private final Vertx vertx;
   private final NodeIdentity identity;
-  private final PrometheusMeterRegistry registry =
-      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final NodeRegistry registry = new NodeRegistry(Version.TEXT);
   private final CatalogueMachine machine = new CatalogueMachine();
   private final @Nullable Membership membership;
   private final NodeEnvironment surroundings;
@@ -413,6 +411,8 @@ public final class Node {
     Repairer repairer = repairer(engine);
     LocalBackups backups = backups(engine, repairer);
     metrics.node(started(raft).log(), room, started(upkeep), started(scrub), backups);
+    registry.measureFreshness(
+        engine.chunks, () -> engine.pins.pin(engine.catalogue::rows), clockMicros);
     metrics.tiles(started(tiles));
     metrics.damage(started(damage));
     metrics.recovery(started(guard));
@@ -579,6 +579,7 @@ public final class Node {
       step("the write path", ingest::close);
     }
     lookAhead.shutdownNow();
+    step("metrics", registry::close);
     if (damage != null) {
       step("the damage check", damage::close);
     }
