@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,9 @@ final class WarmupLogFilter extends TurboFilter {
       Pattern.compile(
           "CompletableFutureDelayScheduler|ForkJoinPool.*|globalEventExecutor.*|timer\\d+"
               + "|parallel-\\d+|boundedElastic-.*");
+
+  private static final List<String> RAFT_LOGGERS =
+      List.of("org.apache.ratis", "org.mesohub.cluster");
 
   private final ThreadLocal<Boolean> marked =
       new InheritableThreadLocal<>() {
@@ -82,8 +86,8 @@ final class WarmupLogFilter extends TurboFilter {
     }
     boolean ofWarmup =
         (marked.get() && !isSharedThread())
-            || (logger.getName().startsWith("org.apache.ratis")
-                && (format + Arrays.toString(arguments)).contains(raftGroup));
+            || (RAFT_LOGGERS.stream().anyMatch(logger.getName()::startsWith)
+                && (format + Arrays.toString(arguments) + failure).contains(raftGroup));
     return ofWarmup ? FilterReply.DENY : FilterReply.NEUTRAL;
   }
 }

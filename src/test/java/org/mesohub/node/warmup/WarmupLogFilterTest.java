@@ -2,6 +2,7 @@ package org.mesohub.node.warmup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.mesohub.node.CapturedLog;
@@ -11,6 +12,7 @@ import org.slf4j.LoggerFactory;
 class WarmupLogFilterTest {
   private static final Logger AUDIT = LoggerFactory.getLogger("org.mesohub.audit");
   private static final Logger RATIS = LoggerFactory.getLogger("org.apache.ratis.Server");
+  private static final Logger ADMIN = LoggerFactory.getLogger("org.mesohub.cluster.RaftAdmin");
 
   @Test
   void mutesDescendantsButNotProcessWideThreads() {
@@ -24,6 +26,7 @@ class WarmupLogFilterTest {
             on("timer0", () -> RATIS.warn("probe {}", "a@group-1"));
             on("timer0", () -> RATIS.warn("probe {}", "a@group-2"));
             on("timer0", () -> on("task", () -> AUDIT.info("probe task")));
+            on("timer0", () -> ADMIN.warn("probe transfer", new IOException("a@group-1")));
             filter.unmuteCurrentThread();
             AUDIT.info("probe callback");
           });
