@@ -1,7 +1,8 @@
 package org.mesohub.host;
 
-import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.tls.PeerTls;
 import org.mesohub.tls.PublicTls;
@@ -25,56 +27,58 @@ import org.slf4j.LoggerFactory;
  */
 public final class CertificateExpiryMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateExpiryMonitor.class);
-  private static final String GAUGE = "mesohub.certificate.left.seconds";
-private static final Duration AHEAD = Duration.ofDays(30);
+  private static final Duration AHEAD = Duration.ofDays(30);
   private static final long DAY_MS = Duration.ofDays(1).toMillis();
 
   private final LongSupplier clockMicros;
   private volatile Map<Path, Instant> ends;
+  private @Nullable MultiGauge gauges;
 
   /** Reads the certificates; throws IllegalStateException for a file that holds none. */
   public CertificateExpiryMonitor(NodeConfig config, LongSupplier clockMicros) {
     this.clockMicros = clockMicros;
     this.ends = read(config);
-}
+  }
 
- private static Map<Path, Instant> read(NodeConfig config) {
- var files = new ArrayList<Path>();
-PeerTls members = config.cluster().tls();
+  /** Reads the certificates again after a reload; throws as the constructor does. */
+  public void reload(NodeConfig config) {
+    ends = read(config);
+    publish();
+  }
+
+  private static Map<Path, Instant> read(NodeConfig config) {
+    Map<Path, Instant> ends = new TreeMap<>();
+    PeerTls members = config.cluster().tls();
     if (members != null) {
-      files.add(members.certificate());
-      files.add(members.authority());
+      ends.computeIfAbsent(members.certificate(), Validity::end);
+      ends.computeIfAbsent(members.authority(), Validity::end);
     }
     PublicTls secure = config.secure();
     if (secure != null) {
-      files.add(secure.certificate());
+      ends.computeIfAbsent(secure.certificate(), Validity::end);
     }
-  var ends = new TreeMap<Path, Instant>();
- files.forEach(file -> ends.put(file, Validity.end(file)));
- return ends;
- }
+    return ends;
+  }
 
- /** Follows a rotation of the certificates. */
- public void reload(NodeConfig config, MeterRegistry registry) {
- ends = read(config);
- registry.find(GAUGE).meters().forEach(registry::remove);
- register(registry);
- }
+  private synchronized void publish() {
+    if (gauges != null) {
+      List<MultiGauge.Row<?>> rows = new ArrayList<>();
+      ends.forEach(
+          (file, end) ->
+              rows.add(
+                  MultiGauge.Row.of(
+                      Tags.of("file", file.toString()), () -> left(end).toSeconds())));
+      gauges.register(rows, true);
+    }
+  }
 
-  /** Tells at once, and once a day. */
-  public void start(Vertx vertx, MeterRegistry registry) {
- register(registry);
- if (!ends.isEmpty()) { vertx.setPeriodic(1, DAY_MS, day -> warnings().forEach(due -> LOG.warn("{}", due))); }
-}
-
- private void register(MeterRegistry registry) {
-    ends.forEach(
-        (file, end) ->
-            Gauge.builder(GAUGE, this, w -> w.left(end).toSeconds())
-                .tag("file", file.toString())
-                .strongReference(true)
-                .register(registry));
-    
+  /** Checks at once, and then once a day. */
+  public synchronized void start(Vertx vertx, MeterRegistry registry) {
+    gauges = MultiGauge.builder("mesohub.certificate.left.seconds").register(registry);
+    publish();
+    if (!ends.isEmpty()) {
+      vertx.setPeriodic(1, DAY_MS, day -> warnings().forEach(due -> LOG.warn("{}", due)));
+    }
   }
 
   private Duration left(Instant end) {
@@ -89,11 +93,11 @@ PeerTls members = config.cluster().tls();
           Duration left = left(end);
           if (left.isNegative()) {
             due.add(
-                "the certificate %s expired on %s and is no longer trusted: replace it, then reload the node"
+                "the certificate %s expired on %s and is no longer trusted: replace it, then reload or restart the node"
                     .formatted(file, end));
           } else if (left.compareTo(AHEAD) < 0) {
             due.add(
-                "the certificate %s expires on %s: replace it before then, and reload the node"
+                "the certificate %s expires on %s: replace it before then, and reload or restart the node"
                     .formatted(file, end));
           }
         });

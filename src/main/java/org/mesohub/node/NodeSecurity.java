@@ -29,7 +29,7 @@ final class NodeSecurity {
 
  private final Vertx vertx;
  private final NodeConfig initial;
- private final MeterRegistry registry;
+ 
  private final CertificateExpiryMonitor expiry;
  private final Principals principals = Principals.of(List.of());
  private final AtomicInteger reloadSucceeded = new AtomicInteger(1);
@@ -39,7 +39,7 @@ final class NodeSecurity {
  NodeSecurity(Vertx vertx, NodeConfig config, MeterRegistry registry, LongSupplier clockMicros, FederationModule federation, @Nullable ClusterBus bus) {
  this.vertx = vertx;
  this.initial = config;
- this.registry = registry;
+ 
  this.federation = federation;
  this.bus = bus;
  this.expiry = new CertificateExpiryMonitor(config, clockMicros);
@@ -69,7 +69,7 @@ final class NodeSecurity {
  rotation.accept(vertx);
  federation.reconfigure(peers);
  applyAccess(next);
- expiry.reload(next, registry);
+ expiry.reload(next);
  reloadSucceeded.set(1);
  }
 
