@@ -237,6 +237,11 @@ public interface NodeApi {
   /** Copies of everything, out of here and into here. */
   Backups backups();
 
+  /** Lists and reverts commits. */
+  default Commits commits() {
+    return Commits.NONE;
+  }
+
   /** Any bytes under an id. */
   ObjectApi objects();
 

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Day;
 import org.mesohub.proto.internal.v1.Applied;
+import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.Condemn;
 import org.mesohub.proto.internal.v1.Conflict;
@@ -65,10 +66,22 @@ public final class Catalogue {
               + "; start the release that wrote it, or a newer one");
     }
     CatalogueState now = state.at(Math.max(timeMicros, state.timeMicros()));
+    Transition applied = execute(now, entry);
+    CatalogueState next = applied.state;
+    if (next.commit() == now.commit() || entry.hasRestorePart()) {
+      return applied;
+    }
+    CommitRecord record = CommitRecords.of(entry, next.commit(), next.timeMicros());
+    return new Transition(next.withRetention(next.retention().recorded(record)), applied.answer);
+  }
+
+  private static Transition execute(CatalogueState now, Entry entry) {
     return switch (entry.getCommandCase()) {
       case COMMIT_ROWS -> commitRows(now, entry.getCommitRows());
       case DELETE_ROWS -> RowDeletions.apply(now, entry.getDeleteRows());
       case DELETE_COPIES -> RowDeletions.apply(now, entry.getDeleteCopies());
+      case RETRACT_COPIES -> RowDeletions.apply(now, entry.getRetractCopies());
+      case REVERT_ROWS -> RowReverts.apply(now, entry.getRevertRows());
       case REPLACE_RUNS -> replaceRuns(now, entry.getReplaceRuns());
       case CONDEMN -> condemn(now, entry.getCondemn());
       case COLLECTED -> collected(now, entry.getCollected().getChunksList());
@@ -130,12 +143,7 @@ public final class Catalogue {
     if (command.hasStations()) {
       next = next.withStationPages(ids(command.getStations().getPagesList()));
     }
-    if (command.hasBody()) {
-      var ref =
-          new RunRef(next.commit(), next.timeMicros(), RunBodies.fromProto(command.getBody()));
-      var references = new InlineChunks.Change();
-      next = next.withDays(addRun(next, ref, command, references), references);
-    }
+    next = withRun(next, command);
     TokenWindow tokens = next.tokens().expire(next.timeMicros());
     for (Put put : command.getPutsList()) {
       if (put.hasToken()) {
@@ -151,6 +159,17 @@ public final class Catalogue {
       }
     }
     return done(next.withTokens(tokens));
+  }
+
+  /** Adds the rows of a command, if it has any, to the state's last commit. */
+  static CatalogueState withRun(CatalogueState state, CommitRows command) {
+    if (!command.hasBody()) {
+      return state;
+    }
+    var ref =
+        new RunRef(state.commit(), state.timeMicros(), RunBodies.fromProto(command.getBody()));
+    var references = new InlineChunks.Change();
+    return state.withDays(addRun(state, ref, command, references), references);
   }
 
   private static TreePMap<Day, DayEntry> addRun(

@@ -21,8 +21,9 @@ public final class Floors {
           "INVALID",
           "low watermark " + commit + " is above the newest commit, " + state.commit());
     }
+    long floor = state.retention().reversals().floorAtMost(commit);
     return Catalogue.done(
-        commit <= state.floor() ? state : state.withRetention(state.retention().raised(commit)));
+        floor <= state.floor() ? state : state.withRetention(state.retention().raised(floor)));
   }
 
   static Transition drop(CatalogueState state, List<Long> commits) {

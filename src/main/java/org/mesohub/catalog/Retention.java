@@ -1,5 +1,7 @@
 package org.mesohub.catalog;
 
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.Reversal;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
@@ -9,8 +11,10 @@ import org.pcollections.TreePVector;
  *
  * @param floor oldest commit whose state can be read; 0 while every one can
  * @param marks some commits with their times, ascending; the last is the newest commit
+ * @param journal the latest commits in detail
+ * @param reversals the reverts above the floor
  */
-public record Retention(long floor, PVector<Mark> marks) {
+public record Retention(long floor, PVector<Mark> marks, Journal journal, Reversals reversals) {
   /**
    * Least time between two marks, microseconds. A floor found by them is that much too low at most;
    * ten years of marks take about half a megabyte.
@@ -22,7 +26,12 @@ public record Retention(long floor, PVector<Mark> marks) {
 
   static final Retention EMPTY = new Retention(0, TreePVector.empty());
 
-  /** The last marked commit at or before a time; 0 when there is none. */
+  /** Without a journal and reverts. */
+  public Retention(long floor, PVector<Mark> marks) {
+    this(floor, marks, Journal.EMPTY, Reversals.NONE);
+  }
+
+  /** The last marked commit at or before a time, lowered to a valid floor; 0 when there is none. */
   public long commitAt(long timeMicros) {
     int low = 0;
     int high = marks.size();
@@ -34,7 +43,7 @@ public record Retention(long floor, PVector<Mark> marks) {
         high = middle;
       }
     }
-    return low == 0 ? 0 : marks.get(low - 1).commit;
+    return low == 0 ? 0 : reversals.floorAtMost(marks.get(low - 1).commit);
   }
 
   /**
@@ -46,7 +55,7 @@ public record Retention(long floor, PVector<Mark> marks) {
         size >= 2
             && marks.get(size - 1).timeMicros - marks.get(size - 2).timeMicros < MARKS_APART_MICROS;
     PVector<Mark> before = close ? marks.minus(size - 1) : marks;
-    return new Retention(floor, before.plus(new Mark(commit, timeMicros)));
+    return new Retention(floor, before.plus(new Mark(commit, timeMicros)), journal, reversals);
   }
 
   Retention raised(long newFloor) {
@@ -54,6 +63,14 @@ public record Retention(long floor, PVector<Mark> marks) {
     while (left.size() > 1 && left.get(1).commit <= newFloor) {
       left = left.minus(0);
     }
-    return new Retention(newFloor, left);
+    return new Retention(newFloor, left, journal, reversals.above(newFloor));
+  }
+
+  Retention recorded(CommitRecord record) {
+    return new Retention(floor, marks, journal.plus(record), reversals);
+  }
+
+  Retention reverted(Reversal reversal) {
+    return new Retention(floor, marks, journal, reversals.plus(reversal));
   }
 }

@@ -29,9 +29,9 @@ public final class Snapshots {
    * while parts of a restore wait for the others; level 4 from when the catalogue names the
    * members; level 5 from when it has registers, level 6 from when it has objects. Entries of
    * levels 7 to 9 leave a state that older releases can read. Level 10 is used once there are
-   * deletions of other clusters.
+   * deletions of other clusters, level 11 while there are reverts.
    */
-  public static final int FEATURE_LEVEL = 10;
+  public static final int FEATURE_LEVEL = 11;
 
   /** Level that every voter must know before the catalogue names the members. */
   public static final int WITH_MEMBERS = 4;
@@ -53,6 +53,9 @@ public final class Snapshots {
 
   /** Level that every voter must know before another cluster's deletion is applied. */
   public static final int WITH_PEER_DELETIONS = 10;
+
+  /** Level that every voter must know before a revert of any cluster is applied. */
+  public static final int WITH_REVERTS = 11;
 
   private static final int WITH_PARTS = 3;
   private static final int WITHOUT_PARTS = 2;
@@ -76,6 +79,8 @@ public final class Snapshots {
             .setCondemnEpoch(state.condemnEpoch())
             .setRunsEpoch(state.runsEpoch())
             .setFloor(state.floor())
+            .addAllJournal(state.retention().journal().records().values())
+            .addAllReversals(state.retention().reversals().list())
             .setMembersEpoch(state.roster().epoch())
             .addAllMembers(Rosters.toProto(state.roster()))
             .setRegistersEpoch(state.registers().epoch())
@@ -123,6 +128,10 @@ public final class Snapshots {
 
   /** Level that a release must know to read a state. */
   public static int levelOf(CatalogueState state) {
+    if (!state.retention().reversals().list().isEmpty()
+        || state.tombstones().stream().anyMatch(Tombstone::retracts)) {
+      return WITH_REVERTS;
+    }
     if (state.tombstones().stream().anyMatch(t -> !t.cluster().isEmpty())) {
       return WITH_PEER_DELETIONS;
     }
@@ -232,6 +241,10 @@ public final class Snapshots {
     for (int i = 0; i < snapshot.getMarkCommitsCount(); i++) {
       marks.add(new Retention.Mark(snapshot.getMarkCommits(i), snapshot.getMarkTimesUs(i)));
     }
-    return new Retention(snapshot.getFloor(), TreePVector.from(marks));
+    return new Retention(
+        snapshot.getFloor(),
+        TreePVector.from(marks),
+        Journal.of(snapshot.getJournalList()),
+        new Reversals(TreePVector.from(snapshot.getReversalsList())));
   }
 }

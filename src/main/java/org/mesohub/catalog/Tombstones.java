@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.segment.Retraction;
 import org.mesohub.segment.Tombstone;
 
 /** Tombstones to and from their stored form. */
@@ -28,8 +29,27 @@ public final class Tombstones {
           .setAuthorTimeUs(author.timeMicros())
           .setAuthorCluster(author.cluster())
           .setAuthorCommit(author.commit());
+      Retraction retraction = author.retraction();
+      if (retraction != null) {
+        proto.setRetraction(toProto(retraction));
+      }
     }
     return proto.build();
+  }
+
+  /** Stored form of a retraction. */
+  public static org.mesohub.proto.internal.v1.Retraction toProto(Retraction retraction) {
+    return org.mesohub.proto.internal.v1.Retraction.newBuilder()
+        .addAllCommits(retraction.commits())
+        .setSource(retraction.source())
+        .setSourceUpTo(retraction.sourceUpTo())
+        .setSinceUs(retraction.sinceMicros())
+        .build();
+  }
+
+  static Retraction fromProto(org.mesohub.proto.internal.v1.Retraction proto) {
+    return new Retraction(
+        proto.getCommitsList(), proto.getSource(), proto.getSourceUpTo(), proto.getSinceUs());
   }
 
   static Tombstone fromProto(org.mesohub.proto.internal.v1.Tombstone proto, long commit) {
@@ -47,6 +67,7 @@ public final class Tombstones {
             : new Tombstone.Author(
                 proto.getAuthorCluster(),
                 proto.getAuthorCluster().isEmpty() ? commit : proto.getAuthorCommit(),
-                proto.getAuthorTimeUs()));
+                proto.getAuthorTimeUs(),
+                proto.hasRetraction() ? fromProto(proto.getRetraction()) : null));
   }
 }

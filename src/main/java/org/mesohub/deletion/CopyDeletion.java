@@ -28,10 +28,14 @@ public record CopyDeletion(CatalogueLog catalogue, QueryEngine engine, Pins pins
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState state = pinned.state();
       return state.tombstones().stream().anyMatch(known -> known.exported("").equals(deletion))
-          || catalogue
-              .propose(Entry.newBuilder().setDeleteCopies(command(state, deletion)))
-              .hasDone();
+          || catalogue.propose(entry(command(state, deletion))).hasDone();
     }
+  }
+
+  private static Entry.Builder entry(DeleteRows command) {
+    return command.getTombstone().hasRetraction()
+        ? Entry.newBuilder().setRetractCopies(command)
+        : Entry.newBuilder().setDeleteCopies(command);
   }
 
   private DeleteRows command(CatalogueState before, Tombstone deletion) {

@@ -49,6 +49,7 @@ public final class Deletion {
   private final QueryEngine engine;
   private final Pins pins;
   private final @Nullable Repairer repairer;
+  private final String principal;
 
   Deletion(CatalogueLog catalogue, QueryEngine engine, Pins pins) {
     this(catalogue, engine, pins, null);
@@ -59,10 +60,25 @@ public final class Deletion {
    */
   public Deletion(
       CatalogueLog catalogue, QueryEngine engine, Pins pins, @Nullable Repairer repairer) {
+    this(catalogue, engine, pins, repairer, "");
+  }
+
+  private Deletion(
+      CatalogueLog catalogue,
+      QueryEngine engine,
+      Pins pins,
+      @Nullable Repairer repairer,
+      String principal) {
+    this.principal = principal;
     this.repairer = repairer;
     this.catalogue = catalogue;
     this.engine = engine;
     this.pins = pins;
+  }
+
+  /** The same for deletions that are recorded as those of a principal. */
+  public Deletion by(String name) {
+    return new Deletion(catalogue, engine, pins, repairer, name);
   }
 
   /**
@@ -136,6 +152,7 @@ public final class Deletion {
       }
       // A leader that was succeeded unawares may not know of rows that are there.
       Entry.Builder entry = Entry.newBuilder().setDeleteRows(command);
+      entry.getRecordBuilder().setPrincipal(principal);
       Applied applied =
           command.getDeleted() == 0 && token == null
               ? catalogue.check(entry)

@@ -14,6 +14,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Caller;
+import org.mesohub.api.Commits;
 import org.mesohub.api.CopyHolder;
 import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
@@ -324,6 +325,25 @@ final class FederatedNode implements NodeApi {
   @Override
   public Backups backups() {
     return local.backups();
+  }
+
+  @Override
+  public Commits commits() {
+    return new Commits() {
+      @Override
+      public Future<Commits.Page> list(Filter filter) {
+        return local.commits().list(filter);
+      }
+
+      /** Only a dry run can name the holders of copies, which are found by the stored rows. */
+      @Override
+      public Future<Reverted> revert(Revert request) {
+        Future<Reverted> done = local.commits().revert(request);
+        return request.dryRun()
+            ? done.compose(planned -> federation.copyHolders(planned.rows()).map(planned::withCopies))
+            : done;
+      }
+    };
   }
 
   @Override

@@ -15,10 +15,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.Commits;
 import org.mesohub.api.Overflow;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
@@ -44,6 +47,8 @@ import org.mesohub.ingest.session.PutQueue;
 import org.mesohub.ingest.session.ReplacingPut;
 import org.mesohub.ingest.session.StationDictionaryPool;
 import org.mesohub.ingest.session.StreamingPutSession;
+import org.mesohub.ingest.undo.CommitService;
+import org.mesohub.ingest.undo.Reverter;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.IdleThreads;
@@ -83,6 +88,8 @@ public final class Ingest implements AutoCloseable {
   private final ExecutorService longDrafts =
       IdleThreads.pool(2 * Runtime.getRuntime().availableProcessors(), "mesohub-long-draft");
 
+  private final ExecutorService reverts = IdleThreads.pool(1, "mesohub-revert");
+  private final Reverter reverter;
   private final CommitPreparer drafter;
   private final StationPut stationPut;
   private final Committer committer;
@@ -156,12 +163,9 @@ public final class Ingest implements AutoCloseable {
             understudy::keepUp, () -> catalogue.state().commit(), System::nanoTime);
     this.puts =
         new PutQueue(committer, this::draftEarly, longDrafts, settings.limits.waitingPutsMax());
-    var cleanup =
-        new SourceCleanup(
-            catalogue,
-            engine,
-            pins,
-            () -> new RunUpload(store, leases, catalogue::state, encoders));
+    Supplier<RunUpload> uploads = () -> new RunUpload(store, leases, catalogue::state, encoders);
+    this.reverter = new Reverter(catalogue, engine, pins, uploads, committer, space);
+    var cleanup = new SourceCleanup(catalogue, engine, pins, uploads);
     this.replacing = new ReplacingPut(puts()::put, cleanup, committer, longDrafts);
   }
 
@@ -289,6 +293,15 @@ public final class Ingest implements AutoCloseable {
   @Internal
   public ReplacingPut replacing() {
     return replacing;
+  }
+
+  /**
+   * Lists and reverts commits.
+   *
+   * @param featureLevel what every voter can read of the catalogue
+   */
+  public Commits commits(IntSupplier featureLevel) {
+    return new CommitService(vertx, reverter, reverts, settings.networks, featureLevel);
   }
 
   public Committer committer() {
@@ -439,6 +452,7 @@ public final class Ingest implements AutoCloseable {
     standby.close();
     puts.close();
     longDrafts.shutdown();
+    reverts.shutdown();
     committer.close();
     encoders.shutdownNow();
   }

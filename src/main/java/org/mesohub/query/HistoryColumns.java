@@ -7,10 +7,14 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Provenance;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.ValueKind;
 import org.mesohub.segment.Origin;
 
 /** Shows where versions come from, in the columns of {@link Provenance}. */
 public final class HistoryColumns {
+  /** The first column of a history with deletions: the commit that removed a version, if any. */
+  public static final Column DELETED = new Column("deleted_commit", "", 0, 0, "", ValueKind.DECIMAL);
+
   private HistoryColumns() {}
 
   /** The rows with the provenance columns before their own; unchanged when they carry none. */

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param quality what becomes of values that fail a check
  * @param versions set to return versions for a merge with other clusters
  * @param hint what the consumer does not need; every derived query drops it
+ * @param deletions whether a history includes deleted versions, see {@link HistoryColumns#DELETED}
  */
 public record Query(
     Selection selection,
@@ -28,9 +29,25 @@ public record Query(
     boolean stamped,
     Quality quality,
     @Nullable VersionRead versions,
-    ScanHint hint) {
+    ScanHint hint,
+    boolean deletions) {
   /** Variables of a query that needs only keys: an empty list would return all columns. */
   public static final List<String> KEYS_ONLY = List.of("air_temperature");
+
+  /** Without deleted versions. */
+  public Query(
+      Selection selection,
+      List<String> variables,
+      String units,
+      long asOfCommit,
+      boolean history,
+      long limit,
+      boolean stamped,
+      Quality quality,
+      @Nullable VersionRead versions,
+      ScanHint hint) {
+    this(selection, variables, units, asOfCommit, history, limit, stamped, quality, versions, hint, false);
+  }
 
   /** All rows in key order. */
   public Query(
@@ -83,25 +100,31 @@ public record Query(
   /** The same with a stamp on each row. */
   public Query stamp() {
     return new Query(
-        selection, variables, units, asOfCommit, history, limit, true, quality, versions);
+        selection, variables, units, asOfCommit, history, limit, true, quality, versions, ScanHint.NONE, deletions);
   }
 
   /** The same with another way of values that fail a check. */
   public Query with(Quality other) {
     return new Query(
-        selection, variables, units, asOfCommit, history, limit, stamped, other, versions);
+        selection, variables, units, asOfCommit, history, limit, stamped, other, versions, ScanHint.NONE, deletions);
   }
 
   /** The same with another hint. */
   public Query hinting(ScanHint other) {
     return new Query(
-        selection, variables, units, asOfCommit, history, limit, stamped, quality, versions, other);
+        selection, variables, units, asOfCommit, history, limit, stamped, quality, versions, other, deletions);
+  }
+
+  /** The same history with or without deleted versions. */
+  public Query withDeletions(boolean shown) {
+    return new Query(
+        selection, variables, units, asOfCommit, history, limit, stamped, quality, versions, hint, shown);
   }
 
   /** The same for other rows. */
   public Query of(Selection other, long otherLimit) {
     return new Query(
-        other, variables, units, asOfCommit, history, otherLimit, stamped, quality, versions);
+        other, variables, units, asOfCommit, history, otherLimit, stamped, quality, versions, ScanHint.NONE, deletions);
   }
 
   /** All columns as stored of some rows, as of now. */

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
@@ -55,10 +56,12 @@ import org.mesohub.query.scan.StoredRowScan;
 import org.mesohub.query.scan.VisibilityFilter;
 import org.mesohub.query.series.ChunkScans;
 import org.mesohub.query.series.SeriesPlanner;
+import org.mesohub.segment.Chunk;
 import org.mesohub.segment.Fold;
 import org.mesohub.segment.FoldedBatch;
 import org.mesohub.segment.FoldedCursor;
 import org.mesohub.segment.HistoryTrim;
+import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
@@ -163,6 +166,9 @@ public final class QueryEngine {
    */
   public Answer open(CatalogueState at, Query query) {
     long commit = commit(at, query.asOfCommit());
+    if (query.deletions()) {
+      return DeletedHistory.open(this, at, query, commit);
+    }
     if (query.limit() < 0) {
       throw new InvalidQueryException("limit " + query.limit() + ": use 0 for no limit");
     }
@@ -452,6 +458,27 @@ public final class QueryEngine {
     KeyScope scope = KeyScope.of(SortedKeys.of(keys));
     QueryPlan plan = planner.plan(at, scope, after);
     return existing(at, new PlanCursor(plan, slice -> new OpenSlice(slice, chunks, scope, false)));
+  }
+
+  /** Every version of a selection of keys, deleted ones too. */
+  VersionCursor allVersions(CatalogueState at, Selection keys) {
+    KeyScope scope = KeyScope.of(keys);
+    return new PlanCursor(
+        planner.plan(at, scope), slice -> new OpenSlice(slice, chunks, scope, false));
+  }
+
+  /** Whether a chunk with such keys and commits after one lists some origin; decodes no rows. */
+  boolean listsOrigin(CatalogueState at, Selection keys, long after, Predicate<Origin> wanted) {
+    for (MergeGroup unit : planner.plan(at, KeyScope.of(keys), after).units()) {
+      for (ChunkSlice slice : unit.slices()) {
+        RunRef run = slice.part().ref();
+        Chunk chunk = slice.part().open(chunks);
+        if (chunk.origins(run.commit(), run.commitTimeMicros()).list().stream().anyMatch(wanted)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   VersionRank rank() {

@@ -3,12 +3,14 @@ package org.mesohub.query;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
+import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionRank;
 
@@ -37,6 +39,25 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
       }
     }
     return false;
+  }
+
+  /** Passes on a day's versions of some networks (none: all), including the deleted ones. */
+  public void forEachWithDeleted(Day day, Set<String> networks, Consumer<VersionBatch> action) {
+    try (VersionCursor versions = engine.allVersions(at, keys(day, networks))) {
+      for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
+        action.accept(batch);
+      }
+    }
+  }
+
+  /** False only if none of those versions is of some origins, all of which are after a commit. */
+  public boolean mayHaveWithDeleted(
+      Day day, Set<String> networks, long after, Predicate<Origin> wanted) {
+    return engine.listsOrigin(at, keys(day, networks), after, wanted);
+  }
+
+  private static Selection keys(Day day, Set<String> networks) {
+    return new Selection(day.range(), List.of(), networks, null, List.of());
   }
 
   /** Which versions win. */

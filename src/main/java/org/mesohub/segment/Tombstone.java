@@ -32,10 +32,27 @@ public record Tombstone(
    * @param commit commit of the deletion at that cluster
    * @param timeMicros no deleted version was committed later. A restored cluster reuses commit
    *     numbers, and its new rows must survive the deletions of its lost history.
+   * @param retraction of a revert, the only versions that it hides; null for a deletion
    */
-  public record Author(String cluster, long commit, long timeMicros) {
+  public record Author(
+      String cluster, long commit, long timeMicros, @Nullable Retraction retraction) {
     /** The time of a deletion that recorded none. */
     public static final long UNKNOWN_TIME = Long.MAX_VALUE;
+
+    /** Of a deletion. */
+    public Author(String cluster, long commit, long timeMicros) {
+      this(cluster, commit, timeMicros, null);
+    }
+
+    private boolean hides(Origin origin) {
+      if (cluster.isEmpty()) {
+        return retraction == null || retraction.hasStored(origin);
+      }
+      return cluster.equals(origin.cluster())
+          && origin.originCommit() < commit
+          && origin.originTimeMicros() <= timeMicros
+          && (retraction == null || retraction.hasCopy(origin));
+    }
   }
 
   /** A deletion without an author. */
@@ -52,12 +69,12 @@ public record Tombstone(
 
   /** Whether versions of an origin are deleted where the selector covers their key. */
   public boolean hides(Origin origin) {
-    return origin.commit() < commit
-        && (author == null
-            || author.cluster.isEmpty()
-            || (author.cluster.equals(origin.cluster())
-                && origin.originCommit() < author.commit
-                && origin.originTimeMicros() <= author.timeMicros));
+    return origin.commit() < commit && (author == null || author.hides(origin));
+  }
+
+  /** Whether it is of a revert, and so may hide a version without hiding the earlier ones. */
+  public boolean retracts() {
+    return author != null && author.retraction != null;
   }
 
   /** The cluster that deleted; empty for this one. */
@@ -83,7 +100,7 @@ public record Tombstone(
         range,
         networks,
         stations,
-        known.cluster.isEmpty() ? new Author(holder, known.commit, known.timeMicros) : known);
+        known.cluster.isEmpty() ? new Author(holder, known.commit, known.timeMicros, known.retraction) : known);
   }
 
   /** The same without the names of other networks and their stations; empty if nothing is left. */

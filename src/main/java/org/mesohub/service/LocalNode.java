@@ -16,6 +16,7 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Caller;
+import org.mesohub.api.Commits;
 import org.mesohub.api.Damage;
 import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.NodeApi;
@@ -85,7 +86,48 @@ public final class LocalNode implements NodeApi {
       Backups backups,
       ObjectModule objects,
       NetworkRules networks,
-      Supplier<Long> diskBytes) {
+      Supplier<Long> diskBytes,
+      Commits commits) {
+    /** Of a node that cannot list or revert commits. */
+    public Parts(
+        Vertx vertx,
+        CatalogueLog catalogue,
+        ChunkSource chunks,
+        ChunkStore store,
+        RejectStore rejects,
+        Ingest ingest,
+        Retrieval retrieval,
+        StationDirectory stations,
+        Deletion deletion,
+        Upkeep upkeep,
+        Scrub scrub,
+        DamageMonitor damage,
+        Place place,
+        Backups backups,
+        ObjectModule objects,
+        NetworkRules networks,
+        Supplier<Long> diskBytes) {
+      this(
+          vertx,
+          catalogue,
+          chunks,
+          store,
+          rejects,
+          ingest,
+          retrieval,
+          stations,
+          deletion,
+          upkeep,
+          scrub,
+          damage,
+          place,
+          backups,
+          objects,
+          networks,
+          diskBytes,
+          Commits.NONE);
+    }
+
     private Parts reading(Retrieval other) {
       return reading(other, objects);
     }
@@ -113,7 +155,8 @@ public final class LocalNode implements NodeApi {
           backups,
           otherObjects,
           networks,
-          diskBytes);
+          diskBytes,
+          commits);
     }
   }
 
@@ -228,7 +271,7 @@ public final class LocalNode implements NodeApi {
     return translated(
         parts
             .vertx
-            .executeBlocking(() -> parts.deletion.beside(meant, token, dryRun), false)
+            .executeBlocking(() -> parts.deletion.by(principal).beside(meant, token, dryRun), false)
             .compose(
                 outcome ->
                     outcome != null
@@ -237,7 +280,7 @@ public final class LocalNode implements NodeApi {
                             parts
                                 .ingest
                                 .committer()
-                                .exclusively(() -> parts.deletion.between(meant, token, dryRun))))
+                                .exclusively(() -> parts.deletion.by(principal).between(meant, token, dryRun))))
             .compose(
                 outcome ->
                     dryRun || parts.damage.latest().isEmpty()
@@ -380,6 +423,11 @@ public final class LocalNode implements NodeApi {
   @Override
   public Backups backups() {
     return parts.backups;
+  }
+
+  @Override
+  public Commits commits() {
+    return parts.commits;
   }
 
   @Override

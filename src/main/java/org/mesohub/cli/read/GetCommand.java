@@ -27,6 +27,7 @@ import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.query.HistoryColumns;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,6 +60,14 @@ public final class GetCommand implements Callable<Integer> {
       names = "--history",
       description = "Every version of each row, with its commit and source.")
   boolean history;
+
+  @Option(names = "--principal", description = "With --history: show who made each commit.")
+  boolean principal;
+
+  @Option(
+      names = "--deletions",
+      description = "With --history: include deleted and reverted versions, with the commit that removed them.")
+  boolean deletions;
 
   @Option(names = "--limit", paramLabel = "N", description = "Stop after N rows.")
   long limit;
@@ -103,6 +112,10 @@ public final class GetCommand implements Callable<Integer> {
   public Integer call() {
     if (limit < 0 || asOf < 0) {
       throw CliException.usage("--limit and --as-of: expected a positive number");
+    }
+    if ((principal || deletions) && (!history || count || format == ResultFormat.mesowest)) {
+      throw CliException.usage(
+          "--principal and --deletions require --history, without --count or --format mesowest");
     }
     if (!rejects && !putId.isEmpty()) {
       throw CliException.usage("--put requires --rejects");
@@ -171,6 +184,7 @@ public final class GetCommand implements Callable<Integer> {
         .setDerive(derive.value)
         .setAsOfCommit(asOf)
         .setHistory(history)
+        .setDeletions(deletions)
         .setLimit(limit)
         .setCountOnly(count)
         .setMaxStalenessMs(stale.millis())
@@ -217,12 +231,23 @@ public final class GetCommand implements Callable<Integer> {
                 console,
                 showProgress && !quiet,
                 seconds -> Progress.download(writer.rows(), seconds))) {
-      writer.write(answer);
+      if (deletions && !answer.columns().contains(HistoryColumns.DELETED)) {
+        throw new CliException(
+            ExitCode.REFUSED, "--deletions: the node's release cannot show them; upgrade it");
+      }
+      writer.write(answer, principal ? principals() : null);
       if (showProgress && !quiet && console.errTerminal()) {
         double seconds = meter.seconds();
         meter.aside(() -> console.message(Progress.download(writer.rows(), seconds)));
       }
       return answer.end();
+    }
+  }
+
+  /** Uses its own connection, since unread rows may fill the window of the query's. */
+  private PrincipalColumns principals() {
+    try (NodeClient client = connection.connect(console)) {
+      return new PrincipalColumns(client, deletions);
     }
   }
 

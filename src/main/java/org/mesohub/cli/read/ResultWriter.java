@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.terminal.CliException;
@@ -51,11 +52,18 @@ public final class ResultWriter {
    * @throws IOException when the output does not take it
    */
   public void write(QueryResultReader answer) throws IOException {
-    BatchWriter writer = format.writer(shown(answer.columns()), guard);
+    write(answer, null);
+  }
+
+  void write(QueryResultReader answer, @Nullable PrincipalColumns principals) throws IOException {
+    List<Column> columns = new ArrayList<>(principals == null ? List.of() : principals.columns());
+    columns.addAll(answer.columns());
+    BatchWriter writer = format.writer(shown(columns), guard);
     try {
       writer.head(buffer);
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
-        writer.rows(format.rows(HistoryColumns.with(batch)), buffer);
+        AnswerBatch named = principals == null ? batch : principals.addTo(batch);
+        writer.rows(format.rows(HistoryColumns.with(named)), buffer);
         if (writer instanceof ResultTableWriter table) {
           table.pause(answer, buffer);
         }

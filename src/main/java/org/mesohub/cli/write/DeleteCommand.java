@@ -97,7 +97,7 @@ public final class DeleteCommand implements Callable<Integer> {
     }
   }
 
-  private static String describe(CopyHolder copy) {
+  static String describe(CopyHolder copy) {
     String effect =
         switch (copy.getEffect()) {
           case DELETES -> "deletes its copies with the next push or pull";

@@ -49,7 +49,8 @@ public final class DeletionPush {
         retryNanos = System.nanoTime() + RETRY_NANOS;
         return;
       }
-      applied = deletion.commit();
+      // A revert may have further tombstones in the same commit.
+      applied = deletion.retracts() ? deletion.commit() - 1 : deletion.commit();
     }
     applied = state.commit();
   }

@@ -12,11 +12,15 @@ import org.mesohub.api.Right;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
+import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.RawServiceBuilder;
+import org.mesohub.grpc.wire.CommitCodec;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.http.WebGuard;
+import org.mesohub.proto.v1.CommitsRequest;
+import org.mesohub.proto.v1.CommitsResponse;
 import org.mesohub.proto.v1.CompactRequest;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DeleteRequest;
@@ -27,6 +31,8 @@ import org.mesohub.proto.v1.ObservationServiceGrpcService;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.proto.v1.RejectsResponse;
+import org.mesohub.proto.v1.RevertRequest;
+import org.mesohub.proto.v1.RevertResponse;
 import org.mesohub.proto.v1.ScrubRequest;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StatsRequest;
@@ -61,6 +67,8 @@ public final class ObservationApi {
             vertx, admission, metrics, ObservationServiceGrpcService.SERVICE_DESCRIPTOR)
         .stream("Put", Right.PUT, call -> ObservationPut.handle(node, call))
             .unary("Delete", Right.DELETE, DeleteRequest.parser(), api::delete)
+            .unary("Commits", Right.READ, CommitsRequest.parser(), (who, ask) -> api.commits(ask))
+            .unary("Revert", Right.DELETE, RevertRequest.parser(), api::revert)
             .serverStream("Query", Right.READ, QueryRequest.parser(), reads::query)
             .serverStream("Latest", Right.READ, LatestRequest.parser(), reads::latest)
             .serverStream(
@@ -117,6 +125,15 @@ public final class ObservationApi {
         request.hasToken() ? RequestCodec.token("token", request.getToken()) : null;
     return node.delete(selection, token, request.getDryRun(), who.name())
         .map(ResponseCodec::delete);
+  }
+
+  private Future<CommitsResponse> commits(CommitsRequest request) {
+    return node.commits().list(CommitCodec.filter(request)).map(CommitCodec::page);
+  }
+
+  private Future<RevertResponse> revert(Principal who, RevertRequest request) {
+    Principals.demand(who, Right.PUT);
+    return node.commits().revert(CommitCodec.revert(request, who.name())).map(CommitCodec::reverted);
   }
 
   private Future<RejectsResponse> rejects(RejectsRequest request) {

@@ -161,6 +161,9 @@ public final class RequestCodec {
     if (request.getLimit() < 0) {
       throw invalid("limit: must not be negative, 0 is no limit");
     }
+    if (request.getDeletions() && (!request.getHistory() || request.getCountOnly())) {
+      throw invalid("deletions: requires history, and cannot be combined with count_only");
+    }
     return new Query(
             selection(request.getSelection()),
             variables(request.getVariablesList()),
@@ -168,6 +171,7 @@ public final class RequestCodec {
             request.getAsOfCommit(),
             request.getHistory(),
             request.getLimit())
+        .withDeletions(request.getDeletions())
         .with(quality(request.getQuality()));
   }
 
@@ -267,7 +271,7 @@ public final class RequestCodec {
     return new PutOptions.Token(token.getClient(), token.getSequence());
   }
 
-  private static void bytes(String field, String text, int max) {
+  static void bytes(String field, String text, int max) {
     if (text.length() > max || text.getBytes(StandardCharsets.UTF_8).length > max) {
       throw invalid(field + ": at most " + max + " UTF-8 bytes");
     }

@@ -198,16 +198,15 @@ public final class ResponseCodec {
   public static DeleteResponse delete(NodeApi.DeleteOutcome outcome) {
     return DeleteResponse.newBuilder()
         .setDeleted(outcome.deleted())
-        .addAllCopies(
-            outcome.copies().stream()
-                .map(
-                    copy ->
-                        CopyHolder.newBuilder()
-                            .setCluster(copy.cluster())
-                            .setEffect(CopyHolder.Effect.valueOf(copy.effect().name()))
-                            .build())
-                .toList())
+        .addAllCopies(outcome.copies().stream().map(ResponseCodec::copy).toList())
         .setCommit(outcome.commit())
+        .build();
+  }
+
+  static CopyHolder copy(org.mesohub.api.CopyHolder copy) {
+    return CopyHolder.newBuilder()
+        .setCluster(copy.cluster())
+        .setEffect(CopyHolder.Effect.valueOf(copy.effect().name()))
         .build();
   }
 

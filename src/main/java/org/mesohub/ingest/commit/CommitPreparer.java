@@ -20,6 +20,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.DayDelta;
 import org.mesohub.query.ComparedPut;
 import org.mesohub.query.FoundRows;
@@ -306,6 +307,7 @@ public final class CommitPreparer {
     private final long nowMicros = clockMicros.getAsLong();
     private final PutKeys keys = new PutKeys();
     private @Nullable ComparedPut compared;
+    private CommitRecord shares = CommitRecord.getDefaultInstance();
     private @Nullable List<StationKey> stations;
 
     Run(CatalogueState basis, int puts, boolean dryRun, Withdrawals withdrawals) {
@@ -394,6 +396,7 @@ public final class CommitPreparer {
         ObservationBatch changed = take(only.rows(), diff, putOf);
         if (changed != null) {
           keys.add(changed);
+          shares = PutShares.of(only.rows(), putOf, List.of(tallies), changed, days.networks());
         }
         return finish();
       } catch (RuntimeException | Error e) {
@@ -504,7 +507,8 @@ public final class CommitPreparer {
           keys,
           stations,
           compared,
-          upload);
+          upload,
+          shares);
     }
 
     /**

@@ -14,7 +14,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.proto.internal.v1.DayDelta;
 
 /** Adds up by UTC day what a commit compares and changes. */
-final class DayTally {
+public final class DayTally {
   private static final class OfDay {
     long created;
     boolean changed;
@@ -38,7 +38,7 @@ final class DayTally {
   }
 
   /** Notes rows that will be written, sorted by key. */
-  void changed(ObservationBatch sorted, boolean[] created) {
+  public void changed(ObservationBatch sorted, boolean[] created) {
     long dayEnd = Long.MIN_VALUE;
     OfDay tally = new OfDay();
     int station = -1;
@@ -80,7 +80,7 @@ final class DayTally {
   }
 
   /** Networks of the rows that will be written, ascending. */
-  List<String> networks() {
+  public List<String> networks() {
     var all = new TreeSet<String>();
     days.values().forEach(tally -> all.addAll(tally.networks));
     return List.copyOf(all);
@@ -93,7 +93,7 @@ final class DayTally {
   }
 
   /** The tally for the catalogue, based on a state's day versions. */
-  List<DayDelta> deltas(CatalogueState basis) {
+  public List<DayDelta> deltas(CatalogueState basis) {
     List<DayDelta> deltas = new ArrayList<>(days.size());
     List<String> names = networks();
     days.forEach(

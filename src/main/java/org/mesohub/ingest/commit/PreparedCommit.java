@@ -9,6 +9,7 @@ import org.mesohub.catalog.RunRef;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
+import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.DayDelta;
 import org.mesohub.query.ComparedPut;
 import org.mesohub.query.PutKeys;
@@ -29,6 +30,7 @@ import org.mesohub.segment.VersionBatch;
  * @param stations of all rows that were compared; null when they are many or not known
  * @param compared what one put in memory was compared with; null when that is not kept
  * @param upload holds the leases on the chunks; null in a dry run
+ * @param shares see {@link PutShares}
  */
 public record PreparedCommit(
     CatalogueState basis,
@@ -39,16 +41,17 @@ public record PreparedCommit(
     PutKeys keys,
     @Nullable List<StationKey> stations,
     @Nullable ComparedPut compared,
-    @Nullable RunUpload upload) {
+    @Nullable RunUpload upload,
+    CommitRecord shares) {
   /** The same for a state in which nothing differs that it was compared with. */
   PreparedCommit at(CatalogueState state, List<DayDelta> deltas) {
     return new PreparedCommit(
-        state, body, deltas, networks, tallies, keys, stations, compared, upload);
+        state, body, deltas, networks, tallies, keys, stations, compared, upload, shares);
   }
 
   /** The same when it was found untrue: the committer is not to compare its rows once more. */
   public PreparedCommit outdated() {
-    return new PreparedCommit(basis, body, days, networks, tallies, keys, stations, null, upload);
+    return new PreparedCommit(basis, body, days, networks, tallies, keys, stations, null, upload, shares);
   }
 
   /** The same cells, some of which count otherwise: rows that were new have become corrections. */
@@ -74,7 +77,8 @@ public record PreparedCommit(
         keys,
         stations,
         recount.compared(),
-        upload);
+        upload,
+        shares);
   }
 
   /** Lets go of the chunks: they are named by the catalogue, or wanted no more. */

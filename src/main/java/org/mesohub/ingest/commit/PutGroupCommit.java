@@ -70,7 +70,7 @@ public final class PutGroupCommit {
   }
 
   /**
-   * Whether a put can share the commit of another: small, of the same origin, with the same
+   * Whether a put can share the commit of another: small, of the same origin and principal, with the same
    * withdrawals, and not the same put again.
    */
   public static boolean canJoin(PutJob first, PutJob other) {
@@ -78,6 +78,7 @@ public final class PutGroupCommit {
     PutOptions b = other.info().options();
     return isSmall(other)
         && a.source().equals(b.source())
+        && a.principal().equals(b.principal())
         && a.licence().equals(b.licence())
         && first.rows().withdrawals().equals(other.rows().withdrawals())
         && !other.rows().withdrawals().replacesSource()
@@ -297,7 +298,9 @@ public final class PutGroupCommit {
     for (int i = 0; i < jobs.size(); i++) {
       command.addPuts(PutOutcomes.put(jobs.get(i).info(), draft.tallies().get(i)));
     }
-    return Entry.newBuilder().setCommitRows(command);
+    return Entry.newBuilder()
+        .setCommitRows(command)
+        .setRecord(PutOutcomes.record(jobs.get(0).info()).mergeFrom(draft.shares()));
   }
 
   /** The jobs whose tokens let them run; the others are answered. */

@@ -9,6 +9,7 @@ import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.TokenWindow;
+import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.Put;
 import org.mesohub.proto.internal.v1.Token;
 import org.mesohub.proto.internal.v1.TokenRecord;
@@ -76,6 +77,13 @@ public final class PutOutcomes {
         .setStations(info.stations())
         .setDays(info.days())
         .build();
+  }
+
+  /** The author of a put, for the journal. */
+  static CommitRecord.Builder record(PutInfo info) {
+    return CommitRecord.newBuilder()
+        .setPrincipal(info.options().principal())
+        .setSource(info.options().source());
   }
 
   /** A put as the log remembers it. */

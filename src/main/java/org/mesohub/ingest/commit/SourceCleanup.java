@@ -25,10 +25,12 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.Applied;
+import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.DayDelta;
 import org.mesohub.proto.internal.v1.DeleteRows;
 import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.proto.internal.v1.RecordedPut;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StoredVersions;
@@ -100,15 +102,16 @@ public final class SourceCleanup {
    *
    * @return the last commit that it made, 0 for none; null after a write conflict
    */
-  public @Nullable Long tryRemove(String source, long lastCommit, PutRows input, Survey survey) {
+  public @Nullable Long tryRemove(PutInfo put, long lastCommit, PutRows input, Survey survey) {
+    String source = put.options().source();
     RunUpload upload = uploads.get();
     boolean settled = true;
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState basis = pinned.state();
       Plan plan = plan(basis, source, lastCommit, input, survey.days, upload);
-      var commits = new Commits(basis);
+      var commits = new Commits(basis, put);
       RunRef.Body body = upload.finish(0);
-      if (body != null && !commits.correct(body, plan.corrected)) {
+      if (body != null && !commits.correct(body, plan.corrected, plan.survey.correctedRows)) {
         return null;
       }
       for (Map.Entry<TimeRange, List<StationKey>> range : plan.deleted.entrySet()) {
@@ -179,13 +182,15 @@ public final class SourceCleanup {
   private final class Commits {
     private final CatalogueState basis;
     private final Map<Integer, Long> dayVersions = new HashMap<>();
+    private final PutInfo put;
     private long last;
 
-    Commits(CatalogueState basis) {
+    Commits(CatalogueState basis, PutInfo put) {
+      this.put = put;
       this.basis = basis;
     }
 
-    boolean correct(RunRef.Body body, DayTally tally) {
+    boolean correct(RunRef.Body body, DayTally tally, long rows) {
       List<DayDelta> days = tally.deltas(basis);
       var command =
           CommitRows.newBuilder()
@@ -193,7 +198,7 @@ public final class SourceCleanup {
               .addAllDays(days)
               .addAllNetworks(tally.networks())
               .setCondemnEpoch(basis.condemnEpoch());
-      return propose(Entry.newBuilder().setCommitRows(command), days);
+      return propose(Entry.newBuilder().setCommitRows(command), days, rows);
     }
 
     boolean delete(TimeRange range, List<StationKey> keys) {
@@ -222,10 +227,14 @@ public final class SourceCleanup {
               .setTombstone(Tombstones.toProto(new Tombstone(0, range, networks, stations, author)))
               .addAllDays(days)
               .setDeleted(deleted);
-      return propose(Entry.newBuilder().setDeleteRows(command), days);
+      return propose(Entry.newBuilder().setDeleteRows(command), days, 0);
     }
 
-    private boolean propose(Entry.Builder entry, List<DayDelta> days) {
+    private boolean propose(Entry.Builder entry, List<DayDelta> days, long corrected) {
+      entry.setRecord(
+          PutOutcomes.record(put)
+              .setKind(CommitRecord.Kind.REPLACE)
+              .addPuts(RecordedPut.newBuilder().setId(put.putId()).setCorrected(corrected)));
       Applied applied = catalogue.propose(entry);
       if (applied.hasRefused()) {
         throw new ApiException(

@@ -24,6 +24,7 @@ import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.Applied;
+import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.StationsDelta;
@@ -40,6 +41,9 @@ import org.mesohub.store.RejectStore;
  * and proposes these by compare-and-set. Blocks; for the committer's thread.
  */
 public final class StationPut {
+  /** More networks might not fit into a log entry. */
+  private static final int RECORDED_NETWORKS_MAX = 4_096;
+
   /** Longest wait for the store to keep rejects, milliseconds. */
   private static final long REJECTS_TIMEOUT_MS = 30_000;
 
@@ -103,7 +107,7 @@ public final class StationPut {
     var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);
     boolean settled = true;
     try {
-      return propose(state, info, tally, tally.changes() ? pages(upload, all) : null);
+      return propose(state, info, list, tally, tally.changes() ? pages(upload, all) : null);
     } catch (LogException e) {
       settled = e.reason() != LogException.Reason.INDETERMINATE;
       throw e;
@@ -227,7 +231,7 @@ public final class StationPut {
   }
 
   private @Nullable PutOutcome propose(
-      CatalogueState state, PutInfo info, PutTally tally, @Nullable List<ChunkId> pages) {
+      CatalogueState state, PutInfo info, List<StationDescription> list, PutTally tally, @Nullable List<ChunkId> pages) {
     var command =
         CommitRows.newBuilder()
             .addPuts(PutOutcomes.put(info, tally))
@@ -238,7 +242,11 @@ public final class StationPut {
               .addAllBasis(hashes(state.stationPages()))
               .addAllPages(hashes(pages)));
     }
-    Applied applied = catalogue.propose(Entry.newBuilder().setCommitRows(command));
+    List<String> networks = list.stream().map(one -> one.key().network()).distinct().sorted().toList();
+    CommitRecord.Builder record =
+        PutOutcomes.record(info)
+            .addAllNetworks(networks.size() <= RECORDED_NETWORKS_MAX ? networks : List.of());
+    Applied applied = catalogue.propose(Entry.newBuilder().setCommitRows(command).setRecord(record));
     return switch (applied.getResultCase()) {
       case DONE -> PutOutcomes.of(info, tally, pages == null ? 0 : applied.getDone().getCommit());
       case CONFLICT, REPLAYED -> null;

@@ -67,7 +67,7 @@ public final class ReplacingPut {
                 return CompletableFuture.completedFuture(reported(stored, options, survey, 0));
               }
               long lastCommit = stored.commit() == 0 ? before : stored.commit();
-              return remove(options.source(), lastCommit, rows, survey)
+              return remove(info, lastCommit, rows, survey)
                   .thenApply(commit -> reported(stored, options, survey, commit));
             },
             workers);
@@ -93,15 +93,15 @@ public final class ReplacingPut {
   }
 
   private CompletableFuture<Long> remove(
-      String source, long lastCommit, PutRows rows, Survey survey) {
+      PutInfo info, long lastCommit, PutRows rows, Survey survey) {
     return CompletableFuture.completedFuture(survey)
-        .thenApply(days -> attempt(ATTEMPTS_BESIDE, source, lastCommit, rows, survey))
+        .thenApply(days -> attempt(ATTEMPTS_BESIDE, info, lastCommit, rows, survey))
         .thenCompose(
             beside ->
                 beside.isPresent()
                     ? CompletableFuture.completedFuture(beside)
                     : committer.exclusively(
-                        () -> attempt(Optimistic.ATTEMPTS_MAX, source, lastCommit, rows, survey)))
+                        () -> attempt(Optimistic.ATTEMPTS_MAX, info, lastCommit, rows, survey)))
         .handle(
             (commit, failure) -> {
               if (failure == null && commit.isPresent()) {
@@ -114,15 +114,15 @@ public final class ReplacingPut {
                   ("the rows were stored, but earlier rows of source %s may remain (%s); put the"
                           + " file again with --replace")
                       .formatted(
-                          source, cause == null ? "repeated write conflicts" : cause.getMessage()),
+                          info.options().source(), cause == null ? "repeated write conflicts" : cause.getMessage()),
                   cause);
             });
   }
 
   private Optional<Long> attempt(
-      int attempts, String source, long lastCommit, PutRows rows, Survey survey) {
+      int attempts, PutInfo info, long lastCommit, PutRows rows, Survey survey) {
     return Optimistic.retry(
-        attempts, number -> cleanup.tryRemove(source, lastCommit, rows, survey));
+        attempts, number -> cleanup.tryRemove(info, lastCommit, rows, survey));
   }
 
   private static PutOutcome reported(

@@ -18,7 +18,8 @@ import org.mesohub.segment.Origin;
  * <p>The versions of a key form chains: those of one cluster whose commits and commit times never
  * decrease. A later member of a chain outranks an earlier one whoever owns the network, and a
  * tombstone that hides it hides the earlier one too. So only the last member of a chain, and the
- * last with a cell in each column, can show. That depends on nothing outside the block.
+ * last with a cell in each column, can show. That depends on nothing outside the block. It does not
+ * hold under the tombstone of a revert.
  */
 public final class CurrentVersions {
   /** Stands for a block that is read in full. */

@@ -93,7 +93,7 @@ public final class ResultFingerprint {
     query.variables().forEach(this::add);
     add(query.units());
     add(query.asOfCommit());
-    add(query.history() ? 1 : 0);
+    add((query.history() ? 1 : 0) + (query.deletions() ? 2 : 0));
     add(query.limit());
     add(query.stamped() ? 1 : 0);
     add(query.quality().name());

@@ -74,7 +74,7 @@ public record ScanContext(
     if (!scope.mayMatch(slice.part().summary(), slice.range())) {
       return null;
     }
-    return history
+    return history || existence.mayUncover(slice)
         ? new OpenSlice(slice, source, scope, keeps)
         : new OpenSlice(slice, source, scope, keeps, existence.asOfCommit());
   }

@@ -8,6 +8,7 @@ import org.mesohub.query.plan.BlockRows;
 import org.mesohub.query.plan.ChunkSlice;
 import org.mesohub.query.plan.KeyScope;
 import org.mesohub.segment.ChunkOrigins;
+import org.mesohub.segment.ChunkSummary;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Tombstone;
 
@@ -64,6 +65,18 @@ public record VisibilityFilter(long asOfCommit, List<Tombstone> tombstones) {
       }
     }
     return true;
+  }
+
+  /** Whether a revert may have hidden a version of a chunk, so that an earlier one shows. */
+  boolean mayUncover(ChunkSlice slice) {
+    ChunkSummary chunk = slice.part().summary();
+    for (Tombstone tombstone : tombstones) {
+      if (tombstone.retracts()
+          && tombstone.range().overlapsClosed(chunk.timeMinMicros(), chunk.timeMaxMicros())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static void delete(

@@ -1,0 +1,161 @@
+package org.mesohub.api;
+
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.function.Predicate;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.Selection;
+import org.mesohub.segment.RevertDiff;
+
+/** Lists and reverts the commits of this cluster. Failures are {@link ApiException}s. */
+public interface Commits {
+  /** Commits of one page. */
+  int LIMIT_MAX = 1_000;
+
+  /** Of a node that offers neither. */
+  Commits NONE =
+      new Commits() {
+        @Override
+        public Future<Page> list(Filter filter) {
+          return unsupported();
+        }
+
+        @Override
+        public Future<Reverted> revert(Revert request) {
+          return unsupported();
+        }
+
+        private <T> Future<T> unsupported() {
+          return Future.failedFuture(
+              new ApiException(Reason.INVALID, "this node cannot list or revert commits"));
+        }
+      };
+
+  /** The newest commits that match. */
+  Future<Page> list(Filter filter);
+
+  /** Undoes something with one new commit; repeating it changes nothing. */
+  Future<Reverted> revert(Revert request);
+
+  /**
+   * Which commits to list. Empty texts match anything.
+   *
+   * @param last inclusive, like {@code first}
+   * @param times when they were committed
+   * @param limit commits, 1 to {@link #LIMIT_MAX}
+   * @param networks a put that touches another network is omitted. For commits without known
+   *     networks, such as objects, it is tested with the empty name.
+   */
+  record Filter(
+      long first,
+      long last,
+      TimeRange times,
+      String source,
+      String principal,
+      String network,
+      int limit,
+      Predicate<String> networks) {
+    /** For a caller who may read all networks. */
+    public Filter(
+        long first,
+        long last,
+        TimeRange times,
+        String source,
+        String principal,
+        String network,
+        int limit) {
+      this(first, last, times, source, principal, network, limit, any -> true);
+    }
+
+    public Filter withNetworks(Predicate<String> allowed) {
+      return new Filter(first, last, times, source, principal, network, limit, allowed);
+    }
+  }
+
+  /**
+   * Commits, newest first.
+   *
+   * @param next the {@code last} of the next page; 0 if no more match
+   * @param recordedFrom earlier commits are not recorded
+   */
+  record Page(List<Change> changes, long next, long recordedFrom) {}
+
+  /**
+   * A commit, or one put of a shared commit.
+   *
+   * @param reverts of a revert, what it undid
+   * @param revertedBy the revert that undoes it now; 0 for none
+   */
+  record Change(
+      long commit,
+      long timeMicros,
+      String kind,
+      String principal,
+      String source,
+      String putId,
+      long stored,
+      long corrected,
+      long unchanged,
+      long rejected,
+      long deleted,
+      List<String> networks,
+      String reverts,
+      long revertedBy) {}
+
+  /**
+   * What to revert: a commit, a put with or without its commit, or a source. The others are 0 or
+   * empty.
+   *
+   * @param upTo later puts of the source stay; 0 for the latest commit
+   * @param networks the revert fails as FORBIDDEN if it would touch another network
+   */
+  record Revert(
+      long commit,
+      String putId,
+      String source,
+      long upTo,
+      boolean dryRun,
+      String principal,
+      Predicate<String> networks) {
+    /** For a caller who may change all networks. */
+    public Revert(
+        long commit, String putId, String source, long upTo, boolean dryRun, String principal) {
+      this(commit, putId, source, upTo, dryRun, principal, any -> true);
+    }
+
+    public Revert withNetworks(Predicate<String> allowed) {
+      return new Revert(commit, putId, source, upTo, dryRun, principal, allowed);
+    }
+
+    /** What is reverted, for messages and logs. */
+    public String target() {
+      if (!source.isEmpty()) {
+        return "source " + source;
+      }
+      return putId.isEmpty() ? "commit " + commit : "put " + putId;
+    }
+  }
+
+  /**
+   * The outcome of a revert.
+   *
+   * @param commit 0 in a dry run, and if it was already reverted
+   * @param basis the commit that was read
+   * @param droppedDays days of the reverted commit that are no longer stored
+   * @param rows bounds of the times and networks concerned
+   * @param copies in a dry run, other clusters that may store such rows
+   */
+  record Reverted(
+      long commit,
+      long basis,
+      boolean alreadyReverted,
+      RevertDiff.Counts counts,
+      long droppedDays,
+      Selection rows,
+      List<CopyHolder> copies) {
+    public Reverted withCopies(List<CopyHolder> holders) {
+      return new Reverted(commit, basis, alreadyReverted, counts, droppedDays, rows, holders);
+    }
+  }
+}

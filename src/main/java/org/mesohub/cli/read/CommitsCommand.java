@@ -1,0 +1,176 @@
+package org.mesohub.cli.read;
+
+import com.google.gson.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.option.TimeArgument;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.ListOutput;
+import org.mesohub.cli.terminal.ProtoJson;
+import org.mesohub.observation.Timestamps;
+import org.mesohub.proto.v1.CommitInfo;
+import org.mesohub.proto.v1.CommitsRequest;
+import org.mesohub.proto.v1.CommitsResponse;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code commits} command. */
+@Command(
+    name = "commits",
+    description =
+        "List commits, newest first, with time, principal, source and row counts. Each put of a"
+            + " shared commit has its own line.")
+public final class CommitsCommand implements Callable<Integer> {
+  /** Named as on the command line. */
+  enum Format {
+    table,
+    csv,
+    json,
+    ndjson
+  }
+
+  private static final String HEADING =
+      "commit,time,kind,principal,source,stored,corrected,unchanged,rejected,deleted,put,reverts,"
+          + "reverted_by";
+
+  private final Console console;
+
+  @Mixin ConnectionOptions connection = new ConnectionOptions();
+  @Mixin FormulaGuardOption guard = new FormulaGuardOption();
+
+  @Option(names = "--commit", paramLabel = "N", description = "Only this commit.")
+  @Nullable Long commit;
+
+  @Option(
+      names = "--from",
+      paramLabel = "TIME",
+      description = "Only commits made at or after this time, such as now-6h.")
+  @Nullable String from;
+
+  @Option(names = "--to", paramLabel = "TIME", description = "Only commits made before this time.")
+  @Nullable String to;
+
+  @Option(names = "--source", paramLabel = "NAME", description = "Only puts of this source.")
+  String source = "";
+
+  @Option(names = "--principal", paramLabel = "NAME", description = "Only this principal's commits.")
+  String principal = "";
+
+  @Option(names = "--network", paramLabel = "ID", description = "Only changes to this network.")
+  String network = "";
+
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "Stop after N commits; 0 for all (default: 50 in a table, otherwise all).")
+  @Nullable Long limit;
+
+  @Option(
+      names = {"--format", "-f"},
+      paramLabel = "FORMAT",
+      description = "table (the default on a terminal), csv (the default elsewhere), json or ndjson.")
+  @Nullable Format format;
+
+  @Option(names = "--json", description = "The same as --format json.")
+  boolean json;
+
+  public CommitsCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    if ((limit != null && limit < 0) || (commit != null && commit < 1)) {
+      throw CliException.usage("--limit and --commit: expected a positive number");
+    }
+    Format chosen = format();
+    long wanted = limit != null ? limit : chosen == Format.table ? 50 : 0;
+    CommitsRequest request = request();
+    List<CommitInfo> commits = new ArrayList<>();
+    CommitsResponse last;
+    try (NodeClient client = connection.connect(console)) {
+      last = CommitPages.read(client, request, wanted == 0 ? Long.MAX_VALUE : wanted, commits::add);
+    }
+    console.print(render(commits, chosen));
+    if (last.getNextCommit() > 0) {
+      console.message("earlier commits match too; --limit 0 lists all");
+    } else if (last.getRecordedFrom() > Math.max(1, request.getFirstCommit())) {
+      console.message(
+          "commits before %d are not recorded; get --history shows the commit of each row"
+              .formatted(last.getRecordedFrom()));
+    }
+    return ExitCode.OK;
+  }
+
+  private Format format() {
+    if (format == null) {
+      return json ? Format.json : console.outTerminal() ? Format.table : Format.csv;
+    }
+    if (json && format != Format.json) {
+      throw CliException.usage("--json contradicts --format " + format + "; use one of them");
+    }
+    return format;
+  }
+
+  private CommitsRequest request() {
+    var request =
+        CommitsRequest.newBuilder().setSource(source).setPrincipal(principal).setNetwork(network);
+    if (commit != null) {
+      request.setFirstCommit(commit).setLastCommit(commit);
+    }
+    long now = SelectionOptions.nowMicros();
+    if (from != null) {
+      request.setFromUs(TimeArgument.parse("--from", from, now));
+    }
+    if (to != null) {
+      request.setToUs(TimeArgument.parse("--to", to, now));
+    }
+    if (request.hasFromUs() && request.hasToUs() && request.getFromUs() >= request.getToUs()) {
+      throw CliException.usage("--from must be before --to, which is excluded");
+    }
+    return request.build();
+  }
+
+  private String render(List<CommitInfo> commits, Format chosen) {
+    if (chosen == Format.json) {
+      return commits.stream().map(CommitsCommand::json).collect(Collectors.joining(",\n", "[", "]\n"));
+    }
+    if (chosen == Format.ndjson) {
+      return commits.stream().map(one -> json(one) + "\n").collect(Collectors.joining());
+    }
+    var list = new ListOutput(console, chosen.name(), HEADING.split(",", -1));
+    for (CommitInfo one : commits) {
+      list.row(
+          Long.toString(one.getCommit()),
+          Timestamps.format(one.getTimeUs()),
+          one.getKind(),
+          one.getPrincipal(),
+          one.getSource(),
+          Long.toString(one.getStored()),
+          Long.toString(one.getCorrected()),
+          Long.toString(one.getUnchanged()),
+          Long.toString(one.getRejected()),
+          Long.toString(one.getDeleted()),
+          one.getPutId(),
+          one.getReverts(),
+          one.getRevertedBy() == 0 ? "" : Long.toString(one.getRevertedBy()));
+    }
+    return list.render(guard.value());
+  }
+
+  private static String json(CommitInfo commit) {
+    JsonObject object = ProtoJson.object(commit);
+    object.addProperty("time", Timestamps.format(commit.getTimeUs()));
+    return object.toString();
+  }
+}

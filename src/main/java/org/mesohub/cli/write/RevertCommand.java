@@ -1,0 +1,166 @@
+package org.mesohub.cli.write;
+
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.client.CallException;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.Retries;
+import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ConfirmationPrompt;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.proto.v1.CopyHolder;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.RevertRequest;
+import org.mesohub.proto.v1.RevertResponse;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The {@code revert} command: reports what would change, then commits it. */
+@Command(
+    name = "revert",
+    description =
+        "Undo a commit, a put or all puts of a source with one new commit: remove the rows that it"
+            + " added and restore the values that it changed or deleted. Later changes stay.")
+public final class RevertCommand implements Callable<Integer> {
+  /** The node sends nothing while it reads, as at the end of a put. */
+  private static final int TIMEOUTS = 60;
+
+  private final Console console;
+
+  @Mixin ConnectionOptions connection = new ConnectionOptions();
+
+  @Option(names = "--commit", paramLabel = "N", description = "The commit; see mesohub commits.")
+  @Nullable Long commit;
+
+  @Option(
+      names = "--put",
+      paramLabel = "ID",
+      description = "One put, even if it shares its commit with others.")
+  @Nullable String put;
+
+  @Option(names = "--source", paramLabel = "NAME", description = "All puts of this source.")
+  @Nullable String source;
+
+  @Option(
+      names = {"--yes", "-y"},
+      description = "Do not prompt for confirmation.")
+  boolean yes;
+
+  @Option(names = "--dry-run", description = "Only count the rows that would change.")
+  boolean dryRun;
+
+  @Option(
+      names = "--retries",
+      paramLabel = "N",
+      description = "Number of retries when the node is unreachable or overloaded (default: 6).")
+  int retries = 6;
+
+  public RevertCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    RevertRequest.Builder request = request();
+    if (!yes && !dryRun && !(console.inTerminal() && console.errTerminal())) {
+      throw CliException.usage(
+          "no terminal for confirmation: pass --yes, or --dry-run to count the rows");
+    }
+    try (NodeClient client = connection.connect(console)) {
+      RevertResponse preview = send(client, request.setDryRun(true).build());
+      if (preview.getAlreadyReverted()) {
+        console.line(target() + " is already reverted");
+        return ExitCode.OK;
+      }
+      warn(preview);
+      String plan = "reverting " + target() + " would " + counts("remove %s rows, restore %s and correct %s", preview);
+      if (dryRun) {
+        console.line(plan);
+      } else if (yes || ConfirmationPrompt.ask(console, plan + "; continue?")) {
+        request.setDryRun(false).setUpToCommit(source == null ? 0 : preview.getBasis());
+        revert(client, request.build());
+      } else {
+        console.message("nothing reverted");
+      }
+      return ExitCode.OK;
+    }
+  }
+
+  private RevertRequest.Builder request() {
+    if ((source == null) == (commit == null && put == null)) {
+      throw CliException.usage(
+          "specify either --commit or --put, or --source; mesohub commits lists them");
+    }
+    if (commit != null && commit < 1) {
+      throw CliException.usage("--commit " + commit + ": expected a positive number");
+    }
+    if ("".equals(put) || "".equals(source)) {
+      throw CliException.usage("--put and --source must not be empty");
+    }
+    return RevertRequest.newBuilder()
+        .setCommit(commit == null ? 0 : commit)
+        .setPutId(put == null ? "" : put)
+        .setSource(source == null ? "" : source);
+  }
+
+  private String target() {
+    return source != null ? "source " + source : put != null ? "put " + put : "commit " + commit;
+  }
+
+  private void warn(RevertResponse preview) {
+    if (preview.getChangedLater() > 0) {
+      console.message(
+          Numbers.grouped(preview.getChangedLater())
+              + " rows keep later changes; if a later file repeated other values of "
+              + target()
+              + " unchanged, put that file again");
+    }
+    if (preview.getDroppedDays() > 0) {
+      console.message(
+          "retention or a repair has dropped %d days of %s; they do not return"
+              .formatted(preview.getDroppedDays(), target()));
+    }
+    if (preview.getRemoved() + preview.getCorrected() > 0) {
+      preview.getCopiesList().stream()
+          .filter(copy -> copy.getEffect() != CopyHolder.Effect.HAS_ORIGINALS)
+          .forEach(copy -> console.message(DeleteCommand.describe(copy)));
+    }
+  }
+
+  private void revert(NodeClient client, RevertRequest request) {
+    RevertResponse done;
+    try {
+      done =
+          new Retries(retries, client::moveOn, console::message, Retries::sleep)
+              .run(() -> send(client, request));
+    } catch (CallException e) {
+      boolean unknown = e.kind() == CallException.Kind.INDETERMINATE;
+      throw new CliException(
+          e.kind().exitCode(),
+          e.getMessage() + (unknown ? "; mesohub commits shows whether it was reverted" : ""));
+    }
+    console.report(
+        done.getAlreadyReverted()
+            ? target() + " is already reverted"
+            : "reverted %s: %s, commit %d"
+                .formatted(
+                    target(), counts("%s rows removed, %s restored, %s corrected", done), done.getCommit()));
+  }
+
+  private static String counts(String template, RevertResponse outcome) {
+    return template.formatted(
+        Numbers.grouped(outcome.getRemoved()),
+        Numbers.grouped(outcome.getRestored()),
+        Numbers.grouped(outcome.getCorrected()));
+  }
+
+  private static RevertResponse send(NodeClient client, RevertRequest request) {
+    return client.await(
+        client.unary(ObservationServiceGrpcClient.Revert, request),
+        client.silenceMax().multipliedBy(TIMEOUTS));
+  }
+}

@@ -1,0 +1,99 @@
+package org.mesohub.ingest.commit;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.RecordedPut;
+import org.mesohub.segment.RowKey;
+
+/** Records which put of a shared commit wrote which of its rows, so that one can be reverted. */
+public final class PutShares {
+  private final RecordedPut.Builder[] puts;
+
+  /** Per put, the position after its last row. */
+  private final int[] ends;
+
+  private PutShares(int count) {
+    this.puts = new RecordedPut.Builder[count];
+    Arrays.setAll(puts, put -> RecordedPut.newBuilder());
+    this.ends = new int[count];
+  }
+
+  /**
+   * @param incoming the rows of all puts, in key order
+   * @param written one row for each key that changes, in key order
+   * @param networks those of the written rows, ascending
+   */
+  static CommitRecord of(
+      ObservationBatch incoming,
+      int[] putOf,
+      List<PutTally> tallies,
+      ObservationBatch written,
+      List<String> networks) {
+    if (tallies.stream().filter(PutTally::changes).count() < 2) {
+      return CommitRecord.getDefaultInstance();
+    }
+    var shares = new PutShares(tallies.size());
+    int row = 0;
+    for (int position = 0; position < written.rows(); position++) {
+      RowKey key = RowKey.of(written, position);
+      while (!RowKey.of(incoming, row).equals(key)) {
+        row++;
+      }
+      int network = Collections.binarySearch(networks, key.station().network());
+      int previous = -1;
+      for (; row < incoming.rows() && RowKey.of(incoming, row).equals(key); row++) {
+        int put = putOf[row];
+        if (put != previous && tallies.get(put).changes()) {
+          shares.add(put, position, network);
+          if (previous >= 0) {
+            shares.puts[previous].setOverlaps(true);
+            shares.puts[put].setOverlaps(true);
+          }
+          previous = put;
+        }
+      }
+    }
+    var record = CommitRecord.newBuilder().setRows(written.rows());
+    Arrays.stream(shares.puts).forEach(record::addPuts);
+    return record.build();
+  }
+
+  private void add(int put, int position, int network) {
+    RecordedPut.Builder share = puts[put];
+    int last = share.getRowRunsCount() - 1;
+    if (last >= 0 && ends[put] == position) {
+      share.setRowRuns(last, share.getRowRuns(last) + 1);
+    } else {
+      share.addRowRuns(position - ends[put]).addRowRuns(1);
+    }
+    ends[put] = position + 1;
+    int known = share.getNetworksCount() - 1;
+    while (known >= 0 && share.getNetworks(known) != network) {
+      known--;
+    }
+    if (known < 0) {
+      share.addNetworks(network);
+    }
+  }
+
+  /** The positions of a put's rows among those of its shared commit. */
+  public static BitSet rows(RecordedPut put) {
+    var rows = new BitSet();
+    for (int i = 0; i < put.getRowRunsCount(); i += 2) {
+      int from = rows.length() + put.getRowRuns(i);
+      rows.set(from, from + put.getRowRuns(i + 1));
+    }
+    return rows;
+  }
+
+  /** The networks that a put changed; those of its commit if they are not recorded. */
+  public static List<String> networks(CommitRecord commit, RecordedPut put) {
+    return put.getNetworksCount() == 0
+        ? commit.getNetworksList()
+        : put.getNetworksList().stream().map(commit::getNetworks).sorted().toList();
+  }
+}

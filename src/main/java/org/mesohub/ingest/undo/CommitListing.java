@@ -1,0 +1,88 @@
+package org.mesohub.ingest.undo;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.mesohub.api.Commits;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.Journal;
+import org.mesohub.catalog.Reversals;
+import org.mesohub.ingest.commit.PutShares;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.RecordedPut;
+import org.mesohub.proto.internal.v1.Reversal;
+
+/** Reads a page of the journal. */
+final class CommitListing {
+  /** Puts and network names after which a page ends, so that it fits into a message. */
+  private static final int NAMES_MAX = 4_096;
+
+  private CommitListing() {}
+
+  /**
+   * @param network the stored name of the filter's network
+   */
+  static Commits.Page page(CatalogueState state, Commits.Filter filter, String network) {
+    Journal journal = state.retention().journal();
+    long from = journal.records().isEmpty() ? state.commit() + 1 : journal.records().firstKey();
+    List<Reversal> active = state.retention().reversals().active();
+    List<Commits.Change> changes = new ArrayList<>();
+    int commits = 0;
+    int names = 0;
+    for (CommitRecord record = journal.atOrBefore(filter.last());
+        record != null && record.getCommit() >= filter.first();
+        record = journal.atOrBefore(record.getCommit() - 1)) {
+      List<RecordedPut> puts = matching(record, filter, network);
+      if (!puts.isEmpty() && (commits++ == filter.limit() || names > NAMES_MAX)) {
+        return new Commits.Page(changes, record.getCommit(), from);
+      }
+      for (RecordedPut put : puts) {
+        Commits.Change change = change(record, put, active);
+        changes.add(change);
+        names += 1 + change.networks().size();
+      }
+    }
+    return new Commits.Page(changes, 0, from);
+  }
+
+  private static List<RecordedPut> matching(
+      CommitRecord record, Commits.Filter filter, String network) {
+    if (!filter.times().contains(record.getTimeUs())
+        || !(filter.source().isEmpty() || filter.source().equals(record.getSource()))
+        || !(filter.principal().isEmpty() || filter.principal().equals(record.getPrincipal()))) {
+      return List.of();
+    }
+    List<RecordedPut> puts = new ArrayList<>();
+    for (RecordedPut put : record.getPutsList()) {
+      List<String> touched = PutShares.networks(record, put);
+      if ((network.isEmpty() || touched.contains(network))
+          && (touched.isEmpty() ? List.of("") : touched).stream().allMatch(filter.networks())) {
+        puts.add(put);
+      }
+    }
+    return puts;
+  }
+
+  private static Commits.Change change(CommitRecord record, RecordedPut put, List<Reversal> active) {
+    String rowSource = record.getKind() == CommitRecord.Kind.PUT ? record.getSource() : "";
+    return new Commits.Change(
+        record.getCommit(),
+        record.getTimeUs(),
+        record.getKind().name().toLowerCase(Locale.ROOT),
+        record.getPrincipal(),
+        record.getSource(),
+        put.getId(),
+        put.getStored(),
+        put.getCorrected(),
+        put.getUnchanged(),
+        put.getRejected(),
+        put.getDeleted(),
+        PutShares.networks(record, put),
+        record.getReverts(),
+        active.stream()
+            .filter(one -> Reversals.undoes(one, record.getCommit(), rowSource, put.getId()))
+            .mapToLong(Reversal::getCommit)
+            .min()
+            .orElse(0));
+  }
+}

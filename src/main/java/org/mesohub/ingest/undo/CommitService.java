@@ -1,0 +1,45 @@
+package org.mesohub.ingest.undo;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.IntSupplier;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.Commits;
+import org.mesohub.catalog.Snapshots;
+import org.mesohub.ingest.NetworkRules;
+import org.mesohub.retrieval.ApiErrors;
+
+/**
+ * Implements {@link Commits} on the leader.
+ *
+ * @param reverts runs one revert at a time, which may take minutes
+ * @param featureLevel what every voter can read of the catalogue
+ */
+public record CommitService(
+    Vertx vertx, Reverter reverter, Executor reverts, NetworkRules networks, IntSupplier featureLevel)
+    implements Commits {
+  @Override
+  public Future<Commits.Page> list(Filter filter) {
+    String network = filter.network().isEmpty() ? "" : networks.network(filter.network());
+    return ApiErrors.translated(
+        vertx.executeBlocking(
+            () -> CommitListing.page(reverter.catalogue().confirmed(), filter, network), false));
+  }
+
+  @Override
+  public Future<Reverted> revert(Revert request) {
+    if (featureLevel.getAsInt() < Snapshots.WITH_REVERTS) {
+      return Future.failedFuture(
+          new Refusals(request)
+              .because(
+                  Reason.UNAVAILABLE,
+                  "not every member is known to support reverts; start and upgrade all members"));
+    }
+    return ApiErrors.translated(
+        Future.fromCompletionStage(
+            CompletableFuture.completedFuture(request).thenApplyAsync(reverter::revert, reverts),
+            vertx.getOrCreateContext()));
+  }
+}

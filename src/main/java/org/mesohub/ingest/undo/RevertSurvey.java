@@ -1,0 +1,182 @@
+package org.mesohub.ingest.undo;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.Commits;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.Reversals;
+import org.mesohub.catalog.Tombstones;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.internal.v1.Reversal;
+import org.mesohub.query.Selection;
+import org.mesohub.query.StoredVersions;
+import org.mesohub.segment.Origin;
+import org.mesohub.segment.Retraction;
+import org.mesohub.segment.RevertDiff;
+import org.mesohub.segment.Tombstone;
+import org.mesohub.segment.VersionBatch;
+
+/** The first pass of a revert: checks that it is possible, and finds the versions to hide. */
+final class RevertSurvey {
+  private final StoredVersions stored;
+  private final CatalogueState state;
+  private final RevertTarget target;
+  private final Refusals refuse;
+  private final Reversal.Builder reversal = Reversal.newBuilder();
+  private final RevertDiff diff;
+  private final Set<Long> reverts = new HashSet<>();
+
+  /** The tombstones of the target itself. */
+  private final List<Tombstone> deletions;
+
+  /** These hide what is already reverted, or was deleted before the floor. */
+  private final List<Tombstone> settled;
+
+  private final KeyBounds concerned = new KeyBounds();
+  private final KeyBounds obsolete = new KeyBounds();
+  private final Set<Long> obsoleteReverts = new HashSet<>();
+  private final Set<Day> found = new HashSet<>();
+  private long sinceMicros = Long.MAX_VALUE;
+  private long oldest;
+  private boolean pending;
+
+  RevertSurvey(StoredVersions stored, RevertTarget target, Commits.Revert request) {
+    this.stored = stored;
+    this.state = stored.at();
+    this.target = target;
+    this.refuse = new Refusals(request);
+    reversal.setCommit(state.commit() + 1).setTarget(Tombstones.toProto(target.whole()));
+    reversal.setPutId(request.putId());
+    target.putRows().forEach(rows -> reversal.addPutRows(Tombstones.toProto(rows)));
+    Reversals earlier = state.retention().reversals();
+    earlier.list().forEach(one -> reverts.add(one.getCommit()));
+    List<Tombstone> all = state.tombstones();
+    this.diff =
+        new RevertDiff(
+            all,
+            earlier.logicalView(all),
+            earlier.plus(reversal.build()).logicalView(all),
+            stored.rank());
+    List<Long> commits = target.versions().commits();
+    this.deletions = all.stream().filter(t -> target.versions().has(t.commit(), "")).toList();
+    this.settled = earlier.logicalView(all.stream().filter(t -> t.commit() <= state.floor()).toList());
+    this.oldest = commits.isEmpty() ? Long.MAX_VALUE : commits.get(0);
+    this.pending =
+        !target.onlyPuts()
+            && earlier.active().stream().noneMatch(r -> Reversals.undoes(r, commits.get(0), "", ""));
+  }
+
+  /**
+   * Reads the days of the target. Blocks.
+   *
+   * @return false if it is already reverted
+   */
+  boolean read(List<Day> days) {
+    refuse.requireAllowed(target.networks());
+    for (Day day : days) {
+      stored.forEachWithDeleted(day, target.networks(), batch -> add(day, batch));
+    }
+    refuse.requireAllowed(concerned.networks());
+    refuse.requireHistory(oldest, state);
+    if (reverts.contains(oldest) ? days.isEmpty() : found.isEmpty()) {
+      throw target.onlyPuts() && target.days() == 0
+          ? refuse.because(
+              Reason.NOT_FOUND,
+              "no stored row was put by it at this cluster; see mesohub commits. Station lists,"
+                  + " objects, copies and rows past retention cannot be reverted")
+          : refuse.because(
+              Reason.HISTORY_EXPIRED,
+              "retention or a repair has dropped its rows; only a backup has them");
+    }
+    return pending;
+  }
+
+  private void add(Day day, VersionBatch batch) {
+    BitSet written = RevertDiff.hidden(batch, target.written());
+    if (!written.isEmpty() || !RevertDiff.hidden(batch, deletions).isEmpty()) {
+      found.add(day);
+    }
+    // Versions that are already reverted count too: that revert may be reverted before this one.
+    written.stream().forEach(row -> concerned.add(batch.rows(), row));
+    written.and(RevertDiff.visible(batch, settled));
+    for (int row : written.stream().toArray()) {
+      Origin origin = batch.origins().get(batch.origin()[row]);
+      if (!origin.cluster().isEmpty()) {
+        throw refuse.copied();
+      }
+      pending = true;
+      oldest = Math.min(oldest, origin.commit());
+    }
+    diff.affected(batch).stream().forEach(row -> concerned.add(batch.rows(), row));
+    for (int row : diff.obsolete(batch).stream().toArray()) {
+      Origin origin = batch.origins().get(batch.origin()[row]);
+      obsolete.add(batch.rows(), row);
+      sinceMicros = Math.min(sinceMicros, origin.originTimeMicros());
+      if (reverts.contains(origin.commit())) {
+        obsoleteReverts.add(origin.commit());
+      }
+    }
+  }
+
+  RevertDiff diff() {
+    return diff;
+  }
+
+  /** Bounds of the rows concerned. */
+  Selection rows() {
+    return new Selection(concerned.range(), List.of(), concerned.networks(), null, List.of());
+  }
+
+  int droppedDays() {
+    return Math.max(0, target.days() - found.size());
+  }
+
+  /** What the catalogue keeps of the revert. */
+  Reversal reversal() {
+    TimeRange range = target.onlyPuts() ? concerned.range() : target.range();
+    return reversal
+        .clone()
+        .setOldest(oldest)
+        .setFromUs(range.fromMicros())
+        .setToUs(range.toMicros())
+        .addAllNetworks(new TreeSet<>(target.onlyPuts() ? concerned.networks() : target.networks()))
+        .build();
+  }
+
+  /** The tombstones to commit. */
+  List<Tombstone> tombstones() {
+    if (obsolete.range().isEmpty()) {
+      return List.of();
+    }
+    List<Tombstone> tombstones = new ArrayList<>(target.putRows());
+    if (tombstones.isEmpty() || !obsoleteReverts.isEmpty()) {
+      tombstones.add(
+          retraction()
+              .within(obsolete.range(), obsolete.networks(), obsolete.stations(), state.timeMicros()));
+    }
+    return tombstones;
+  }
+
+  private Retraction retraction() {
+    Retraction whole = target.whole();
+    List<Long> commits = new ArrayList<>(whole.commits());
+    commits.addAll(obsoleteReverts);
+    return new Retraction(commits, whole.source(), whole.sourceUpTo(), sinceMicros);
+  }
+
+  /** Days on which the tombstones may hide versions of earlier reverts. Blocks. */
+  List<Day> daysOfEarlierReverts() {
+    if (obsoleteReverts.isEmpty()) {
+      return List.of();
+    }
+    return new RevertTarget(
+            Retraction.of(obsoleteReverts), List.of(), obsolete.range(), obsolete.networks(), true, 0)
+        .search(stored);
+  }
+}

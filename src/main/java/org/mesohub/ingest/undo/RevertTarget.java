@@ -1,0 +1,48 @@
+package org.mesohub.ingest.undo;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.StoredVersions;
+import org.mesohub.segment.Retraction;
+import org.mesohub.segment.Tombstone;
+
+/**
+ * What a revert undoes, and where to look for it.
+ *
+ * @param versions the commits or the source; of one put of a shared commit, that commit
+ * @param putRows selectors of that put's rows; otherwise empty
+ * @param range includes every row concerned
+ * @param networks likewise; empty for all
+ * @param onlyPuts whether it has no deletion or revert, which concern versions of other commits
+ * @param days how many days it changed; 0 if that is not known
+ */
+record RevertTarget(
+    Retraction versions,
+    List<Tombstone> putRows,
+    TimeRange range,
+    Set<String> networks,
+    boolean onlyPuts,
+    int days) {
+  /** Tombstones that match the versions which it wrote. */
+  List<Tombstone> written() {
+    return putRows.isEmpty() ? List.of(versions.everywhere()) : putRows;
+  }
+
+  /** The part of it that needs no selectors. */
+  Retraction whole() {
+    return putRows.isEmpty() ? versions : Retraction.of(List.of());
+  }
+
+  /** The days to read, which no later commit adds to. Blocks. */
+  List<Day> search(StoredVersions stored) {
+    long after = versions.commits().isEmpty() ? 0 : versions.commits().get(0) - 1;
+    return stored.at().daysBetween(range.firstDay(), range.lastDay()).stream()
+        .map(Map.Entry::getKey)
+        .filter(
+            day -> !onlyPuts || stored.mayHaveWithDeleted(day, networks, after, versions::hasStored))
+        .toList();
+  }
+}

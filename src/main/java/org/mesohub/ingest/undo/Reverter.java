@@ -1,0 +1,108 @@
+package org.mesohub.ingest.undo;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.Commits;
+import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.cluster.LogException;
+import org.mesohub.concurrent.Optimistic;
+import org.mesohub.ingest.Committer;
+import org.mesohub.ingest.RunUpload;
+import org.mesohub.ingest.Space;
+import org.mesohub.ingest.commit.PutGroupCommit;
+import org.mesohub.observation.Day;
+import org.mesohub.proto.internal.v1.Applied;
+import org.mesohub.query.QueryEngine;
+import org.mesohub.query.StoredVersions;
+import org.mesohub.retrieval.Pins;
+import org.mesohub.segment.RevertDiff;
+import org.mesohub.segment.VersionBatch;
+
+/** Reverts under optimistic concurrency control, streaming one batch at a time. Blocks. */
+public record Reverter(
+    CatalogueLog catalogue,
+    QueryEngine engine,
+    Pins pins,
+    Supplier<RunUpload> uploads,
+    Committer committer,
+    Space space) {
+  /** Attempts beside other commits, before one that holds them up. */
+  private static final int ATTEMPTS_BESIDE = 2;
+
+  /** Not for the committer's thread. */
+  Commits.Reverted revert(Commits.Revert request) {
+    catalogue.confirmed();
+    RevertTarget target;
+    List<Day> days;
+    try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
+      var stored = new StoredVersions(engine, pinned.state());
+      target = new TargetResolver(stored, request).resolve();
+      days = target.search(stored);
+    }
+    IntFunction<Optional<Commits.Reverted>> attempts =
+        count -> Optimistic.retry(count, number -> attempt(request, target, days));
+    return attempts
+        .apply(ATTEMPTS_BESIDE)
+        .or(() -> committer.exclusively(() -> attempts.apply(Optimistic.ATTEMPTS_MAX)).join())
+        .orElseThrow(
+            () ->
+                new Refusals(request)
+                    .because(
+                        Reason.OVERLOADED,
+                        "repeated write conflicts with other commits; nothing was changed, try again"));
+  }
+
+  /** Null on a conflict. */
+  private Commits.@Nullable Reverted attempt(
+      Commits.Revert request, RevertTarget target, List<Day> days) {
+    RunUpload upload = uploads.get();
+    boolean settled = true;
+    try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
+      var stored = new StoredVersions(engine, pinned.state());
+      long basis = pinned.state().commit();
+      var survey = new RevertSurvey(stored, target, request);
+      if (!survey.read(days)) {
+        return new Commits.Reverted(
+            0, basis, true, RevertDiff.Counts.NONE, 0, survey.rows(), List.of());
+      }
+      var draft =
+          new RevertDraft(stored, survey, request.dryRun() ? rows -> {} : rows -> write(upload, rows));
+      var all = new TreeSet<>(days);
+      all.addAll(survey.daysOfEarlierReverts());
+      all.forEach(draft::add);
+      long commit = 0;
+      if (!request.dryRun()) {
+        Applied applied = catalogue.propose(draft.entry(request, upload.finish(0)));
+        if (!applied.hasDone()) {
+          return null;
+        }
+        commit = applied.getDone().getCommit();
+      }
+      return new Commits.Reverted(
+          commit, basis, false, draft.counts(), survey.droppedDays(), survey.rows(), List.of());
+    } catch (LogException e) {
+      settled = e.reason() != LogException.Reason.INDETERMINATE;
+      throw e;
+    } finally {
+      // An entry that may still be applied keeps its chunks.
+      if (settled) {
+        upload.release();
+      }
+    }
+  }
+
+  /** A full cluster can still revert a put that only added rows. */
+  private void write(RunUpload upload, VersionBatch rows) {
+    ApiException shortage = PutGroupCommit.shortage(space);
+    if (shortage != null) {
+      throw shortage;
+    }
+    upload.add(rows);
+  }
+}

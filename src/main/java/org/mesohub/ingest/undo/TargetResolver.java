@@ -1,0 +1,214 @@
+package org.mesohub.ingest.undo;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.Commits;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.Journal;
+import org.mesohub.ingest.commit.PutShares;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.RecordedPut;
+import org.mesohub.proto.internal.v1.Reversal;
+import org.mesohub.query.StoredVersions;
+import org.mesohub.segment.DeletionRanges;
+import org.mesohub.segment.Retraction;
+import org.mesohub.segment.RevertDiff;
+import org.mesohub.segment.RowKey;
+import org.mesohub.segment.Tombstone;
+
+/** Finds what a request names, from the journal where that has it. Blocks. */
+final class TargetResolver {
+  private final StoredVersions stored;
+  private final CatalogueState state;
+  private final Journal journal;
+  private final Commits.Revert request;
+  private final Refusals refuse;
+
+  TargetResolver(StoredVersions stored, Commits.Revert request) {
+    this.stored = stored;
+    this.state = stored.at();
+    this.journal = state.retention().journal();
+    this.request = request;
+    this.refuse = new Refusals(request);
+  }
+
+  RevertTarget resolve() {
+    boolean bySource = !request.source().isEmpty();
+    if (bySource == (request.commit() != 0 || !request.putId().isEmpty())
+        || request.commit() < 0
+        || request.upTo() < 0
+        || (request.upTo() > 0 && !bySource)) {
+      throw new ApiException(
+          Reason.INVALID,
+          "name either a commit or put to revert, or a source and optionally its last commit;"
+              + " commit numbers are positive");
+    }
+    if (bySource) {
+      long upTo = request.upTo() == 0 ? state.commit() : Math.min(request.upTo(), state.commit());
+      var versions = new Retraction(List.of(), request.source(), upTo, 0);
+      return new RevertTarget(versions, List.of(), TimeRange.ALL, Set.of(), true, 0);
+    }
+    if (request.commit() > state.commit()) {
+      throw refuse.because(
+          Reason.NOT_FOUND, "the newest commit is " + state.commit() + "; see mesohub commits");
+    }
+    if (!request.putId().isEmpty()) {
+      return ofPut(request.putId());
+    }
+    CommitRecord record = journal.get(request.commit());
+    return record != null && record.getPutsCount() == 1 && !record.getPuts(0).getId().isEmpty()
+        ? ofPut(record.getPuts(0).getId())
+        : ofCommit(request.commit());
+  }
+
+  private RevertTarget ofPut(String id) {
+    List<CommitRecord> records = journal.ofPut(id);
+    if (records.stream().noneMatch(r -> request.commit() == 0 || r.getCommit() == request.commit())) {
+      throw refuse.because(
+          Reason.NOT_FOUND,
+          (request.commit() == 0
+                  ? "no recorded commit has it"
+                  : "it is not recorded as part of commit " + request.commit())
+              + "; see mesohub commits");
+    }
+    CommitRecord first = records.get(0);
+    if (first.getPutsCount() > 1) {
+      return ofShare(
+          first,
+          first.getPutsList().stream().filter(p -> p.getId().equals(id)).findFirst().orElseThrow());
+    }
+    return records.stream()
+        .map(record -> ofCommit(record.getCommit()))
+        .reduce(TargetResolver::union)
+        .orElseThrow();
+  }
+
+  private static RevertTarget union(RevertTarget a, RevertTarget b) {
+    return new RevertTarget(
+        Retraction.of(
+            Stream.of(a, b).flatMap(target -> target.versions().commits().stream()).toList()),
+        List.of(),
+        new TimeRange(
+            Math.min(a.range().fromMicros(), b.range().fromMicros()),
+            Math.max(a.range().toMicros(), b.range().toMicros())),
+        Stream.of(a, b).flatMap(target -> target.networks().stream()).collect(Collectors.toSet()),
+        a.onlyPuts() && b.onlyPuts(),
+        Math.max(a.days(), b.days()));
+  }
+
+  private RevertTarget ofCommit(long commit) {
+    CommitRecord record = journal.get(commit);
+    if (record != null) {
+      refuse.requireAllowed(record.getNetworksList());
+      requireOwnRows(record);
+    }
+    refuse.requireHistory(commit, state);
+    Retraction versions = Retraction.of(List.of(commit));
+    Reversal reversal = state.retention().reversals().get(commit);
+    if (reversal != null) {
+      var range = new TimeRange(reversal.getFromUs(), reversal.getToUs());
+      return new RevertTarget(
+          versions, List.of(), range, Set.copyOf(reversal.getNetworksList()), false, 0);
+    }
+    int days = record == null ? 0 : record.getDays();
+    for (Tombstone deletion : state.tombstones()) {
+      if (deletion.commit() == commit) {
+        if (!deletion.cluster().isEmpty()) {
+          throw refuse.copied();
+        }
+        TimeRange range = deletion.range().intersect(TimeRange.ALL);
+        return new RevertTarget(versions, List.of(), range, deletion.networks(), false, days);
+      }
+    }
+    return record == null
+        ? new RevertTarget(versions, List.of(), TimeRange.ALL, Set.of(), true, 0)
+        : ofRecord(record);
+  }
+
+  private static RevertTarget ofRecord(CommitRecord put) {
+    return new RevertTarget(
+        Retraction.of(List.of(put.getCommit())),
+        List.of(),
+        new TimeRange(new Day(put.getFirstDay()).startMicros(), new Day(put.getLastDay()).endMicros()),
+        Set.copyOf(put.getNetworksList()),
+        true,
+        put.getDays());
+  }
+
+  private void requireOwnRows(CommitRecord record) {
+    switch (record.getKind()) {
+      case COPY -> throw refuse.copied();
+      case STATIONS ->
+          throw refuse.because(
+              Reason.INVALID, "station lists have no history; put the correct list instead");
+      case OBJECT ->
+          throw refuse.because(
+              Reason.INVALID, "objects have no history; use put --object or delete --object");
+      case REPAIR ->
+          throw refuse.because(
+              Reason.INVALID, "it dropped lost chunks; put their files again, or restore a backup");
+      default -> {}
+    }
+  }
+
+  /** Covers the rows of one put with selectors that cover no other row of its commit. */
+  private RevertTarget ofShare(CommitRecord record, RecordedPut put) {
+    List<String> networks = PutShares.networks(record, put);
+    refuse.requireAllowed(networks);
+    refuse.requireHistory(record.getCommit(), state);
+    String instead = "; revert all of commit " + record.getCommit() + " and repeat its other puts";
+    if (record.getRows() == 0) {
+      throw refuse.because(Reason.INVALID, "an earlier release did not record its rows" + instead);
+    }
+    if (put.getOverlaps() || put.getRowRunsCount() == 0) {
+      throw refuse.because(Reason.INVALID, "another put of its commit has the same rows" + instead);
+    }
+    RevertTarget commit = ofRecord(record);
+    List<RowKey> keys = keys(commit);
+    if (keys.size() != record.getRows()) {
+      throw refuse.because(
+          Reason.HISTORY_EXPIRED, "retention or a repair has dropped rows of its commit" + instead);
+    }
+    BitSet own = PutShares.rows(put);
+    var ranges = new DeletionRanges(keys.size(), keys.size());
+    for (int i = 0; i < keys.size(); i++) {
+      ranges.accept(keys.get(i), own.get(i));
+    }
+    var versions = new Retraction(List.of(record.getCommit()), "", 0, record.getTimeUs());
+    List<Tombstone> rows = new ArrayList<>();
+    Objects.requireNonNull(ranges.finish())
+        .forEach(
+            (range, stations) ->
+                rows.add(
+                    versions.within(
+                        range,
+                        stations.stream().map(StationKey::network).collect(Collectors.toSet()),
+                        KeyBounds.selectors(stations),
+                        state.timeMicros())));
+    return new RevertTarget(versions, rows, commit.range(), Set.copyOf(networks), true, 0);
+  }
+
+  /** The keys of a shared commit, which is small. */
+  private List<RowKey> keys(RevertTarget commit) {
+    List<RowKey> keys = new ArrayList<>();
+    for (Day day : commit.search(stored)) {
+      stored.forEachWithDeleted(
+          day,
+          commit.networks(),
+          batch ->
+              RevertDiff.hidden(batch, commit.written()).stream()
+                  .forEach(row -> keys.add(RowKey.of(batch.rows(), row))));
+    }
+    return keys;
+  }
+}

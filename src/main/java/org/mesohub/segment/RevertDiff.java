@@ -1,0 +1,148 @@
+package org.mesohub.segment;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.segment.merge.Visibility;
+import org.mesohub.segment.vector.KeyGroups;
+
+/**
+ * Computes what a revert must hide and write. A list of tombstones defines a view of the stored
+ * versions. The <i>logical</i> view has the puts and deletions that are not reverted, and none of the
+ * versions that reverts wrote. The <i>physical</i> view is what readers see. Both must fold to the
+ * same rows. Batches have complete keys, all columns and resolved origins. For one thread.
+ */
+public final class RevertDiff {
+  /**
+   * The effect on some rows.
+   *
+   * @param corrected rows that stay, with other cells
+   * @param changedLater rows that keep a later version
+   */
+  public record Counts(long removed, long restored, long corrected, long changedLater) {
+    public static final Counts NONE = new Counts(0, 0, 0, 0);
+
+    public Counts plus(Counts other) {
+      return new Counts(
+          removed + other.removed,
+          restored + other.restored,
+          corrected + other.corrected,
+          changedLater + other.changedLater);
+    }
+  }
+
+  /**
+   * The effect on a batch.
+   *
+   * @param written the new versions, in key order; null for none
+   * @param hides whether readers lose a version
+   * @param networks those that have rows afterwards
+   */
+  public record Result(
+      @Nullable VersionBatch written, boolean hides, Counts counts, Set<String> networks) {}
+
+  private final List<Tombstone> physical;
+  private final List<Tombstone> before;
+  private final List<Tombstone> after;
+  private final VersionRank rank;
+
+  /**
+   * @param before the logical view without the revert
+   * @param after the logical view with it
+   */
+  public RevertDiff(
+      List<Tombstone> physical, List<Tombstone> before, List<Tombstone> after, VersionRank rank) {
+    this.physical = physical;
+    this.before = before;
+    this.after = after;
+    this.rank = rank;
+  }
+
+  /** The versions that a view has. */
+  public static BitSet visible(VersionBatch batch, List<Tombstone> view) {
+    int[] rows = new Visibility(Long.MAX_VALUE, view).rows(batch);
+    var visible = new BitSet(batch.rows().rows());
+    if (rows == null) {
+      visible.set(0, batch.rows().rows());
+    } else {
+      Arrays.stream(rows).forEach(visible::set);
+    }
+    return visible;
+  }
+
+  /** The versions that some tombstones hide. */
+  public static BitSet hidden(VersionBatch batch, List<Tombstone> tombstones) {
+    BitSet rows = visible(batch, tombstones);
+    rows.flip(0, batch.rows().rows());
+    return rows;
+  }
+
+  /** All versions of the keys whose logical versions change. */
+  public BitSet affected(VersionBatch batch) {
+    BitSet changed = visible(batch, before);
+    changed.xor(visible(batch, after));
+    return wholeKeys(batch, changed);
+  }
+
+  /** The versions to hide: the reverted ones, and what earlier reverts wrote to affected keys. */
+  public BitSet obsolete(VersionBatch batch) {
+    BitSet obsolete = affected(batch);
+    obsolete.and(visible(batch, physical));
+    obsolete.andNot(visible(batch, after));
+    return obsolete;
+  }
+
+  /**
+   * @param added hide all {@link #obsolete} versions, and perhaps more versions of earlier reverts,
+   *     which are then written again
+   */
+  public Result apply(VersionBatch batch, List<Tombstone> added) {
+    Set<String> networks = new HashSet<>();
+    visible(batch, after).stream()
+        .forEach(row -> networks.add(batch.rows().stationAt(row).network()));
+    BitSet touched = hidden(batch, added);
+    touched.and(visible(batch, physical));
+    boolean hides = !touched.isEmpty();
+    touched.or(affected(batch));
+    int[] picks = wholeKeys(batch, touched).stream().toArray();
+    if (picks.length == 0) {
+      return new Result(null, false, Counts.NONE, networks);
+    }
+    VersionBatch some = Batches.withoutEmptyColumns(Batches.gather(batch, picks, picks.length));
+    KeyGroups keys = KeyGroups.of(some.rows());
+    var was = new VersionView(some, keys, visible(some, before), rank);
+    var wanted = new VersionView(some, keys, visible(some, after), rank);
+    var shown = new VersionView(some, keys, visible(some, physical), rank);
+    var restored = new RestoredCells(some, wanted, shown, rank);
+    Counts counts = Counts.NONE;
+    for (int key = 0; key < keys.count(); key++) {
+      counts = counts.plus(count(was, wanted, key));
+      restored.add(key);
+    }
+    return new Result(restored.build(), hides, counts, networks);
+  }
+
+  private static Counts count(VersionView was, VersionView wanted, int key) {
+    if (was.has(key) && wanted.has(key)) {
+      return new Counts(
+          0, 0, was.showsSame(wanted, key) ? 0 : 1, was.sharesLaterVersion(wanted, key) ? 1 : 0);
+    }
+    return new Counts(was.has(key) ? 1 : 0, wanted.has(key) ? 1 : 0, 0, 0);
+  }
+
+  private static BitSet wholeKeys(VersionBatch batch, BitSet rows) {
+    var whole = new BitSet();
+    KeyGroups keys = KeyGroups.of(batch.rows());
+    int key = 0;
+    for (int row = rows.nextSetBit(0); row >= 0; row = rows.nextSetBit(keys.end(key))) {
+      while (keys.end(key) <= row) {
+        key++;
+      }
+      whole.set(keys.start(key), keys.end(key));
+    }
+    return whole;
+  }
+}

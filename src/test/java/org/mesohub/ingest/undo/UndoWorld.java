@@ -1,0 +1,210 @@
+package org.mesohub.ingest.undo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.Commits;
+import org.mesohub.api.PutFindings;
+import org.mesohub.api.PutOptions;
+import org.mesohub.api.PutOutcome;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.RunBodies;
+import org.mesohub.catalog.RunRef;
+import org.mesohub.catalog.Snapshots;
+import org.mesohub.deletion.CopyDeletion;
+import org.mesohub.deletion.Deletion;
+import org.mesohub.ingest.IngestWorld;
+import org.mesohub.ingest.RunUpload;
+import org.mesohub.ingest.Space;
+import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.ingest.commit.PutInfo;
+import org.mesohub.observation.BatchBuilder;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.proto.internal.v1.DayInputs;
+import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.proto.internal.v1.RaiseFloor;
+import org.mesohub.proto.internal.v1.ReplaceRuns;
+import org.mesohub.query.Answer;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.CommittedRows;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+import org.mesohub.segment.RowKey;
+import org.mesohub.segment.Sorter;
+import org.mesohub.segment.VersionBatch;
+import org.mesohub.segment.VersionCursor;
+
+/** The write path in memory, with everything that can happen to rows before and after a revert. */
+final class UndoWorld implements AutoCloseable {
+  final IngestWorld world = new IngestWorld();
+
+  /** Runs in each attempt of a revert that writes, between its snapshot and its commit. */
+  Runnable meanwhile = () -> {};
+
+  private int puts;
+  private long copiedRows;
+
+  CatalogueState state() {
+    return world.state();
+  }
+
+  private RunUpload upload() {
+    return new RunUpload(world, world.leases, world::state, Runnable::run);
+  }
+
+  Commits.Reverted revert(Commits.Revert request) {
+    Space space =
+        () -> {
+          meanwhile.run();
+          return world.shortage;
+        };
+    return new Reverter(world.catalogue, world.engine, world.pins, this::upload, world.committer, space)
+        .revert(request);
+  }
+
+  /** Queues the puts while the committer is held, so that they share a commit. */
+  List<PutOutcome> put(String source, List<Map<RowKey, Map<Column, String>>> group) {
+    var queued = new CompletableFuture<Boolean>();
+    CompletableFuture<Boolean> held = world.committer.exclusively(queued::join);
+    List<CompletableFuture<PutOutcome>> outcomes =
+        group.stream()
+            .map(rows -> world.committer.put(info(source, "test"), new PutRows.Few(batch(rows)), null))
+            .toList();
+    queued.complete(true);
+    held.join();
+    return outcomes.stream().map(CompletableFuture::join).toList();
+  }
+
+  private PutInfo info(String source, String format) {
+    var options = new PutOptions(null, source, "", "", "", false, "feed");
+    return new PutInfo("P" + ++puts, options, null, format, 0, List.of(), 0, 1, 1, null, PutFindings.NONE);
+  }
+
+  private static ObservationBatch batch(Map<RowKey, Map<Column, String>> rows) {
+    var batch = new BatchBuilder(16);
+    rows.forEach(
+        (key, cells) -> {
+          batch.addRow(batch.station(key.station()), key.timeMicros());
+          cells.forEach(
+              (column, value) -> {
+                if (value.equals(UndoOracle.MISSING)) {
+                  batch.missing(batch.column(column));
+                } else if (column.kind() == ValueKind.TEXT) {
+                  batch.text(batch.column(column), value);
+                } else {
+                  batch.decimal(batch.column(column), Long.parseLong(value), 0);
+                }
+              });
+        });
+    return batch.build();
+  }
+
+  long delete(TimeRange range, String network) {
+    return new Deletion(world.catalogue, world.engine, world.pins, null)
+        .between(new Selection(range, List.of(), Set.of(network), null, List.of()), null, false)
+        .commit();
+  }
+
+  void raiseFloor(long commit) {
+    world.catalogue.propose(Entry.newBuilder().setRaiseFloor(RaiseFloor.newBuilder().setCommit(commit)));
+  }
+
+  void compact() {
+    state()
+        .days()
+        .forEach(
+            (day, entry) -> {
+              RunUpload upload = upload();
+              try (VersionCursor kept =
+                  world.engine.keptVersions(state(), new TreeMap<>(Map.of(day, entry.runs())))) {
+                for (VersionBatch batch = kept.next(); batch != null; batch = kept.next()) {
+                  upload.add(batch);
+                }
+              }
+              replace(day, upload.finish(0));
+            });
+  }
+
+  /** Without an output, drops the day as retention does. */
+  void replace(Day day, RunRef.@Nullable Body output) {
+    var command = ReplaceRuns.newBuilder().setTrimmedTo(state().floor());
+    var inputs = DayInputs.newBuilder().setEpochDay(day.epochDay()).setWhole(true);
+    for (RunRef run : Objects.requireNonNull(state().days().get(day)).runs()) {
+      inputs.addInputs(command.getInputsCount());
+      command.addInputs(RunBodies.toName(run));
+    }
+    if (output != null) {
+      command.setOutput(RunBodies.toProto(output));
+    }
+    assertThat(world.catalogue.propose(Entry.newBuilder().setReplaceRuns(command.addDays(inputs))).hasDone()).isTrue();
+  }
+
+  void copyDeletions(UndoWorld from) {
+    var copies = new CopyDeletion(world.catalogue, world.engine, world.pins);
+    from.state().tombstones().forEach(t -> assertThat(copies.tryApply(t.exported("a"))).isTrue());
+  }
+
+  void copyRows(UndoWorld from) {
+    var span = new CommittedRows.Span(copiedRows, from.state().commit(), any -> true, "a", "b");
+    for (Day day : from.state().days().keySet()) {
+      try (var rows = new CommittedRows(from.world.engine, from.state(), day, span)) {
+        for (AnswerBatch batch = rows.next(); batch != null; batch = rows.next()) {
+          var versions =
+              new VersionBatch(
+                  Sorter.concat(List.of(batch.rows())), batch.origins(), Objects.requireNonNull(batch.origin()));
+          world.committer.put(info("", "stamped"), new PutRows.Stamped(versions), null).join();
+        }
+      }
+    }
+    copiedRows = span.upTo();
+  }
+
+  /** Read through a snapshot of the catalogue, as after a restart. */
+  Map<RowKey, Map<Column, String>> rows(long asOf) {
+    CatalogueState restarted = Snapshots.decode(Snapshots.encode(state()));
+    assertThat(restarted.retention()).isEqualTo(state().retention());
+    Map<RowKey, Map<Column, String>> all = new TreeMap<>();
+    try (Answer answer =
+        world.engine.open(restarted, new Query(Selection.ALL, List.of(), "source", asOf, false, 0))) {
+      for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
+        for (int row = 0; row < batch.rows().rows(); row++) {
+          all.put(RowKey.of(batch.rows(), row), cells(batch.rows(), row));
+        }
+      }
+    }
+    return all;
+  }
+
+  private static Map<Column, String> cells(ObservationBatch rows, int row) {
+    Map<Column, String> cells = new TreeMap<>();
+    for (ColumnVector vector : rows.columns()) {
+      if (vector.states()[row] == CellState.MISSING) {
+        cells.put(vector.column(), UndoOracle.MISSING);
+      } else if (vector.isPresent(row)) {
+        cells.put(
+            vector.column(),
+            vector instanceof ColumnVector.Texts texts
+                ? texts.dictionary()[texts.codes()[row]]
+                : Long.toString(((ColumnVector.Decimals) vector).unscaled()[row]));
+      }
+    }
+    return cells;
+  }
+
+  @Override
+  public void close() {
+    world.close();
+  }
+}
