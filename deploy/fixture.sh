@@ -73,6 +73,11 @@ mesohub get --var TMPF --limit 3 -f csv | sed -E '2,$s/,[^,]*$/,12.34/' >correct
 mesohub put corrections.csv
 mesohub delete --from '2018-03-17 06:00' --to '2018-03-17 12:00' --yes
 push_and_delete
+if mesohub --help | grep -w revert >/dev/null; then
+  mesohub get --from 2018-03-18 --var TMPF --limit 3 -f csv | sed -E '2,$s/,[^,]*$/,98.76/; $s/:00Z/:01Z/' >wrong.csv
+  mesohub put wrong.csv
+  mesohub revert --source wrong.csv --yes
+fi
 mesohub backup fixture/backup
 mesohub get -f csv >fixture/expected/get.csv
 mesohub get --history -f csv >fixture/expected/history.csv
