@@ -1,5 +1,6 @@
 package org.mesohub.access;
 
+import org.mesohub.api.Commits;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Caller;
@@ -174,7 +175,9 @@ public final class ScopedNode implements NodeApi {
 
  @Override public Future<NodeStatus> status() { return node.status().map(all -> view().status(all)); }
 
- @Override public ObjectApi objects() { return new ScopedObjects(node.objects(), view()); }
+ @Override public Commits commits() { return new ScopedCommits(node.commits(), scope()); }
+
+@Override public ObjectApi objects() { return new ScopedObjects(node.objects(), view()); }
 
  @Override public Future<List<Rejected>> rejects(@Nullable String putId, int limit) { return forbidden("rejected lines, whose network is unknown"); }
 

@@ -32,12 +32,18 @@ public record CopyDeletion(CatalogueLog catalogue, QueryEngine engine, Pins pins
  return true;
  }
  DeleteRows command = command(state, deletion);
- boolean applied = catalogue.propose(Entry.newBuilder().setDeleteCopies(command)).hasDone();
+ boolean applied = catalogue.propose(entry(command)).hasDone();
  if (applied) {
  Audit.record("delete-copies", Audit.SYSTEM, "", "OK", Map.of("deletion", deletion, "rows", command.getDeleted()));
  }
  return applied;
     }
+  }
+
+  private static Entry.Builder entry(DeleteRows command) {
+    return command.getTombstone().hasRetraction()
+        ? Entry.newBuilder().setRetractCopies(command)
+        : Entry.newBuilder().setDeleteCopies(command);
   }
 
   private DeleteRows command(CatalogueState before, Tombstone deletion) {

@@ -148,6 +148,14 @@ client.post(CALL + "Rejects", "{}").expect(403);
  assertThat(limited.refused("put -", HEADER + OPEN.replace("50", "1") + SECRET)).contains("nothing was stored", "'secret'", "[open]");
  limited.post("/observations", HEADER + SECRET.replace("secret", "alias")).expect(403);
  limited.post("/observations", "network,station,name,latitude,longitude\nsecret,A,Moved,1,1\n").expect(403);
+ limited.post(CALL + "Revert", "{\"commit\":1}").expect(403);
+ limited.post(CALL + "Revert", "{\"source\":\"hidden-file\"}").expect(403);
+ assertThat(all.ok("commits")).contains("hidden-file");
+ assertThat(limited.ok("commits")).doesNotContain("hidden-file");
+ new Client(port, "").post(CALL + "Commits", "{}").expect(403);
+ limited.ok("put - --source=mistake", HEADER + OPEN.replace("50", "1").replace("B", "C"));
+ limited.ok("revert --yes --source=mistake");
+ assertThat(log.text()).contains("Revert principal=feed address=127.0.0.1 outcome=OK");
  limited.refused("delete --yes --station=secret/A", "");
  assertThat(all.ok("get" + DAYS)).isEqualTo(before);
 
