@@ -313,3 +313,27 @@ tests:
     alert_rule_test:
       - {alertname: MesohubNetworkStale, eval_time: 11m, exp_alerts: []}
       - {alertname: MesohubNotScraped, eval_time: 11m, exp_alerts: []}
+  - interval: 4m
+    input_series:
+      - {series: 'mesohub_newest_observation_age_seconds{job="mesohub", instance="a", network="x"}', values: NaN NaN NaN NaN NaN}
+      - {series: 'mesohub_newest_observation_age_seconds{job="mesohub", instance="b", network="x"}', values: 60+0x5}
+    alert_rule_test:
+      - {alertname: MesohubNetworkAgeUnknown, eval_time: 14m, exp_alerts: []}
+      - alertname: MesohubNetworkAgeUnknown
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: mesohub, instance: a, network: x}
+            exp_annotations: {summary: "a cannot read the newest rows of x. Check its store."}
+  - interval: 1h
+    input_series:
+      - {series: 'mesohub_backup_last_success_timestamp_seconds{job="mesohub", instance="restarted"}', values: 1 1 0+0x26}
+      - {series: 'mesohub_backup_last_success_timestamp_seconds{job="mesohub-2", instance="old-leader"}', values: 1+0x28}
+      - {series: 'mesohub_backup_last_success_timestamp_seconds{job="mesohub-2", instance="leader"}', values: 0+0x23 86400+0x4}
+      - {series: 'mesohub_backup_last_success_timestamp_seconds{job="mesohub-3", instance="never"}', values: 0+0x28}
+    alert_rule_test:
+      - {alertname: MesohubBackupOverdue, eval_time: 26h10m, exp_alerts: []}
+      - alertname: MesohubBackupOverdue
+        eval_time: 26h20m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: mesohub}
+            exp_annotations: {summary: "mesohub has had no backup for 26 hours. Check mesohub-backup.service."}

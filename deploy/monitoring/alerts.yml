@@ -10,6 +10,20 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Network {{ $labels.network }} has no observation from the last 2 hours. Check its feed."
+      # Only NaN differs from itself.
+      - alert: MesohubNetworkAgeUnknown
+        expr: mesohub_newest_observation_age_seconds != mesohub_newest_observation_age_seconds
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot read the newest rows of {{ $labels.network }}. Check its store."
+      # The range bridges restarts, which reset the gauge to 0.
+      - alert: MesohubBackupOverdue
+        expr: time() - max by (job) (max_over_time(mesohub_backup_last_success_timestamp_seconds[14d]) > 0) > 26 * 3600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has had no backup for 26 hours. Check mesohub-backup.service."
       - alert: MesohubNetworksUnmonitored
         expr: max by (job) (mesohub_newest_observation_omitted_networks) > 0
         for: 15m

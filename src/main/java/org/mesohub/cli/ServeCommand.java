@@ -64,6 +64,7 @@ final class ServeCommand implements Callable<Integer> {
     NodeConfig settings = settings();
     if (check) {
       console.print(EffectiveConfig.render(settings));
+ Node.startupProblem(settings).ifPresent(why -> console.message("warning: the node will not start: " + why));
       return ExitCode.OK;
     }
     try {

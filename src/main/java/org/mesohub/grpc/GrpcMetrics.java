@@ -1,5 +1,6 @@
 package org.mesohub.grpc;
 
+import java.util.concurrent.atomic.AtomicLong;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -31,7 +32,8 @@ public final class GrpcMetrics {
   private final MeterRegistry registry;
   private final Map<Ending, Timer> calls = new ConcurrentHashMap<>();
   private final AtomicInteger inFlight;
-  private final Counter turnedAway;
+  private final AtomicLong lastBackupSeconds;
+private final Counter turnedAway;
   private final Counter puts;
   private final Counter stored;
   private final Counter unchanged;
@@ -42,7 +44,8 @@ public final class GrpcMetrics {
   public GrpcMetrics(MeterRegistry registry) {
     this.registry = registry;
     this.inFlight = registry.gauge("mesohub.grpc.in.flight", new AtomicInteger());
-    this.turnedAway = registry.counter("mesohub.grpc.turned.away");
+    this.lastBackupSeconds = registry.gauge("mesohub.backup.last.success.timestamp.seconds", new AtomicLong());
+this.turnedAway = registry.counter("mesohub.grpc.turned.away");
     this.puts = registry.counter("mesohub.puts");
     this.stored = rows(registry, "stored");
     this.unchanged = rows(registry, "unchanged");
@@ -62,6 +65,9 @@ public final class GrpcMetrics {
 
   @Internal
   public void ended(String method, GrpcStatus status, long nanos) {
+ if (status == GrpcStatus.OK && method.equals("mesohub.v1.BackupService/Backup")) {
+ lastBackupSeconds.set(TimeUnit.MILLISECONDS.toSeconds(registry.config().clock().wallTime()));
+}
     inFlight.decrementAndGet();
     calls
         .computeIfAbsent(

@@ -1,5 +1,6 @@
 package org.mesohub.node;
 
+import java.util.Optional;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -128,7 +129,12 @@ public final class Node {
     this.lookAhead = IdleThreads.pool(Ports.cores(), "mesohub-scan");
   }
 
-  /** Starts a node; fails with a clear text and nothing left behind when a part does not start. */
+  /** What would stop a valid configuration from starting, as far as is known without I/O. */
+ public static Optional<String> startupProblem(NodeConfig config) {
+ return Optional.ofNullable(config.mongoUri()).flatMap(MongoVerticle::uriProblem);
+}
+
+/** Starts a node; fails with a clear text and nothing left behind when a part does not start. */
   public static Future<Node> start(NodeConfig config) {
     return start(config, NodeEnvironment.of(SystemClock::micros));
   }

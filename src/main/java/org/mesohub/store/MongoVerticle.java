@@ -221,4 +221,14 @@ public final class MongoVerticle extends VerticleBase {
     }
     return part;
   }
+
+/** Why a URI cannot be used, as far as its text shows; never quotes a password. */
+ public static Optional<String> uriProblem(String uri) {
+ try {
+ MongoConnector.checkSyntax(uri);
+ return Optional.empty();
+ } catch (IllegalArgumentException e) {
+ return Optional.of("invalid mongo URI: " + e.getMessage());
+ }
+ }
 }

@@ -24,6 +24,7 @@ public final class MongoConnector {
   private static final Logger LOG = LoggerFactory.getLogger(MongoConnector.class);
 
   private static final long CLOSE_TIMEOUT_MS = 2_000;
+ private static final long IDLE_MS = 60_000;
 
   private MongoConnector() {}
 
@@ -51,7 +52,12 @@ public final class MongoConnector {
         .mapEmpty();
   }
 
-  static MongoClientSettings settings(Vertx vertx, MongoOptions options) {
+  /** Throws IllegalArgumentException for a malformed URI or an unsupported option; no I/O. */
+ public static void checkSyntax(String uri) {
+ var unused = new MongoUri(uri);
+ }
+
+ static MongoClientSettings settings(Vertx vertx, MongoOptions options) {
     try {
       var uri = new MongoUri(options.connectionString());
       var parsed = new ConnectionString(uri.forDriver());
@@ -82,7 +88,7 @@ public final class MongoConnector {
             .applyToClusterSettings(
                 cluster -> cluster.serverSelectionTimeout(deadline, MILLISECONDS))
             .applyToConnectionPoolSettings(
-                pool -> pool.maxSize(options.inFlightMax()).maxWaitTime(deadline, MILLISECONDS))
+                pool -> pool.maxSize(options.inFlightMax()).maxWaitTime(deadline, MILLISECONDS).maxConnectionIdleTime(IDLE_MS, MILLISECONDS))
             .applyToSocketSettings(
                 socket ->
                     socket
