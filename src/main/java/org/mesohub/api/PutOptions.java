@@ -1,5 +1,7 @@
 package org.mesohub.api;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.UUID;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadSettings;
@@ -16,6 +18,7 @@ import org.mesohub.format.ReadSettings;
  * @param principal who puts
  * @param hints what the client says of the input that the input does not say itself
  * @param passedOn whether another cluster passes it on that has no room: it goes no further
+ * @param scope the networks that the put may change
  */
 public record PutOptions(
     @Nullable Token token,
@@ -26,7 +29,7 @@ public record PutOptions(
     boolean dryRun,
     String principal,
     Hints hints,
-    boolean passedOn) {
+    boolean passedOn, NetworkScope scope) {
   /**
    * What some formats leave open.
    *
@@ -45,7 +48,12 @@ public record PutOptions(
     }
   }
 
-  /** Of a client. */
+  /** For any network. */
+ public PutOptions(@Nullable Token token, String source, String licence, String defaultNetwork, String format, boolean dryRun, String principal, Hints hints, boolean passedOn) {
+ this(token, source, licence, defaultNetwork, format, dryRun, principal, hints, passedOn, NetworkScope.ALL);
+ }
+
+ /** Of a client. */
   public PutOptions(
       @Nullable Token token,
       String source,
@@ -76,10 +84,20 @@ public record PutOptions(
    * @param client client name, 1 to 64 UTF-8 bytes
    * @param sequence ascending within the client, at least 0
    */
-  public record Token(String client, long sequence) {}
+  public record Token(String client, long sequence) {
+ /** The same in a principal's own namespace, where it cannot expire the tokens of others. */
+ public Token ofPrincipal(String principal) {
+ return new Token(UUID.nameUUIDFromBytes((principal + " " + client).getBytes(UTF_8)).toString(), sequence);
+ }
+ }
 
   /** No token, source not named. */
   public static PutOptions plain(String principal) {
     return new PutOptions(null, "", "", "", "", false, principal);
   }
+
+/** The same, failing as FORBIDDEN if the input has a network outside the scope. */
+ public PutOptions within(NetworkScope other) {
+ return new PutOptions(token == null ? null : token.ofPrincipal(principal), source, licence, defaultNetwork, format, dryRun, principal, hints, passedOn, other);
+ }
 }

@@ -2,6 +2,7 @@ package org.mesohub.deletion;
 
 import java.util.List;
 import java.util.Map;
+import org.mesohub.access.Audit;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.Tombstones;
@@ -27,8 +28,15 @@ public record CopyDeletion(CatalogueLog catalogue, QueryEngine engine, Pins pins
   public boolean tryApply(Tombstone deletion) {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState state = pinned.state();
-      return state.tombstones().stream().anyMatch(known -> known.exported("").equals(deletion))
-          || catalogue.propose(entry(command(state, deletion))).hasDone();
+      if (state.tombstones().stream().anyMatch(known -> known.exported("").equals(deletion))) {
+ return true;
+ }
+ DeleteRows command = command(state, deletion);
+ boolean applied = catalogue.propose(entry(command)).hasDone();
+ if (applied) {
+ Audit.record("delete-copies", Audit.SYSTEM, "", "OK", Map.of("deletion", deletion, "rows", command.getDeleted()));
+ }
+ return applied;
     }
   }
 

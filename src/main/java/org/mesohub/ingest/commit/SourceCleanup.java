@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.PutOptions;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunBodies;
@@ -91,9 +92,9 @@ public final class SourceCleanup {
    *
    * @throws ApiException if the removal would need too many tombstones
    */
-  public Survey survey(String source, PutRows input) {
+  public Survey survey(PutOptions put, PutRows input) {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
-      return plan(pinned.state(), source, Long.MAX_VALUE, input, null, null).survey;
+      return plan(pinned.state(), put, Long.MAX_VALUE, input, null, null).survey;
     }
   }
 
@@ -103,12 +104,11 @@ public final class SourceCleanup {
    * @return the last commit that it made, 0 for none; null after a write conflict
    */
   public @Nullable Long tryRemove(PutInfo put, long lastCommit, PutRows input, Survey survey) {
-    String source = put.options().source();
     RunUpload upload = uploads.get();
     boolean settled = true;
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState basis = pinned.state();
-      Plan plan = plan(basis, source, lastCommit, input, survey.days, upload);
+      Plan plan = plan(basis, put.options(), lastCommit, input, survey.days, upload);
       var commits = new Commits(basis, put);
       RunRef.Body body = upload.finish(0);
       if (body != null && !commits.correct(body, plan.corrected, plan.survey.correctedRows)) {
@@ -137,17 +137,18 @@ public final class SourceCleanup {
    */
   private Plan plan(
       CatalogueState state,
-      String source,
+      PutOptions put,
       long lastCommit,
       PutRows input,
       @Nullable Set<Day> only,
       @Nullable RunUpload upload) {
-    var stored = new StoredVersions(engine, state);
+    String source = put.source();
+var stored = new StoredVersions(engine, state);
     var ranges = new DeletionRanges(TOMBSTONES_MAX, SELECTORS_MAX);
     var corrected = new DayTally();
     Set<Day> days = new HashSet<>();
     try (VersionCursor windows = input.windows(Origin.local(source, ""))) {
-      var removal = new SourceRemoval(source, lastCommit, windows, stored.rank());
+      var removal = new SourceRemoval(source, lastCommit, windows, stored.rank(), put.scope()::permits);
       for (Map.Entry<Day, DayEntry> entry : state.days().entrySet()) {
         Day day = entry.getKey();
         if (only == null ? !stored.mayHave(day, removal::isReplaced) : !only.contains(day)) {

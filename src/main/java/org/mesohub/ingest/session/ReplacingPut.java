@@ -59,7 +59,7 @@ public final class ReplacingPut {
     check(info, rows);
     PutOptions options = info.options();
     long before = cleanup.confirmedCommit();
-    Survey survey = cleanup.survey(options.source(), rows);
+    Survey survey = cleanup.survey(options, rows);
     return puts.apply(info, rows.lend())
         .thenComposeAsync(
             stored -> {
