@@ -44,7 +44,7 @@ final class CommitRecords {
     List<RecordedPut> puts = new ArrayList<>();
     for (int i = 0; i < command.getPutsCount(); i++) {
       PutOutcome outcome = command.getPuts(i).getOutcome();
-      if (outcome.getFormat().equals("stamped")) {
+      if (outcome.getFormat().equals(Journal.COPY_FORMAT)) {
         record.setKind(Kind.COPY);
       }
       if (outcome.getStored() + outcome.getCorrected() > 0) {

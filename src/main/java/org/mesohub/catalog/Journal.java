@@ -18,6 +18,9 @@ import org.pcollections.TreePMap;
  * @param bytes their size on the heap
  */
 public record Journal(TreePMap<Long, ByteString> records, long bytes) {
+  /** The format in the outcome of a put whose rows another cluster replicated. */
+  public static final String COPY_FORMAT = "stamped";
+
   static final Journal EMPTY = new Journal(TreePMap.empty(), 0);
 
   /** Beyond this size the oldest records are dropped. */

@@ -27,6 +27,7 @@ import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.catalog.Journal;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.ingest.buffer.PutCollector;
@@ -228,7 +229,7 @@ public final class Ingest implements AutoCloseable {
               putIds.next(),
               PutOptions.plain(principal),
               null,
-              "stamped",
+              Journal.COPY_FORMAT,
               0,
               List.of(),
               0,

@@ -74,6 +74,19 @@ class StoredFormatsIT {
   }
 
   @Test
+  void a_commit_from_before_the_journal_can_be_reverted() throws IOException {
+    unpack("f50ea64");
+    try (var node = RecoveryRig.start(RecoveryRig.configure(folder.resolve("graceful"), ""))) {
+      assertThat(RecoveryRig.run(node, "commits").succeeded().err()).contains("not recorded");
+      long rows = node.status().getRows();
+      RecoveryRig.run(node, "revert", "--commit", "1", "-y").succeeded();
+      assertThat(node.status().getRows()).isLessThan(rows);
+      RecoveryRig.run(node, "revert", "--commit", "" + node.status().getCommit(), "-y").succeeded();
+      assertReads(node, "get.csv", "get", "-f", "csv");
+    }
+  }
+
+  @Test
   void a_store_from_before_checkpoints_is_not_opened_without_its_log() throws IOException {
     unpack("f50ea64");
     Path data = folder.resolve("graceful");
