@@ -1,8 +1,8 @@
 package org.mesohub.deletion;
 
-import org.mesohub.access.Audit;
 import java.util.List;
 import java.util.Map;
+import org.mesohub.access.Audit;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.Tombstones;

@@ -1,6 +1,5 @@
 package org.mesohub.ingest.commit;
 
-import org.mesohub.api.PutOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.PutOptions;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunBodies;
@@ -104,7 +104,6 @@ public final class SourceCleanup {
    * @return the last commit that it made, 0 for none; null after a write conflict
    */
   public @Nullable Long tryRemove(PutInfo put, long lastCommit, PutRows input, Survey survey) {
-    
     RunUpload upload = uploads.get();
     boolean settled = true;
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
