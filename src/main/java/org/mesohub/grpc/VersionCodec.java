@@ -11,12 +11,14 @@ import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.DaysPart;
+import org.mesohub.proto.v1.RevertedVersions;
 import org.mesohub.proto.v1.RowDeletion;
 import org.mesohub.proto.v1.Station;
 import org.mesohub.proto.v1.VersionContext;
 import org.mesohub.proto.v1.VersionRequest;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VersionRead;
+import org.mesohub.segment.Retraction;
 import org.mesohub.segment.Tombstone;
 
 /** Version reads and deletions on the wire between clusters. Reading fails as INVALID. */
@@ -31,19 +33,33 @@ public final class VersionCodec {
     Tombstone.Author author = Objects.requireNonNull(deletion.exported("").author());
     var selection =
         new Selection(deletion.range(), deletion.stations(), deletion.networks(), null, List.of());
-    return RowDeletion.newBuilder()
-        .setCluster(author.cluster())
-        .setCommit(author.commit())
-        .setTimeUs(author.timeMicros())
-        .setSelection(FederationCodec.write(selection))
+    var message =
+        RowDeletion.newBuilder()
+            .setCluster(author.cluster())
+            .setCommit(author.commit())
+            .setTimeUs(author.timeMicros());
+    Retraction only = author.retraction();
+    if (only == null) {
+      return message.setSelection(FederationCodec.write(selection)).build();
+    }
+    return message
+        .setReverted(
+            RevertedVersions.newBuilder()
+                .setSelection(FederationCodec.write(selection))
+                .addAllCommits(only.commits())
+                .setSource(only.source())
+                .setSourceUpTo(only.sourceUpTo())
+                .setSinceUs(only.sinceMicros()))
         .build();
   }
 
   /** A deletion in its exported form. */
   public static Tombstone read(RowDeletion message, String sender) {
-    Selection selection = RequestCodec.selection(message.getSelection());
+    RevertedVersions only = message.getReverted();
+    Selection selection =
+        RequestCodec.selection(message.hasReverted() ? only.getSelection() : message.getSelection());
     TimeRange range = selection.range().intersect(TimeRange.ALL);
-    if (!message.hasSelection()
+    if (!(message.hasReverted() ? only.hasSelection() : message.hasSelection())
         || selection.hasFilter()
         || range.isEmpty()
         || message.getCommit() < 1
@@ -51,8 +67,14 @@ public final class VersionCodec {
         || sender.isEmpty()) {
       throw invalid("deletion: needs a cluster, a commit, its time, and a selection of keys");
     }
+    Retraction retraction =
+        message.hasReverted()
+            ? new Retraction(
+                only.getCommitsList(), only.getSource(), only.getSourceUpTo(), only.getSinceUs())
+            : null;
     var author =
-        new Tombstone.Author(message.getCluster(), message.getCommit(), message.getTimeUs());
+        new Tombstone.Author(
+            message.getCluster(), message.getCommit(), message.getTimeUs(), retraction);
     return new Tombstone(0, range, selection.networks(), selection.stations(), author)
         .exported(sender);
   }

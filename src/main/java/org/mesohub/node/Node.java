@@ -444,7 +444,8 @@ Supplier<Future<?>> part = () -> surroundings.takePart(vertx, started(raft), amo
             backups,
             objects,
             ComponentSettings.networks(config.networks()),
-            room::usedBytes),
+            room::usedBytes,
+            started(ingest).commits(engine.level)),
         new LocalNode.Self(
             identity,
             config.nodeNumber(),

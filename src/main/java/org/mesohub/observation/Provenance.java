@@ -1,6 +1,7 @@
 package org.mesohub.observation;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * Where row versions come from, as columns like any other, so that every format can show them.
@@ -16,7 +17,16 @@ public final class Provenance {
   /** In the order in which they are shown. */
   public static final List<Column> COLUMNS = List.of(COMMIT, COMMIT_TIME, CLUSTER, SOURCE, LICENCE);
 
+  /** The names of columns that a history shows on request. */
+  public static final Set<String> OPTIONAL = Set.of("principal", "deleted_by", "deleted_commit");
+
   private Provenance() {}
+
+  static boolean has(Column column) {
+    return COLUMNS.contains(column)
+        || (OPTIONAL.contains(column.variable())
+            && column.equals(new Column(column.variable(), "", 0, 0, "", column.kind())));
+  }
 
   private static Column text(String name) {
     return new Column(name, "", 0, 0, "", ValueKind.TEXT);

@@ -98,7 +98,7 @@ public final class VariableDictionary {
     if (mesowest != null) {
       return mesowest;
     }
-    return Provenance.COLUMNS.contains(column) ? column.variable() : ColumnLabels.write(column);
+    return Provenance.has(column) ? column.variable() : ColumnLabels.write(column);
   }
 
   /** The column that has a label; inverse of {@link #label(Column)} but for {@link Provenance}. */

@@ -85,7 +85,8 @@ public record LocalCommitsAdapter(
 
   @Override
   public void deleteCopies(Tombstone deletion) {
-    if (featureLevel.getAsInt() < Snapshots.WITH_PEER_DELETIONS) {
+    int needed = deletion.retracts() ? Snapshots.WITH_REVERTS : Snapshots.WITH_PEER_DELETIONS;
+    if (featureLevel.getAsInt() < needed) {
       throw new ApiException(
           ApiException.Reason.UNAVAILABLE,
           "a member of this cluster cannot apply deletions of other clusters: upgrade all members");

@@ -77,6 +77,7 @@ public final class RevertCommand implements Callable<Integer> {
         return ExitCode.OK;
       }
       warn(preview);
+ 
       String plan = "reverting " + target() + " would " + counts("remove %s rows, restore %s and correct %s", preview);
       if (dryRun) {
         console.line(plan);
@@ -115,9 +116,7 @@ public final class RevertCommand implements Callable<Integer> {
     if (preview.getChangedLater() > 0) {
       console.message(
           Numbers.grouped(preview.getChangedLater())
-              + " rows keep later changes; if a later file repeated other values of "
-              + target()
-              + " unchanged, put that file again");
+              + " rows keep later changes");
     }
     if (preview.getDroppedDays() > 0) {
       console.message(
@@ -129,9 +128,13 @@ public final class RevertCommand implements Callable<Integer> {
           .filter(copy -> copy.getEffect() != CopyHolder.Effect.HAS_ORIGINALS)
           .forEach(copy -> console.message(DeleteCommand.describe(copy)));
     }
-  }
+  
+ if (preview.getRemoved() + preview.getCorrected() > 0 && (commit == null || commit < preview.getBasis())) {
+ console.message("values that a later file repeated unchanged go with " + target() + ": put such a file again");
+ }
+ }
 
-  private void revert(NodeClient client, RevertRequest request) {
+ private void revert(NodeClient client, RevertRequest request) {
     RevertResponse done;
     try {
       done =

@@ -1,5 +1,6 @@
 package org.mesohub.query.scan;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -57,10 +58,7 @@ public record VisibilityFilter(long asOfCommit, List<Tombstone> tombstones) {
       return false;
     }
     for (Tombstone tombstone : tombstones) {
-      if (tombstone
-          .range()
-          .overlapsClosed(
-              slice.part().summary().timeMinMicros(), slice.part().summary().timeMaxMicros())) {
+      if (mayCover(tombstone, slice.part().summary())) {
         return false;
       }
     }
@@ -72,14 +70,18 @@ public record VisibilityFilter(long asOfCommit, List<Tombstone> tombstones) {
     ChunkSummary chunk = slice.part().summary();
     for (Tombstone tombstone : tombstones) {
       if (tombstone.retracts()
-          && tombstone.range().overlapsClosed(chunk.timeMinMicros(), chunk.timeMaxMicros())) {
+          && mayCover(tombstone, chunk)) {
         return true;
       }
     }
     return false;
   }
 
-  private static void delete(
+  private static boolean mayCover(Tombstone tombstone, ChunkSummary chunk) {
+ return tombstone.range().overlapsClosed(chunk.timeMinMicros(), chunk.timeMaxMicros()) && (tombstone.networks().isEmpty() || !Collections.disjoint(tombstone.networks(), chunk.networks()));
+ }
+
+ private static void delete(
       Tombstone tombstone, BlockRows rows, List<Origin> origins, List<StationKey> stations) {
     var covered = new BitSet(stations.size());
     for (int i = 0; i < stations.size(); i++) {
