@@ -1,69 +1,96 @@
 package org.mesohub.access;
 
-import java.util.List;
-import org.mesohub.query.Selection;
-import org.mesohub.api.ApiException;
-import org.mesohub.api.FederationApi;
 import io.vertx.core.Future;
 import java.util.HashSet;
-import org.mesohub.api.NodeApi;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-/** Lists the networks that a read could return, so that "all but these" becomes a selection. Thread-safe. */
+import org.mesohub.api.ApiException;
+import org.mesohub.api.FederationApi;
+import org.mesohub.api.NodeApi;
+import org.mesohub.query.Selection;
+
+/**
+ * Lists the networks that a read could return, so that "all but these" becomes a selection.
+ * Thread-safe.
+ */
 final class KnownNetworks {
- private record Stored(long epoch, Set<String> networks) {}
+  private record Stored(long epoch, Set<String> networks) {}
 
- private final FederationApi federation;
- private volatile Stored stored = new Stored(-1, Set.of());
+  private final FederationApi federation;
+  private volatile Stored stored = new Stored(-1, Set.of());
 
- KnownNetworks(FederationApi federation) {
- this.federation = federation;
- }
+  KnownNetworks(FederationApi federation) {
+    this.federation = federation;
+  }
 
- /** Includes those of every put acknowledged before the call. */
- Future<Set<String>> of(NodeApi node, Selection selection, boolean withPeers) {
- if (!withPeers || federation.peers().isEmpty()) {
- return local(node);
- }
- return node.peerVersions(true).compose(confirmed -> local(node)).compose(local -> {
- List<FederationApi.PeerState> peers = federation.peers();
- Set<String> networks = withDigests(local, peers);
- return peers.stream().allMatch(FederationApi.PeerState::current) ? Future.succeededFuture(networks) : withListed(networks, node, selection);
- });
- }
+  /** Includes those of every put acknowledged before the call. */
+  Future<Set<String>> of(NodeApi node, Selection selection, boolean withPeers) {
+    if (!withPeers || federation.peers().isEmpty()) {
+      return local(node);
+    }
+    return node.peerVersions(true)
+        .compose(confirmed -> local(node))
+        .compose(
+            local -> {
+              List<FederationApi.PeerState> peers = federation.peers();
+              Set<String> networks = withDigests(local, peers);
+              return peers.stream().allMatch(FederationApi.PeerState::current)
+                  ? Future.succeededFuture(networks)
+                  : withListed(networks, node, selection);
+            });
+  }
 
- /** Asks peers whose digests may be stale. One that fails may hold any network: a name that no cluster owns makes the read ask it too, and report its failure. */
- private static Future<Set<String>> withListed(Set<String> networks, NodeApi node, Selection selection) {
- return node.skippingDamage().listStations(selection.filteredBy(null, List.of())).map(listed -> {
- listed.items().forEach(station -> networks.add(station.key().network()));
- networks.addAll(NetworkView.NO_NETWORK);
- return networks;
- });
- }
+  /**
+   * Asks peers whose digests may be stale. One that fails may hold any network: a name that no
+   * cluster owns makes the read ask it too, and report its failure.
+   */
+  private static Future<Set<String>> withListed(
+      Set<String> networks, NodeApi node, Selection selection) {
+    return node.skippingDamage()
+        .listStations(selection.filteredBy(null, List.of()))
+        .map(
+            listed -> {
+              listed.items().forEach(station -> networks.add(station.key().network()));
+              networks.addAll(NetworkView.NO_NETWORK);
+              return networks;
+            });
+  }
 
- private Future<Set<String>> local(NodeApi node) {
- return node.version().compose(now -> {
- Stored known = stored;
- return known.epoch == now.epoch() ? Future.succeededFuture(known.networks) : read(node, now.epoch());
- });
- }
+  private Future<Set<String>> local(NodeApi node) {
+    return node.version()
+        .compose(
+            now -> {
+              Stored known = stored;
+              return known.epoch == now.epoch()
+                  ? Future.succeededFuture(known.networks)
+                  : read(node, now.epoch());
+            });
+  }
 
- private Future<Set<String>> read(NodeApi node, long epoch) {
- return node.networks().map(networks -> {
- stored = new Stored(epoch, networks);
- return networks;
- });
- }
+  private Future<Set<String>> read(NodeApi node, long epoch) {
+    return node.networks()
+        .map(
+            networks -> {
+              stored = new Stored(epoch, networks);
+              return networks;
+            });
+  }
 
- private static Set<String> withDigests(Set<String> local, List<FederationApi.PeerState> peers) {
- var networks = new HashSet<>(local);
- for (FederationApi.PeerState peer : peers) {
- if (peer.dial().equals("contract")) {
- throw new ApiException(ApiException.Reason.INVALID, "cluster %s cannot list its networks, so an anonymous query must name the networks that it reads, or use scope local".formatted(peer.cluster()));
- }
- Stream.concat(Stream.ofNullable(peer.digest()), peer.seen().behind().stream().flatMap(behind -> Stream.ofNullable(behind.digest())))
- .forEach(digest -> networks.addAll(digest.networks()));
- }
- return networks;
- }
+  private static Set<String> withDigests(Set<String> local, List<FederationApi.PeerState> peers) {
+    var networks = new HashSet<>(local);
+    for (FederationApi.PeerState peer : peers) {
+      if (peer.dial().equals("contract")) {
+        throw new ApiException(
+            ApiException.Reason.INVALID,
+            "cluster %s cannot list its networks, so an anonymous query must name the networks that it reads, or use scope local"
+                .formatted(peer.cluster()));
+      }
+      Stream.concat(
+              Stream.ofNullable(peer.digest()),
+              peer.seen().behind().stream().flatMap(behind -> Stream.ofNullable(behind.digest())))
+          .forEach(digest -> networks.addAll(digest.networks()));
+    }
+    return networks;
+  }
 }

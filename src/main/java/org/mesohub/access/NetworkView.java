@@ -1,108 +1,160 @@
 package org.mesohub.access;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.util.Collection;
 import java.util.Collections;
-import java.util.stream.Collectors;
-import org.mesohub.api.Damage;
-import org.mesohub.observation.Day;
-import org.mesohub.catalog.DayEntry;
-import org.mesohub.api.FederationApi;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.api.NetworkScope;
-import org.mesohub.api.NodeApi.NodeStatus;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.query.Selection;
 import java.util.Set;
-import org.mesohub.hash.Sha256;
 import java.util.SortedSet;
-import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.observation.StationSelector;
-import java.util.stream.Stream;
-import org.mesohub.routing.Ticket;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.Damage;
+import org.mesohub.api.FederationApi;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.api.NodeApi.NodeStatus;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.hash.Sha256;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.query.Selection;
+import org.mesohub.routing.Ticket;
+
 /**
- * A caller's scope with the sharing policies of one moment. Callers with equal views get equal responses, so caches use it in their keys.
+ * A caller's scope with the sharing policies of one moment. Callers with equal views get equal
+ * responses, so caches use it in their keys.
  *
  * @param restricted what policies hide from this caller
  */
 public record NetworkView(NetworkScope scope, SortedSet<String> restricted) {
- public static final NetworkView ALL = new NetworkView(NetworkScope.ALL, Collections.emptySortedSet());
+  public static final NetworkView ALL =
+      new NetworkView(NetworkScope.ALL, Collections.emptySortedSet());
 
- /** Stands for "no network", since an empty set selects all. No policy can restrict this name. */
- static final Set<String> NO_NETWORK = Set.of("(none)");
+  /** Stands for "no network", since an empty set selects all. No policy can restrict this name. */
+  static final Set<String> NO_NETWORK = Set.of("(none)");
 
- /** The view of a scope now. */
- public static NetworkView of(NetworkScope scope, @Nullable FederationApi federation) {
- return new NetworkView(scope, scope.publicOnly() && federation != null ? federation.closedTo(Ticket.ANONYMOUS, false) : Collections.emptySortedSet());
- }
+  /** The view of a scope now. */
+  public static NetworkView of(NetworkScope scope, @Nullable FederationApi federation) {
+    return new NetworkView(
+        scope,
+        scope.publicOnly() && federation != null
+            ? federation.closedTo(Ticket.ANONYMOUS, false)
+            : Collections.emptySortedSet());
+  }
 
- public boolean shows(String network) {
- return scope.permits(network) && !restricted.contains(network);
- }
+  public boolean shows(String network) {
+    return scope.permits(network) && !restricted.contains(network);
+  }
 
- /** Whether no network of this cluster is hidden. */
- boolean showsAll() {
- return scope.networks().isEmpty() && restricted.isEmpty();
- }
+  /** Whether no network of this cluster is hidden. */
+  boolean showsAll() {
+    return scope.networks().isEmpty() && restricted.isEmpty();
+  }
 
- /** A short text for cache keys; empty for an unlimited caller. */
- public String key() {
- if (scope.isAll()) {
- return "";
- }
- String text = scope.publicOnly() + "\n" + String.join("\t", scope.networks()) + "\n" + String.join("\t", restricted);
- return HexFormat.of().formatHex(Sha256.newDigest().digest(text.getBytes(UTF_8)), 0, 16);
- }
+  /** A short text for cache keys; empty for an unlimited caller. */
+  public String key() {
+    if (scope.isAll()) {
+      return "";
+    }
+    String text =
+        scope.publicOnly()
+            + "\n"
+            + String.join("\t", scope.networks())
+            + "\n"
+            + String.join("\t", restricted);
+    return HexFormat.of().formatHex(Sha256.newDigest().digest(text.getBytes(UTF_8)), 0, 16);
+  }
 
- /**
- * Fails as FORBIDDEN if a selection names a hidden network: an empty result would look right.
- *
- * @return whether it selects only networks that it names
- */
- boolean checkNamed(Selection selection) {
- List<String> ofStations = selection.stations().stream().map(StationSelector::network).toList();
- Stream.concat(selection.networks().stream(), ofStations.stream().filter(network -> !network.isEmpty()))
- .filter(network -> !shows(network)).findFirst().ifPresent(network -> {
- throw scope.forbidden("network '" + network + "'");
- });
- return !selection.networks().isEmpty() || (!ofStations.isEmpty() && !ofStations.contains(""));
- }
+  /**
+   * Fails as FORBIDDEN if a selection names a hidden network: an empty result would look right.
+   *
+   * @return whether it selects only networks that it names
+   */
+  boolean checkNamed(Selection selection) {
+    List<String> ofStations = selection.stations().stream().map(StationSelector::network).toList();
+    Stream.concat(
+            selection.networks().stream(),
+            ofStations.stream().filter(network -> !network.isEmpty()))
+        .filter(network -> !shows(network))
+        .findFirst()
+        .ifPresent(
+            network -> {
+              throw scope.forbidden("network '" + network + "'");
+            });
+    return !selection.networks().isEmpty() || (!ofStations.isEmpty() && !ofStations.contains(""));
+  }
 
- /** The selection with the visible ones of some networks in place of its own. */
- public Selection select(Selection selection, Collection<String> candidates) {
- Set<String> networks = visible(candidates);
- return new Selection(selection.range(), selection.stations(), networks.isEmpty() ? NO_NETWORK : networks, selection.bbox(), selection.where());
- }
+  /** The selection with the visible ones of some networks in place of its own. */
+  public Selection select(Selection selection, Collection<String> candidates) {
+    Set<String> networks = visible(candidates);
+    return new Selection(
+        selection.range(),
+        selection.stations(),
+        networks.isEmpty() ? NO_NETWORK : networks,
+        selection.bbox(),
+        selection.where());
+  }
 
- SortedSet<String> visible(Collection<String> networks) {
- return networks.stream().filter(this::shows).collect(Collectors.toCollection(TreeSet::new));
- }
+  SortedSet<String> visible(Collection<String> networks) {
+    return networks.stream().filter(this::shows).collect(Collectors.toCollection(TreeSet::new));
+  }
 
- /** The visible stations; the same list if all are. */
- public List<StationInfo> stations(List<StationInfo> all) {
- List<StationInfo> visible = showsAll() ? all : all.stream().filter(station -> shows(station.key().network())).toList();
- return visible.size() == all.size() ? all : visible;
- }
+  /** The visible stations; the same list if all are. */
+  public List<StationInfo> stations(List<StationInfo> all) {
+    List<StationInfo> visible =
+        showsAll() ? all : all.stream().filter(station -> shows(station.key().network())).toList();
+    return visible.size() == all.size() ? all : visible;
+  }
 
- /** A day without its hidden networks. If it has any, its rows are unknown and given as 0. */
- public Map.Entry<Day, DayEntry> day(Map.Entry<Day, DayEntry> day) {
- DayEntry all = day.getValue();
- return all.networks().stream().allMatch(this::shows) ? day : Map.entry(day.getKey(), new DayEntry(all.version(), all.runs(), 0, visible(all.present())));
- }
+  /** A day without its hidden networks. If it has any, its rows are unknown and given as 0. */
+  public Map.Entry<Day, DayEntry> day(Map.Entry<Day, DayEntry> day) {
+    DayEntry all = day.getValue();
+    return all.networks().stream().allMatch(this::shows)
+        ? day
+        : Map.entry(
+            day.getKey(), new DayEntry(all.version(), all.runs(), 0, visible(all.present())));
+  }
 
- /** The status without hidden networks and file names. Totals stay those of the whole store. */
- NodeStatus status(NodeStatus all) {
- Damage damage = all.damage();
- return new NodeStatus(all.clusterId(), all.nodeId(), all.nodeNumber(), all.role(), all.term(), all.leaderId(), all.leaderNumber(), all.commitIndex(), all.appliedIndex(), all.commit(), all.historyFloor(), all.days(), all.rows(), all.chunks(), all.chunkBytes(), all.diskBytes(), all.version(), all.uptimeSeconds(), List.of(), visible(all.networks()), new Damage(damage.checked(), damage.losses().stream().map(this::loss).toList(), damage.unreachable()), List.of());
- }
+  /** The status without hidden networks and file names. Totals stay those of the whole store. */
+  NodeStatus status(NodeStatus all) {
+    Damage damage = all.damage();
+    return new NodeStatus(
+        all.clusterId(),
+        all.nodeId(),
+        all.nodeNumber(),
+        all.role(),
+        all.term(),
+        all.leaderId(),
+        all.leaderNumber(),
+        all.commitIndex(),
+        all.appliedIndex(),
+        all.commit(),
+        all.historyFloor(),
+        all.days(),
+        all.rows(),
+        all.chunks(),
+        all.chunkBytes(),
+        all.diskBytes(),
+        all.version(),
+        all.uptimeSeconds(),
+        List.of(),
+        visible(all.networks()),
+        new Damage(
+            damage.checked(),
+            damage.losses().stream().map(this::loss).toList(),
+            damage.unreachable()),
+        List.of());
+  }
 
- private Damage.Loss loss(Damage.Loss loss) {
- var days = new TreeMap<>(loss.days());
- days.replaceAll((day, networks) -> visible(networks));
- return new Damage.Loss(loss.id(), loss.kind(), loss.corrupt(), days, "");
- }
+  private Damage.Loss loss(Damage.Loss loss) {
+    var days = new TreeMap<>(loss.days());
+    days.replaceAll((day, networks) -> visible(networks));
+    return new Damage.Loss(loss.id(), loss.kind(), loss.corrupt(), days, "");
+  }
 }

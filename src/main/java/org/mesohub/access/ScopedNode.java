@@ -1,201 +1,337 @@
 package org.mesohub.access;
 
-import org.mesohub.api.Commits;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Caller;
-import org.mesohub.api.NodeApi.CompactOutcome;
-import java.util.function.Consumer;
-import org.mesohub.api.NodeApi.Counted;
-import org.mesohub.observation.Day;
-import org.mesohub.catalog.DayEntry;
+import org.mesohub.api.Commits;
 import org.mesohub.api.DayFingerprints;
-import org.mesohub.api.NodeApi.DeleteOutcome;
-import java.time.Duration;
 import org.mesohub.api.FederationApi;
-import java.util.function.Function;
-import io.vertx.core.Future;
-import java.util.List;
 import org.mesohub.api.Listed;
-import java.util.Map;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.NodeApi.CompactOutcome;
+import org.mesohub.api.NodeApi.Counted;
+import org.mesohub.api.NodeApi.DeleteOutcome;
 import org.mesohub.api.NodeApi.NodeStatus;
-import org.jspecify.annotations.Nullable;
+import org.mesohub.api.NodeApi.ReadableStations;
+import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutSession;
+import org.mesohub.api.Reach;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
-import org.mesohub.api.Reach;
-import org.mesohub.api.NodeApi.ReadableStations;
-import org.mesohub.store.RejectStore.Rejected;
 import org.mesohub.query.Selection;
-import java.util.Set;
-import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.observation.TimeRange;
-import org.mesohub.proto.internal.v1.Token;
 import org.mesohub.routing.Scope;
+import org.mesohub.store.RejectStore.Rejected;
 
 /**
- * Limits a node to the {@link NetworkScope} of its caller. Reads are narrowed before they are planned, so limits, aggregates, cache keys and forwarded queries need no filter of their own.
+ * Limits a node to the {@link NetworkScope} of its caller. Reads are narrowed before they are
+ * planned, so limits, aggregates, cache keys and forwarded queries need no filter of their own.
  *
- * <p>It serves no data before {@link #calledBy}, so a route that forgets its caller fails instead of leaking. An unlimited caller gets the underlying node.
+ * <p>It serves no data before {@link #calledBy}, so a route that forgets its caller fails instead
+ * of leaking. An unlimited caller gets the underlying node.
  */
 public final class ScopedNode implements NodeApi {
- private record Shared(FederationApi federation, KnownNetworks networks, VisibleDays days) {}
+  private record Shared(FederationApi federation, KnownNetworks networks, VisibleDays days) {}
 
- private final NodeApi node;
- private final Shared shared;
- private final @Nullable NetworkScope scope;
- private final boolean federated;
+  private final NodeApi node;
+  private final Shared shared;
+  private final @Nullable NetworkScope scope;
+  private final boolean federated;
 
- /** @param federation the source of sharing policies and of the networks of peers */
- public ScopedNode(NodeApi node, FederationApi federation) {
- this(node, new Shared(federation, new KnownNetworks(federation), new VisibleDays()), null, false);
- }
+  /**
+   * @param federation the source of sharing policies and of the networks of peers
+   */
+  public ScopedNode(NodeApi node, FederationApi federation) {
+    this(
+        node,
+        new Shared(federation, new KnownNetworks(federation), new VisibleDays()),
+        null,
+        false);
+  }
 
- private ScopedNode(NodeApi node, Shared shared, @Nullable NetworkScope scope, boolean federated) {
- this.node = node;
- this.shared = shared;
- this.scope = scope;
- this.federated = federated;
- }
+  private ScopedNode(NodeApi node, Shared shared, @Nullable NetworkScope scope, boolean federated) {
+    this.node = node;
+    this.shared = shared;
+    this.scope = scope;
+    this.federated = federated;
+  }
 
- private NetworkScope scope() {
- if (scope == null) {
- throw new IllegalStateException("the node was used without a caller; use calledBy first");
- }
- return scope;
- }
+  private NetworkScope scope() {
+    if (scope == null) {
+      throw new IllegalStateException("the node was used without a caller; use calledBy first");
+    }
+    return scope;
+  }
 
- private NetworkView view() {
- return NetworkView.of(scope(), shared.federation);
- }
+  private NetworkView view() {
+    return NetworkView.of(scope(), shared.federation);
+  }
 
- private NodeApi over(NodeApi other) {
- return new ScopedNode(other, shared, scope, federated);
- }
+  private NodeApi over(NodeApi other) {
+    return new ScopedNode(other, shared, scope, federated);
+  }
 
- @Override public NodeApi calledBy(Caller caller) {
- NetworkScope first = scope == null ? caller.scope() : scope;
- return first.isAll() ? node.calledBy(caller) : new ScopedNode(node.calledBy(caller), shared, first, federated);
- }
+  @Override
+  public NodeApi calledBy(Caller caller) {
+    NetworkScope first = scope == null ? caller.scope() : scope;
+    return first.isAll()
+        ? node.calledBy(caller)
+        : new ScopedNode(node.calledBy(caller), shared, first, federated);
+  }
 
- @Override public NodeApi reaching(Reach reach) {
- return new ScopedNode(node.reaching(scope().publicOnly() ? reach.anonymously() : reach), shared, scope, reach.scope() != Scope.LOCAL);
- }
+  @Override
+  public NodeApi reaching(Reach reach) {
+    return new ScopedNode(
+        node.reaching(scope().publicOnly() ? reach.anonymously() : reach),
+        shared,
+        scope,
+        reach.scope() != Scope.LOCAL);
+  }
 
- @Override public NodeApi allowing(Duration staleness) { return over(node.allowing(staleness)); }
+  @Override
+  public NodeApi allowing(Duration staleness) {
+    return over(node.allowing(staleness));
+  }
 
- @Override public NodeApi skippingDamage() { return over(node.skippingDamage()); }
+  @Override
+  public NodeApi skippingDamage() {
+    return over(node.skippingDamage());
+  }
 
- @Override public NodeApi redirecting() { return over(node.redirecting()); }
+  @Override
+  public NodeApi redirecting() {
+    return over(node.redirecting());
+  }
 
- @Override public NodeApi relayed(int clusters) { return over(node.relayed(clusters)); }
+  @Override
+  public NodeApi relayed(int clusters) {
+    return over(node.relayed(clusters));
+  }
 
- private Future<Selection> narrow(NetworkView view, Selection asked, boolean withPeers) {
- return Future.succeededFuture(node.canonical(asked)).compose(selection -> {
- if (view.showsAll() || view.checkNamed(selection)) {
- return Future.succeededFuture(selection);
- }
- Future<Set<String>> candidates = scope().publicOnly() ? shared.networks.of(node, selection, withPeers) : Future.succeededFuture(scope().networks());
- return candidates.map(networks -> view.select(selection, networks));
- });
- }
+  private Future<Selection> narrow(NetworkView view, Selection asked, boolean withPeers) {
+    return Future.succeededFuture(node.canonical(asked))
+        .compose(
+            selection -> {
+              if (view.showsAll() || view.checkNamed(selection)) {
+                return Future.succeededFuture(selection);
+              }
+              Future<Set<String>> candidates =
+                  scope().publicOnly()
+                      ? shared.networks.of(node, selection, withPeers)
+                      : Future.succeededFuture(scope().networks());
+              return candidates.map(networks -> view.select(selection, networks));
+            });
+  }
 
- /** A policy is recorded before the replicated rows that it covers. If none has arrived by the time that the read has its snapshot, the narrowed selection is right for that snapshot. */
- private <T> Future<T> read(Query query, Function<Query, Future<T>> open, Consumer<T> close) {
- NetworkView before = view();
- return narrow(before, query.selection(), federated && !query.history() && query.asOfCommit() == 0)
- .compose(selection -> open.apply(query.of(selection, query.limit()).hinting(query.hint())))
- .compose(result -> {
- if (before.equals(view())) {
- return Future.succeededFuture(result);
- }
- close.accept(result);
- return read(query, open, close);
- });
- }
+  /**
+   * A policy is recorded before the replicated rows that it covers. If none has arrived by the time
+   * that the read has its snapshot, the narrowed selection is right for that snapshot.
+   */
+  private <T> Future<T> read(Query query, Function<Query, Future<T>> open, Consumer<T> close) {
+    NetworkView before = view();
+    return narrow(
+            before, query.selection(), federated && !query.history() && query.asOfCommit() == 0)
+        .compose(selection -> open.apply(query.of(selection, query.limit()).hinting(query.hint())))
+        .compose(
+            result -> {
+              if (before.equals(view())) {
+                return Future.succeededFuture(result);
+              }
+              close.accept(result);
+              return read(query, open, close);
+            });
+  }
 
- @Override public Future<AnswerStream> query(Query query) { return read(query, node::query, AnswerStream::close); }
+  @Override
+  public Future<AnswerStream> query(Query query) {
+    return read(query, node::query, AnswerStream::close);
+  }
 
- @Override public Future<AnswerStream> latest(Query query) { return read(query, node::latest, AnswerStream::close); }
+  @Override
+  public Future<AnswerStream> latest(Query query) {
+    return read(query, node::latest, AnswerStream::close);
+  }
 
- @Override public Future<PreparedRead> prepare(Query query, boolean latest) { return read(query, narrowed -> node.prepare(narrowed, latest), PreparedRead::close); }
+  @Override
+  public Future<PreparedRead> prepare(Query query, boolean latest) {
+    return read(query, narrowed -> node.prepare(narrowed, latest), PreparedRead::close);
+  }
 
- @Override public Future<Counted> count(Selection selection, long asOfCommit) { return count(selection, asOfCommit, Quality.KEEP); }
+  @Override
+  public Future<Counted> count(Selection selection, long asOfCommit) {
+    return count(selection, asOfCommit, Quality.KEEP);
+  }
 
- @Override public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
- return read(new Query(selection, List.of(), "source", asOfCommit, false, 0), narrowed -> node.count(narrowed.selection(), asOfCommit, quality), counted -> {});
- }
+  @Override
+  public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
+    return read(
+        new Query(selection, List.of(), "source", asOfCommit, false, 0),
+        narrowed -> node.count(narrowed.selection(), asOfCommit, quality),
+        counted -> {});
+  }
 
- @Override public PutSession put(PutOptions options) { return node.put(options.within(scope())); }
+  @Override
+  public PutSession put(PutOptions options) {
+    return node.put(options.within(scope()));
+  }
 
- @Override public Future<DeleteOutcome> delete(Selection selection, PutOptions.@Nullable Token token, boolean dryRun, String principal) {
- return selection.equals(Selection.ALL) ? forbidden("all networks") : narrow(view(), selection, false).compose(narrowed -> node.delete(narrowed, token == null ? null : token.ofPrincipal(principal), dryRun, principal));
- }
+  @Override
+  public Future<DeleteOutcome> delete(
+      Selection selection, PutOptions.@Nullable Token token, boolean dryRun, String principal) {
+    return selection.equals(Selection.ALL)
+        ? forbidden("all networks")
+        : narrow(view(), selection, false)
+            .compose(
+                narrowed ->
+                    node.delete(
+                        narrowed,
+                        token == null ? null : token.ofPrincipal(principal),
+                        dryRun,
+                        principal));
+  }
 
- /** Lists are filtered afterwards: they have no limit, and include networks without rows. */
- private Future<Selection> listed(Selection asked) {
- return Future.succeededFuture(node.canonical(asked)).map(selection -> {
- NetworkView view = view();
- return view.checkNamed(selection) || scope().publicOnly() ? selection : view.select(selection, scope().networks());
- });
- }
+  /** Lists are filtered afterwards: they have no limit, and include networks without rows. */
+  private Future<Selection> listed(Selection asked) {
+    return Future.succeededFuture(node.canonical(asked))
+        .map(
+            selection -> {
+              NetworkView view = view();
+              return view.checkNamed(selection) || scope().publicOnly()
+                  ? selection
+                  : view.select(selection, scope().networks());
+            });
+  }
 
- @Override public Future<Boolean> asksPeers(Selection selection) { return listed(selection).compose(node::asksPeers); }
+  @Override
+  public Future<Boolean> asksPeers(Selection selection) {
+    return listed(selection).compose(node::asksPeers);
+  }
 
- @Override public Future<List<StationInfo>> stations(Selection selection) { return listed(selection).compose(node::stations).map(all -> view().stations(all)); }
+  @Override
+  public Future<List<StationInfo>> stations(Selection selection) {
+    return listed(selection).compose(node::stations).map(all -> view().stations(all));
+  }
 
- @Override public Future<ReadableStations> readableStations(Selection selection) {
- return listed(selection).compose(node::readableStations).map(all -> new ReadableStations(view().stations(all.stations()), all.gaps()));
- }
+  @Override
+  public Future<ReadableStations> readableStations(Selection selection) {
+    return listed(selection)
+        .compose(node::readableStations)
+        .map(all -> new ReadableStations(view().stations(all.stations()), all.gaps()));
+  }
 
- @Override public Future<Listed<StationInfo>> listStations(Selection selection) {
- return listed(selection).compose(node::listStations).map(all -> new Listed<>(view().stations(all.items()), all.peers()));
- }
+  @Override
+  public Future<Listed<StationInfo>> listStations(Selection selection) {
+    return listed(selection)
+        .compose(node::listStations)
+        .map(all -> new Listed<>(view().stations(all.items()), all.peers()));
+  }
 
- /** Keeps every day, for its version; {@link #listDays} is the list for clients. */
- @Override public Future<List<Map.Entry<Day, DayEntry>>> days(TimeRange range) {
- return node.days(range).map(all -> {
- NetworkView view = view();
- return view.showsAll() ? all : all.stream().map(view::day).toList();
- });
- }
+  /** Keeps every day, for its version; {@link #listDays} is the list for clients. */
+  @Override
+  public Future<List<Map.Entry<Day, DayEntry>>> days(TimeRange range) {
+    return node.days(range)
+        .map(
+            all -> {
+              NetworkView view = view();
+              return view.showsAll() ? all : all.stream().map(view::day).toList();
+            });
+  }
 
- @Override public Future<Listed<Map.Entry<Day, DayEntry>>> listDays(TimeRange range) { return node.listDays(range).compose(all -> shared.days.list(node, view(), all)); }
+  @Override
+  public Future<Listed<Map.Entry<Day, DayEntry>>> listDays(TimeRange range) {
+    return node.listDays(range).compose(all -> shared.days.list(node, view(), all));
+  }
 
- @Override public Future<DayFingerprints> fingerprints(TimeRange range) {
- return node.fingerprints(range).compose(all -> view().showsAll() ? Future.succeededFuture(all) : shared.days.fingerprints(this, view(), all));
- }
+  @Override
+  public Future<DayFingerprints> fingerprints(TimeRange range) {
+    return node.fingerprints(range)
+        .compose(
+            all ->
+                view().showsAll()
+                    ? Future.succeededFuture(all)
+                    : shared.days.fingerprints(this, view(), all));
+  }
 
- @Override public Future<Set<String>> networks() { return node.networks().map(all -> view().visible(all)); }
+  @Override
+  public Future<Set<String>> networks() {
+    return node.networks().map(all -> view().visible(all));
+  }
 
- @Override public Future<NodeStatus> status() { return node.status().map(all -> view().status(all)); }
+  @Override
+  public Future<NodeStatus> status() {
+    return node.status().map(all -> view().status(all));
+  }
 
- @Override public Commits commits() { return new ScopedCommits(node.commits(), scope()); }
+  @Override
+  public Commits commits() {
+    return new ScopedCommits(node.commits(), scope());
+  }
 
-@Override public ObjectApi objects() { return new ScopedObjects(node.objects(), view()); }
+  @Override
+  public ObjectApi objects() {
+    return new ScopedObjects(node.objects(), view());
+  }
 
- @Override public Future<List<Rejected>> rejects(@Nullable String putId, int limit) { return forbidden("rejected lines, whose network is unknown"); }
+  @Override
+  public Future<List<Rejected>> rejects(@Nullable String putId, int limit) {
+    return forbidden("rejected lines, whose network is unknown");
+  }
 
- @Override public Future<CompactOutcome> compact() { return forbidden("compaction"); }
+  @Override
+  public Future<CompactOutcome> compact() {
+    return forbidden("compaction");
+  }
 
- @Override public Future<ScrubStatus> scrub(boolean start) { return forbidden("the scrub"); }
+  @Override
+  public Future<ScrubStatus> scrub(boolean start) {
+    return forbidden("the scrub");
+  }
 
- @Override public Backups backups() { throw scope().forbidden("backups"); }
+  @Override
+  public Backups backups() {
+    throw scope().forbidden("backups");
+  }
 
- private <T> Future<T> forbidden(String object) { return Future.failedFuture(scope().forbidden(object)); }
+  private <T> Future<T> forbidden(String object) {
+    return Future.failedFuture(scope().forbidden(object));
+  }
 
- @Override public Future<Version> version() { return node.version(); }
+  @Override
+  public Future<Version> version() {
+    return node.version();
+  }
 
- @Override public Future<String> peerVersions(boolean confirm) { return node.peerVersions(confirm); }
+  @Override
+  public Future<String> peerVersions(boolean confirm) {
+    return node.peerVersions(confirm);
+  }
 
- @Override public Selection canonical(Selection selection) { return node.canonical(selection); }
+  @Override
+  public Selection canonical(Selection selection) {
+    return node.canonical(selection);
+  }
 
- @Override public Future<Void> ready() { return node.ready(); }
+  @Override
+  public Future<Void> ready() {
+    return node.ready();
+  }
 
-@Override public void checkAccess(Selection selection) { view().checkNamed(node.canonical(selection)); }
+  @Override
+  public void checkAccess(Selection selection) {
+    view().checkNamed(node.canonical(selection));
+  }
 }

@@ -56,11 +56,11 @@ public final class ApiException extends RuntimeException {
   }
 
   /** Whether the caller's credentials are missing or insufficient. */
- public boolean isDenial() {
- return reason == Reason.UNAUTHENTICATED || reason == Reason.FORBIDDEN;
- }
+  public boolean isDenial() {
+    return reason == Reason.UNAUTHENTICATED || reason == Reason.FORBIDDEN;
+  }
 
- public Reason reason() {
+  public Reason reason() {
     return reason;
   }
 }

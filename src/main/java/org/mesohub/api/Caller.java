@@ -1,6 +1,7 @@
 package org.mesohub.api;
 
 import java.util.function.BooleanSupplier;
+
 /**
  * Who wants something of a node, so that those who wait take turns.
  *
@@ -21,12 +22,14 @@ public record Caller(String name, long deadlineNanos, NetworkScope scope, Boolea
     this(name, deadlineNanos, NetworkScope.ALL, NEVER);
   }
 
-/** The error that ends a subscription whose credentials are {@link #revoked}. */
- public static ApiException revocation() {
- return new ApiException(ApiException.Reason.UNAUTHENTICATED, "the credentials of this subscription were revoked or changed: subscribe again");
- }
+  /** The error that ends a subscription whose credentials are {@link #revoked}. */
+  public static ApiException revocation() {
+    return new ApiException(
+        ApiException.Reason.UNAUTHENTICATED,
+        "the credentials of this subscription were revoked or changed: subscribe again");
+  }
 
-public Caller within(NetworkScope other) {
- return new Caller(name, deadlineNanos, other, revoked);
-}
+  public Caller within(NetworkScope other) {
+    return new Caller(name, deadlineNanos, other, revoked);
+  }
 }

@@ -3,6 +3,7 @@ package org.mesohub.api;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
+
 /**
  * The networks that a caller may read and change.
  *
@@ -46,6 +47,7 @@ public record NetworkScope(Set<String> networks, boolean publicOnly) {
         ApiException.Reason.FORBIDDEN,
         publicOnly
             ? "no anonymous access to " + object + ": send a token with the right to read"
-            : "no access to %s: this token is limited to the networks %s; use those, or another token".formatted(object, networks));
+            : "no access to %s: this token is limited to the networks %s; use those, or another token"
+                .formatted(object, networks));
   }
 }

@@ -26,7 +26,7 @@ public final class NewRounds {
   private final Vertx vertx;
   private final NodeApi node;
   private final Query query;
- private final Caller subscriber;
+  private final Caller subscriber;
 
   /**
    * Everything up to here has been told; below 0: nothing yet, and only what is to come will be.
@@ -49,13 +49,13 @@ public final class NewRounds {
    * @param since commit after which rows are new; below 0 for that of now
    */
   public NewRounds(Vertx vertx, NodeApi node, Query query, long since) {
- this(vertx, node, query, since, Caller.ANYBODY);
- }
+    this(vertx, node, query, since, Caller.ANYBODY);
+  }
 
- /** A feed that fails when the subscriber's credentials are revoked. */
- public NewRounds(Vertx vertx, NodeApi node, Query query, long since, Caller subscriber) {
- this.subscriber = subscriber;
- 
+  /** A feed that fails when the subscriber's credentials are revoked. */
+  public NewRounds(Vertx vertx, NodeApi node, Query query, long since, Caller subscriber) {
+    this.subscriber = subscriber;
+
     this.vertx = vertx;
     this.node = node;
     this.query = query.stamp();
@@ -74,9 +74,9 @@ public final class NewRounds {
 
   private Future<@Nullable Round> look(List<Map.Entry<Day, DayEntry>> days) {
     if (subscriber.revoked().getAsBoolean()) {
- throw Caller.revocation();
- }
- long newest = days.stream().mapToLong(day -> day.getValue().version()).max().orElse(0);
+      throw Caller.revocation();
+    }
+    long newest = days.stream().mapToLong(day -> day.getValue().version()).max().orElse(0);
     if (told < 0 || told > newest) { // one ahead is of another store, or of one that began anew
       told = newest;
     }

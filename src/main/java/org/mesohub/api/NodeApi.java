@@ -118,11 +118,11 @@ public interface NodeApi {
   Future<List<java.util.Map.Entry<Day, DayEntry>>> days(TimeRange range);
 
   /** The networks with stored versions in this cluster, deleted ones included. */
- default Future<Set<String>> networks() {
- return status().map(NodeStatus::networks);
- }
+  default Future<Set<String>> networks() {
+    return status().map(NodeStatus::networks);
+  }
 
- /** The fingerprints of this cluster's days in a range. */
+  /** The fingerprints of this cluster's days in a range. */
   default Future<DayFingerprints> fingerprints(TimeRange range) {
     return Future.failedFuture(
         new ApiException(ApiException.Reason.INVALID, "fingerprints: this node has none"));
@@ -240,9 +240,9 @@ public interface NodeApi {
   }
 
   /** Throws FORBIDDEN if a selection names a network that the caller may not read. */
- default void checkAccess(Selection selection) {}
+  default void checkAccess(Selection selection) {}
 
-/** Copies of everything, out of here and into here. */
+  /** Copies of everything, out of here and into here. */
   Backups backups();
 
   /** Lists and reverts commits. */

@@ -1,8 +1,9 @@
 package org.mesohub.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.UUID;
+
 import java.time.ZoneId;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadSettings;
 
@@ -29,7 +30,8 @@ public record PutOptions(
     boolean dryRun,
     String principal,
     Hints hints,
-    boolean passedOn, NetworkScope scope) {
+    boolean passedOn,
+    NetworkScope scope) {
   /**
    * What some formats leave open.
    *
@@ -49,11 +51,30 @@ public record PutOptions(
   }
 
   /** For any network. */
- public PutOptions(@Nullable Token token, String source, String licence, String defaultNetwork, String format, boolean dryRun, String principal, Hints hints, boolean passedOn) {
- this(token, source, licence, defaultNetwork, format, dryRun, principal, hints, passedOn, NetworkScope.ALL);
- }
+  public PutOptions(
+      @Nullable Token token,
+      String source,
+      String licence,
+      String defaultNetwork,
+      String format,
+      boolean dryRun,
+      String principal,
+      Hints hints,
+      boolean passedOn) {
+    this(
+        token,
+        source,
+        licence,
+        defaultNetwork,
+        format,
+        dryRun,
+        principal,
+        hints,
+        passedOn,
+        NetworkScope.ALL);
+  }
 
- /** Of a client. */
+  /** Of a client. */
   public PutOptions(
       @Nullable Token token,
       String source,
@@ -85,19 +106,30 @@ public record PutOptions(
    * @param sequence ascending within the client, at least 0
    */
   public record Token(String client, long sequence) {
- /** The same in a principal's own namespace, where it cannot expire the tokens of others. */
- public Token ofPrincipal(String principal) {
- return new Token(UUID.nameUUIDFromBytes((principal + " " + client).getBytes(UTF_8)).toString(), sequence);
- }
- }
+    /** The same in a principal's own namespace, where it cannot expire the tokens of others. */
+    public Token ofPrincipal(String principal) {
+      return new Token(
+          UUID.nameUUIDFromBytes((principal + " " + client).getBytes(UTF_8)).toString(), sequence);
+    }
+  }
 
   /** No token, source not named. */
   public static PutOptions plain(String principal) {
     return new PutOptions(null, "", "", "", "", false, principal);
   }
 
-/** The same, failing as FORBIDDEN if the input has a network outside the scope. */
- public PutOptions within(NetworkScope other) {
- return new PutOptions(token == null ? null : token.ofPrincipal(principal), source, licence, defaultNetwork, format, dryRun, principal, hints, passedOn, other);
- }
+  /** The same, failing as FORBIDDEN if the input has a network outside the scope. */
+  public PutOptions within(NetworkScope other) {
+    return new PutOptions(
+        token == null ? null : token.ofPrincipal(principal),
+        source,
+        licence,
+        defaultNetwork,
+        format,
+        dryRun,
+        principal,
+        hints,
+        passedOn,
+        other);
+  }
 }

@@ -11,7 +11,8 @@ import org.mesohub.routing.Scope;
  *     only the last one counts
  * @param anonymous whether other clusters must withhold the networks that their policies restrict
  */
-public record Reach(Scope scope, long deadlineNanos, Consumer<Runnable> whenGone, boolean anonymous) {
+public record Reach(
+    Scope scope, long deadlineNanos, Consumer<Runnable> whenGone, boolean anonymous) {
   /** What there is when there is no deadline. */
   public static final long NO_DEADLINE = Long.MAX_VALUE;
 
@@ -23,18 +24,18 @@ public record Reach(Scope scope, long deadlineNanos, Consumer<Runnable> whenGone
     this(scope, deadlineNanos, letGo -> {});
   }
 
-/** For an authenticated client. */
- public Reach(Scope scope, long deadlineNanos, Consumer<Runnable> whenGone) {
- this(scope, deadlineNanos, whenGone, false);
- }
+  /** For an authenticated client. */
+  public Reach(Scope scope, long deadlineNanos, Consumer<Runnable> whenGone) {
+    this(scope, deadlineNanos, whenGone, false);
+  }
 
- /** The same with another cancellation hook. */
- public Reach cancelledBy(Consumer<Runnable> other) {
- return new Reach(scope, deadlineNanos, other, anonymous);
- }
+  /** The same with another cancellation hook. */
+  public Reach cancelledBy(Consumer<Runnable> other) {
+    return new Reach(scope, deadlineNanos, other, anonymous);
+  }
 
- /** The same for an anonymous reader. */
- public Reach anonymously() {
- return new Reach(scope, deadlineNanos, whenGone, true);
- }
+  /** The same for an anonymous reader. */
+  public Reach anonymously() {
+    return new Reach(scope, deadlineNanos, whenGone, true);
+  }
 }

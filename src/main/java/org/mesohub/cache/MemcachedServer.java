@@ -149,7 +149,8 @@ final class MemcachedServer {
       String reason = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
       if (reason.contains("too large") && limit > ITEM_BYTES_MIN) {
         if (itemBytesMax.compareAndSet(limit, limit / 2) && limit == ITEM_BYTES_DEFAULT) {
-          LOG.info("memcached {} has an item limit (-I) below 1 MiB; large entries are split", name);
+          LOG.info(
+              "memcached {} has an item limit (-I) below 1 MiB; large entries are split", name);
         }
         return store(memcached, key, value);
       }

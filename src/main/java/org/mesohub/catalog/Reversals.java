@@ -50,8 +50,8 @@ public record Reversals(PVector<Reversal> list) {
   }
 
   /**
-   * The tombstones under which the stored versions read as if neither the reverts nor what they undo
-   * had been committed.
+   * The tombstones under which the stored versions read as if neither the reverts nor what they
+   * undo had been committed.
    */
   public List<Tombstone> logicalView(List<Tombstone> stored) {
     Set<Long> skipped = new HashSet<>();

@@ -38,7 +38,12 @@ final class RowReverts {
             days.plus(
                 day,
                 new DayEntry(
-                    commit, old.runs(), rows, old.networks(), old.superseded().by(commit), emptied));
+                    commit,
+                    old.runs(),
+                    rows,
+                    old.networks(),
+                    old.superseded().by(commit),
+                    emptied));
       }
     }
     List<Tombstone> added =

@@ -1,6 +1,5 @@
 package org.mesohub.cli;
 
-import org.mesohub.node.Logging;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -14,6 +13,7 @@ import org.mesohub.config.ConfigFile;
 import org.mesohub.config.EffectiveConfig;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.IdleMemory;
+import org.mesohub.node.Logging;
 import org.mesohub.node.Node;
 import org.mesohub.node.Supervisor;
 import org.mesohub.node.TrainingRun;
@@ -64,48 +64,49 @@ final class ServeCommand implements Callable<Integer> {
     NodeConfig settings = settings();
     if (check) {
       console.print(EffectiveConfig.render(settings));
- Node.startupProblem(settings).ifPresent(why -> console.message("warning: the node will not start: " + why));
+      Node.startupProblem(settings)
+          .ifPresent(why -> console.message("warning: the node will not start: " + why));
       return ExitCode.OK;
     }
     try {
- Logging.apply(settings.log());
- } catch (IllegalStateException e) {
- throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
- }
- Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
+      Logging.apply(settings.log());
+    } catch (IllegalStateException e) {
+      throw new CliException(ExitCode.USAGE, String.valueOf(e.getMessage()));
+    }
+    Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
     OutOfMemoryExit.install(System.err);
     var supervisor = new Supervisor(settings);
- ReloadSignal.install(() -> reload(supervisor));
+    ReloadSignal.install(() -> reload(supervisor));
     // From the beginning: a node can lead before it lets clients in.
     Runtime.getRuntime().addShutdownHook(new Thread(() -> close(supervisor), "shutdown"));
     try {
       Node node = supervisor.start().toCompletionStage().toCompletableFuture().join();
       if (Logging.isJson()) {
- LOG.info("{}", node.listening());
-} else {
-console.err().println(node.listening());
-}
+        LOG.info("{}", node.listening());
+      } else {
+        console.err().println(node.listening());
+      }
       IdleMemory.watch();
       return Cli.STILL_RUNNING;
     } catch (CompletionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       if (Logging.isJson()) {
- LOG.error("the node did not start: {}", cause.getMessage());
- return ExitCode.UNAVAILABLE;
-}
-throw new CliException(ExitCode.UNAVAILABLE, "the node did not start: " + cause.getMessage());
+        LOG.error("the node did not start: {}", cause.getMessage());
+        return ExitCode.UNAVAILABLE;
+      }
+      throw new CliException(ExitCode.UNAVAILABLE, "the node did not start: " + cause.getMessage());
     }
   }
 
   private void reload(Supervisor supervisor) {
- if (config == null) {
- LOG.info("nothing to reload: the node was started without --config");
- } else {
- supervisor.reload(config);
- }
- }
+    if (config == null) {
+      LOG.info("nothing to reload: the node was started without --config");
+    } else {
+      supervisor.reload(config);
+    }
+  }
 
- private NodeConfig settings() {
+  private NodeConfig settings() {
     try {
       return config == null ? ConfigFile.defaults() : ConfigFile.read(config);
     } catch (ConfigException e) {

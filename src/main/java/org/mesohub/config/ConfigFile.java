@@ -60,7 +60,12 @@ public final class ConfigFile {
    * @throws ConfigException with what is wrong about them
    */
   public static @Nullable Members members(Path file) throws ConfigException {
-    return parsed(file.toString(), text(file), new EnvironmentValues(System.getenv(), unused -> {}), new ArrayList<>(), new ConfigReader(Path.of(""))::members);
+    return parsed(
+        file.toString(),
+        text(file),
+        new EnvironmentValues(System.getenv(), unused -> {}),
+        new ArrayList<>(),
+        new ConfigReader(Path.of(""))::members);
   }
 
   private static String text(Path file) throws ConfigException {
@@ -84,19 +89,30 @@ public final class ConfigFile {
    */
   public static NodeConfig parse(String source, String text, Path folder) throws ConfigException {
     return parse(source, text, folder, System.getenv());
- }
+  }
 
- static NodeConfig parse(String source, String text, Path folder, Map<String, String> environment) throws ConfigException {
- var problems = new ArrayList<ConfigProblem>();
- return parsed(source, text, new EnvironmentValues(environment, problems::add), problems, new ConfigReader(folder)::read);
+  static NodeConfig parse(String source, String text, Path folder, Map<String, String> environment)
+      throws ConfigException {
+    var problems = new ArrayList<ConfigProblem>();
+    return parsed(
+        source,
+        text,
+        new EnvironmentValues(environment, problems::add),
+        problems,
+        new ConfigReader(folder)::read);
   }
 
   private static <T extends @Nullable Object> T parsed(
-      String source, String text, EnvironmentValues variables, List<ConfigProblem> problems, Function<Section, T> read) throws ConfigException {
+      String source,
+      String text,
+      EnvironmentValues variables,
+      List<ConfigProblem> problems,
+      Function<Section, T> read)
+      throws ConfigException {
     Node root = null;
     try {
       Node masked = compose(variables.mask(text));
- root = masked == null ? null : variables.expand(masked);
+      root = masked == null ? null : variables.expand(masked);
     } catch (MarkedYAMLException e) {
       int line = e.getProblemMark() == null ? 0 : e.getProblemMark().getLine() + 1;
       problems.add(new ConfigProblem(line, "", "not valid YAML: " + e.getProblem()));

@@ -1,19 +1,11 @@
 package org.mesohub.config;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.Right;
 import org.mesohub.placement.Members;
 import org.mesohub.tls.PublicTls;
 
@@ -70,7 +62,7 @@ final class ConfigReader {
     }
     Section security = root.section("security");
     List<NodeConfig.Token> tokens = new SecurityReader(folder).tokens(security);
- NodeConfig.Access access = SecurityReader.access(security);
+    NodeConfig.Access access = SecurityReader.access(security);
     List<String> allowedHosts = List.copyOf(security.values("allowedHosts", ALLOWED_HOST));
     security.end();
     NodeConfig.Cluster cluster =
@@ -96,10 +88,13 @@ final class ConfigReader {
             cache(root.section("cache")),
             compaction(root.section("compaction")),
             metrics(root.section("metrics")),
-            new FederationReader(new SecurityReader(folder)::secret, files).read(root, cluster.id()),
+            new FederationReader(new SecurityReader(folder)::secret, files)
+                .read(root, cluster.id()),
             objects(root.section("objects")),
             allowedHosts,
-            http(root.section("http")), access, log(root.section("log")));
+            http(root.section("http")),
+            access,
+            log(root.section("log")));
     if (!config.listen().isLoopback() && config.isOpen()) {
       root.problem(
           "listen",
@@ -225,13 +220,17 @@ final class ConfigReader {
     return metrics;
   }
 
-private NodeConfig.Log log(Section section) {
- Path audit = section.optional("audit", ValueSyntax.PATH);
- var log = new NodeConfig.Log(
- section.value("level", NodeConfig.Log.DEFAULT.level(), ValueSyntax.oneOf("error", "warn", "info", "debug", "trace")),
- section.value("format", "text", ValueSyntax.oneOf("text", "json")).equals("json"),
- audit == null ? null : folder.resolve(audit));
- section.end();
- return log;
- }
+  private NodeConfig.Log log(Section section) {
+    Path audit = section.optional("audit", ValueSyntax.PATH);
+    var log =
+        new NodeConfig.Log(
+            section.value(
+                "level",
+                NodeConfig.Log.DEFAULT.level(),
+                ValueSyntax.oneOf("error", "warn", "info", "debug", "trace")),
+            section.value("format", "text", ValueSyntax.oneOf("text", "json")).equals("json"),
+            audit == null ? null : folder.resolve(audit));
+    section.end();
+    return log;
+  }
 }

@@ -1,9 +1,9 @@
 package org.mesohub.config;
 
-import java.util.Collection;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -53,12 +53,12 @@ public final class EffectiveConfig {
               .sorted()
               .map(Right::toString)
               .collect(Collectors.joining(", ", "[", "]")));
-    if (!token.networks().isEmpty()) {
- line(out, 3, "networks", list(new TreeSet<>(token.networks())));
- }
- }
- line(out, 1, "allowedHosts", list(config.allowedHosts()));
- access(out, config.access());
+      if (!token.networks().isEmpty()) {
+        line(out, 3, "networks", list(new TreeSet<>(token.networks())));
+      }
+    }
+    line(out, 1, "allowedHosts", list(config.allowedHosts()));
+    access(out, config.access());
     line(out, 0, "history", config.history());
     long capacity = config.capacityBytes();
     line(
@@ -110,7 +110,7 @@ public final class EffectiveConfig {
     }
     out.append("metrics:\n");
     line(out, 1, "enabled", config.metrics().enabled());
- log(out, config.log());
+    log(out, config.log());
     return out.toString();
   }
 
@@ -231,23 +231,27 @@ public final class EffectiveConfig {
   }
 
   private static void access(StringBuilder out, NodeConfig.Access access) {
- line(out, 1, "anonymous", access.anonymousRead() ? "[read]" : "[]");
- out.append("  rateLimit:\n");
- line(out, 2, "requestsPerMinute", access.requestsPerMinute());
- line(out, 2, "burst", access.burst());
- line(out, 1, "trustedProxies", list(access.trustedProxies()));
- }
+    line(out, 1, "anonymous", access.anonymousRead() ? "[read]" : "[]");
+    out.append("  rateLimit:\n");
+    line(out, 2, "requestsPerMinute", access.requestsPerMinute());
+    line(out, 2, "burst", access.burst());
+    line(out, 1, "trustedProxies", list(access.trustedProxies()));
+  }
 
- private static void log(StringBuilder out, NodeConfig.Log log) {
- out.append("log:\n");
- line(out, 1, "level", log.level());
- line(out, 1, "format", log.json() ? "json" : "text");
- line(out, 1, "audit", log.audit() == null ? "# only in the node's log" : quoted(log.audit().toString()));
- }
+  private static void log(StringBuilder out, NodeConfig.Log log) {
+    out.append("log:\n");
+    line(out, 1, "level", log.level());
+    line(out, 1, "format", log.json() ? "json" : "text");
+    line(
+        out,
+        1,
+        "audit",
+        log.audit() == null ? "# only in the node's log" : quoted(log.audit().toString()));
+  }
 
- private static String list(Collection<String> texts) {
- return texts.stream().map(EffectiveConfig::quoted).collect(Collectors.joining(", ", "[", "]"));
- }
+  private static String list(Collection<String> texts) {
+    return texts.stream().map(EffectiveConfig::quoted).collect(Collectors.joining(", ", "[", "]"));
+  }
 
   private static void map(StringBuilder out, int depth, String key, Map<String, String> map) {
     if (map.isEmpty()) {

@@ -53,30 +53,33 @@ public record NodeConfig(
     Metrics metrics,
     Federation federation,
     Objects objects,
-    List<String> allowedHosts, Http http, Access access, Log log) {
+    List<String> allowedHosts,
+    Http http,
+    Access access,
+    Log log) {
 
- /**
- * Access for callers without a token, and how callers' addresses are found.
- *
- * @param anonymousRead whether they may read the networks that no policy restricts
- * @param requestsPerMinute their sustained rate, per address
- * @param burst requests that one address may make at once
- * @param trustedProxies addresses or CIDR ranges whose {@code X-Forwarded-For} header is believed
- */
- public record Access(boolean anonymousRead, int requestsPerMinute, int burst, List<String> trustedProxies) {
- public static final Access DEFAULT = new Access(false, 600, 100, List.of());
- }
+  /**
+   * Access for callers without a token, and how callers' addresses are found.
+   *
+   * @param anonymousRead whether they may read the networks that no policy restricts
+   * @param requestsPerMinute their sustained rate, per address
+   * @param burst requests that one address may make at once
+   * @param trustedProxies addresses or CIDR ranges whose {@code X-Forwarded-For} header is believed
+   */
+  public record Access(
+      boolean anonymousRead, int requestsPerMinute, int burst, List<String> trustedProxies) {
+    public static final Access DEFAULT = new Access(false, 600, 100, List.of());
+  }
 
- /**
- * Logging.
- *
- * @param level error, warn, info, debug or trace
- * @param audit a file that also receives the audit records; null for none
- */
- public record Log(String level, boolean json, @Nullable Path audit) {
- public static final Log DEFAULT = new Log("info", false, null);
- }
-
+  /**
+   * Logging.
+   *
+   * @param level error, warn, info, debug or trace
+   * @param audit a file that also receives the audit records; null for none
+   */
+  public record Log(String level, boolean json, @Nullable Path audit) {
+    public static final Log DEFAULT = new Log("info", false, null);
+  }
 
   /**
    * Settings of plain HTTP.
@@ -98,11 +101,57 @@ public record NodeConfig(
   }
 
   /** Without anonymous access, and with default logging. */
- public NodeConfig(String nodeId, int nodeNumber, Cluster cluster, Path data, HostPort listen, @Nullable PublicTls secure, @Nullable HostPort plain, @Nullable String mongoUri, List<Token> tokens, History history, long capacityBytes, @Nullable Duration retention, Networks networks, Map<String, String> owner, Limits limits, Cache cache, Compaction compaction, Metrics metrics, Federation federation, Objects objects, List<String> allowedHosts, Http http) {
- this(nodeId, nodeNumber, cluster, data, listen, secure, plain, mongoUri, tokens, history, capacityBytes, retention, networks, owner, limits, cache, compaction, metrics, federation, objects, allowedHosts, http, Access.DEFAULT, Log.DEFAULT);
- }
+  public NodeConfig(
+      String nodeId,
+      int nodeNumber,
+      Cluster cluster,
+      Path data,
+      HostPort listen,
+      @Nullable PublicTls secure,
+      @Nullable HostPort plain,
+      @Nullable String mongoUri,
+      List<Token> tokens,
+      History history,
+      long capacityBytes,
+      @Nullable Duration retention,
+      Networks networks,
+      Map<String, String> owner,
+      Limits limits,
+      Cache cache,
+      Compaction compaction,
+      Metrics metrics,
+      Federation federation,
+      Objects objects,
+      List<String> allowedHosts,
+      Http http) {
+    this(
+        nodeId,
+        nodeNumber,
+        cluster,
+        data,
+        listen,
+        secure,
+        plain,
+        mongoUri,
+        tokens,
+        history,
+        capacityBytes,
+        retention,
+        networks,
+        owner,
+        limits,
+        cache,
+        compaction,
+        metrics,
+        federation,
+        objects,
+        allowedHosts,
+        http,
+        Access.DEFAULT,
+        Log.DEFAULT);
+  }
 
- /** With the default settings of HTTP. */
+  /** With the default settings of HTTP. */
   public NodeConfig(
       String nodeId,
       int nodeNumber,
@@ -241,11 +290,11 @@ public record NodeConfig(
   }
 
   /** Whether every caller has all rights. */
- public boolean isOpen() {
- return tokens.isEmpty() && !access.anonymousRead();
- }
+  public boolean isOpen() {
+    return tokens.isEmpty() && !access.anonymousRead();
+  }
 
- /** Pairs of {@link #owner}: network, tab, cluster. */
+  /** Pairs of {@link #owner}: network, tab, cluster. */
   public Set<String> owned() {
     return owner.entrySet().stream()
         .map(pair -> pair.getKey() + "\t" + pair.getValue())
@@ -282,12 +331,12 @@ public record NodeConfig(
    *
    * @param secret what the client sends as bearer token
    * @param networks those that it is limited to; empty for all
- */
- public record Token(String principal, String secret, Set<Right> rights, Set<String> networks) {
- /** For all networks. */
- public Token(String principal, String secret, Set<Right> rights) {
- this(principal, secret, rights, Set.of());
- }
+   */
+  public record Token(String principal, String secret, Set<Right> rights, Set<String> networks) {
+    /** For all networks. */
+    public Token(String principal, String secret, Set<Right> rights) {
+      this(principal, secret, rights, Set.of());
+    }
 
     /** Without the secret. */
     @Override
@@ -480,10 +529,10 @@ public record NodeConfig(
     }
 
     public Peer withCredentials(@Nullable String otherToken, @Nullable ClusterTrust otherTls) {
- return new Peer(cluster, endpoints, dial, otherToken, otherTls, push, pull, overflow);
-}
+      return new Peer(cluster, endpoints, dial, otherToken, otherTls, push, pull, overflow);
+    }
 
-/** Without the token. */
+    /** Without the token. */
     @Override
     public String toString() {
       return "Peer[cluster=" + cluster + ", endpoints=" + endpoints + "]";

@@ -2,72 +2,119 @@ package org.mesohub.config;
 
 import java.util.LinkedHashSet;
 import java.util.List;
-import org.yaml.snakeyaml.LoaderOptions;
 import java.util.Map;
 import java.util.Objects;
-import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
 /**
- * What a running node takes from a changed configuration: tokens, anonymous access, certificates, the credentials of its peers, and logging.
+ * What a running node takes from a changed configuration: tokens, anonymous access, certificates,
+ * the credentials of its peers, and logging.
  *
  * @param effective the running configuration with those settings replaced
  * @param needRestart top-level keys with other changes
  */
 public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
 
- /** Throws IllegalStateException if applying only a part of the change would expose data. */
- public static Reconfiguration of(NodeConfig running, NodeConfig next) {
- check(running, next);
- NodeConfig effective = merge(running, next);
- Map<String, Object> applied = sections(effective);
- var differing = new LinkedHashSet<String>();
- sections(next).forEach((key, value) -> {
- if (!Objects.equals(value, applied.get(key))) {
- differing.add(key);
- }
- });
- if (!Objects.equals(running.mongoUri(), next.mongoUri())) {
- differing.add("mongo"); // its password is not rendered
- }
- return new Reconfiguration(effective, List.copyOf(differing));
- }
+  /** Throws IllegalStateException if applying only a part of the change would expose data. */
+  public static Reconfiguration of(NodeConfig running, NodeConfig next) {
+    check(running, next);
+    NodeConfig effective = merge(running, next);
+    Map<String, Object> applied = sections(effective);
+    var differing = new LinkedHashSet<String>();
+    sections(next)
+        .forEach(
+            (key, value) -> {
+              if (!Objects.equals(value, applied.get(key))) {
+                differing.add(key);
+              }
+            });
+    if (!Objects.equals(running.mongoUri(), next.mongoUri())) {
+      differing.add("mongo"); // its password is not rendered
+    }
+    return new Reconfiguration(effective, List.copyOf(differing));
+  }
 
- private static Map<String, Object> sections(NodeConfig config) {
- return new Yaml(new SafeConstructor(new LoaderOptions())).load(EffectiveConfig.render(config));
- }
+  private static Map<String, Object> sections(NodeConfig config) {
+    return new Yaml(new SafeConstructor(new LoaderOptions())).load(EffectiveConfig.render(config));
+  }
 
- private static void check(NodeConfig running, NodeConfig next) {
- if (next.isOpen() && !running.isOpen()) {
- throw restartFor("security.tokens is empty, which would give everyone all rights");
- }
- if ((running.secure() == null) != (next.secure() == null) || (running.cluster().tls() == null) != (next.cluster().tls() == null)) {
- throw restartFor("tls is switched on or off");
- }
- if (next.access().anonymousRead()  && !(running.federation().closed().equals(next.federation().closed()) && running.networks().aliases().equals(next.networks().aliases()))) {
- throw restartFor("federation.policies or networks.aliases has changed, and anonymous readers would still get the old rules");
- }
- }
+  private static void check(NodeConfig running, NodeConfig next) {
+    if (next.isOpen() && !running.isOpen()) {
+      throw restartFor("security.tokens is empty, which would give everyone all rights");
+    }
+    if ((running.secure() == null) != (next.secure() == null)
+        || (running.cluster().tls() == null) != (next.cluster().tls() == null)) {
+      throw restartFor("tls is switched on or off");
+    }
+    if (next.access().anonymousRead()
+        && !(running.federation().closed().equals(next.federation().closed())
+            && running.networks().aliases().equals(next.networks().aliases()))) {
+      throw restartFor(
+          "federation.policies or networks.aliases has changed, and anonymous readers would still get the old rules");
+    }
+  }
 
- private static IllegalStateException restartFor(String change) {
- return new IllegalStateException(change + "; restart the node if that is intended");
- }
+  private static IllegalStateException restartFor(String change) {
+    return new IllegalStateException(change + "; restart the node if that is intended");
+  }
 
- private static NodeConfig merge(NodeConfig old, NodeConfig next) {
- NodeConfig.Cluster cluster = old.cluster();
- return new NodeConfig(old.nodeId(), old.nodeNumber(),
- new NodeConfig.Cluster(cluster.id(), cluster.members(), cluster.replication(), cluster.deadAfter(), next.cluster().tls()),
- old.data(), old.listen(), next.secure(), old.plain(), old.mongoUri(), next.tokens(), old.history(), old.capacityBytes(), old.retention(), old.networks(), old.owner(), old.limits(), old.cache(), old.compaction(), old.metrics(), withCredentials(old.federation(), next.federation().peers()), old.objects(), old.allowedHosts(), old.http(), next.access(), next.log());
- }
+  private static NodeConfig merge(NodeConfig old, NodeConfig next) {
+    NodeConfig.Cluster cluster = old.cluster();
+    return new NodeConfig(
+        old.nodeId(),
+        old.nodeNumber(),
+        new NodeConfig.Cluster(
+            cluster.id(),
+            cluster.members(),
+            cluster.replication(),
+            cluster.deadAfter(),
+            next.cluster().tls()),
+        old.data(),
+        old.listen(),
+        next.secure(),
+        old.plain(),
+        old.mongoUri(),
+        next.tokens(),
+        old.history(),
+        old.capacityBytes(),
+        old.retention(),
+        old.networks(),
+        old.owner(),
+        old.limits(),
+        old.cache(),
+        old.compaction(),
+        old.metrics(),
+        withCredentials(old.federation(), next.federation().peers()),
+        old.objects(),
+        old.allowedHosts(),
+        old.http(),
+        next.access(),
+        next.log());
+  }
 
- private static NodeConfig.Federation withCredentials(NodeConfig.Federation old, List<NodeConfig.Peer> next) {
- return new NodeConfig.Federation(old.peers().stream().map(peer -> withCredentials(peer, next)).toList(), old.patience(), old.hops(), old.transit(), old.queriesPerSecond(), old.closed(), old.acceptDeletionsFrom());
- }
+  private static NodeConfig.Federation withCredentials(
+      NodeConfig.Federation old, List<NodeConfig.Peer> next) {
+    return new NodeConfig.Federation(
+        old.peers().stream().map(peer -> withCredentials(peer, next)).toList(),
+        old.patience(),
+        old.hops(),
+        old.transit(),
+        old.queriesPerSecond(),
+        old.closed(),
+        old.acceptDeletionsFrom());
+  }
 
- private static NodeConfig.Peer withCredentials(NodeConfig.Peer old, List<NodeConfig.Peer> next) {
- return next.stream()
- .filter(peer -> peer.cluster().equals(old.cluster()) && peer.endpoints().equals(old.endpoints()) && peer.dial() == old.dial())
- .findAny()
- .map(peer -> old.withCredentials(peer.token(), peer.tls()))
- .orElse(old);
- }
+  private static NodeConfig.Peer withCredentials(NodeConfig.Peer old, List<NodeConfig.Peer> next) {
+    return next.stream()
+        .filter(
+            peer ->
+                peer.cluster().equals(old.cluster())
+                    && peer.endpoints().equals(old.endpoints())
+                    && peer.dial() == old.dial())
+        .findAny()
+        .map(peer -> old.withCredentials(peer.token(), peer.tls()))
+        .orElse(old);
+  }
 }

@@ -108,11 +108,11 @@ final class Section {
   }
 
   /** Whether the key is in the file, even without a value. */
- boolean isWritten(String key) {
- return values.containsKey(key);
- }
+  boolean isWritten(String key) {
+    return values.containsKey(key);
+  }
 
- boolean has(String key) {
+  boolean has(String key) {
     return value(key) != null;
   }
 

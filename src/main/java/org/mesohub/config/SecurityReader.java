@@ -1,28 +1,29 @@
 package org.mesohub.config;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.io.IOException;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import java.nio.file.Path;
-import org.mesohub.api.Right;
 import java.util.Set;
-import java.net.URLEncoder;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import io.netty.util.NetUtil;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.Right;
 
 /** Reads tokens and the settings of anonymous access. */
 final class SecurityReader {
   private static final int SECRET_CHARS_MIN = 8;
   private static final int SECRET_CHARS_MAX = 1_024;
 
- /** A token's networks travel to the leader in a request header. */
- private static final int NETWORK_CHARS_MAX = 4_096;
+  /** A token's networks travel to the leader in a request header. */
+  private static final int NETWORK_CHARS_MAX = 4_096;
 
   private static final ValueSyntax<String> SECRET =
       new ValueSyntax<>(
@@ -33,76 +34,95 @@ final class SecurityReader {
       new ValueSyntax<>(
           "one of read, put, delete, peer, admin",
           text -> Arrays.stream(Right.values()).filter(r -> r.toString().equals(text)).findAny());
- private static final ValueSyntax<String> ANONYMOUS_RIGHT = new ValueSyntax<>("read, the only right that needs no token", text -> Optional.of(text).filter("read"::equals));
- private static final ValueSyntax<String> PROXY = new ValueSyntax<>("an IP address or a range, such as 127.0.0.1 or 10.0.0.0/8", text -> Optional.of(text).filter(SecurityReader::isAddressRange));
- private static final ValueSyntax<Integer> REQUESTS = ValueSyntax.integer(1, 10_000_000);
+  private static final ValueSyntax<String> ANONYMOUS_RIGHT =
+      new ValueSyntax<>(
+          "read, the only right that needs no token",
+          text -> Optional.of(text).filter("read"::equals));
+  private static final ValueSyntax<String> PROXY =
+      new ValueSyntax<>(
+          "an IP address or a range, such as 127.0.0.1 or 10.0.0.0/8",
+          text -> Optional.of(text).filter(SecurityReader::isAddressRange));
+  private static final ValueSyntax<Integer> REQUESTS = ValueSyntax.integer(1, 10_000_000);
 
- private final Path folder;
+  private final Path folder;
 
- SecurityReader(Path folder) {
- this.folder = folder;
- }
+  SecurityReader(Path folder) {
+    this.folder = folder;
+  }
 
- static NodeConfig.Access access(Section security) {
- NodeConfig.Access defaults = NodeConfig.Access.DEFAULT;
- Section limit = security.section("rateLimit");
- var access = new NodeConfig.Access(
- !security.values("anonymous", ANONYMOUS_RIGHT).isEmpty(),
- limit.value("requestsPerMinute", defaults.requestsPerMinute(), REQUESTS),
- limit.value("burst", defaults.burst(), REQUESTS),
- List.copyOf(security.values("trustedProxies", PROXY)));
- limit.end();
- return access;
- }
+  static NodeConfig.Access access(Section security) {
+    NodeConfig.Access defaults = NodeConfig.Access.DEFAULT;
+    Section limit = security.section("rateLimit");
+    var access =
+        new NodeConfig.Access(
+            !security.values("anonymous", ANONYMOUS_RIGHT).isEmpty(),
+            limit.value("requestsPerMinute", defaults.requestsPerMinute(), REQUESTS),
+            limit.value("burst", defaults.burst(), REQUESTS),
+            List.copyOf(security.values("trustedProxies", PROXY)));
+    limit.end();
+    return access;
+  }
 
- private static boolean isAddressRange(String text) {
- String[] parts = text.split("/", 2);
- byte[] address = NetUtil.createByteArrayFromIpAddressString(parts[0]);
- return address != null && (parts.length == 1 || (parts[1].matches("[0-9]{1,3}") && Integer.parseInt(parts[1]) <= Byte.SIZE * address.length));
- }
+  private static boolean isAddressRange(String text) {
+    String[] parts = text.split("/", 2);
+    byte[] address = NetUtil.createByteArrayFromIpAddressString(parts[0]);
+    return address != null
+        && (parts.length == 1
+            || (parts[1].matches("[0-9]{1,3}")
+                && Integer.parseInt(parts[1]) <= Byte.SIZE * address.length));
+  }
 
- List<NodeConfig.Token> tokens(Section security) {
- var tokens = new ArrayList<NodeConfig.Token>();
- var grants = new HashMap<String, List<Set<?>>>();
- var secrets = new HashSet<String>();
- for (Section item : security.sections("tokens")) {
- String principal = item.optional("principal", ValueSyntax.ID);
- String secret = secret(item);
- Set<Right> rights = Set.copyOf(item.values("rights", RIGHT));
- Set<String> networks = networks(item, rights);
- if (!item.has("principal")) {
- item.problem("principal", "absent; expected the name of the token's holder");
- }
- if (!item.has("rights")) {
- item.problem("rights", "absent; expected a list such as [read, put]");
- }
- // A principal has two tokens during a rotation.
- List<Set<?>> grant = List.of(rights, networks);
- if (principal != null && !grants.computeIfAbsent(principal, first -> grant).equals(grant)) {
- item.problem("principal", "'" + principal + "' is listed twice with different rights or networks; expected distinct names");
- }
- if (secret != null && !secrets.add(secret)) {
- item.problem("token", "equal to the token of another principal; expected distinct ones");
- }
- if (principal != null && secret != null && !rights.isEmpty()) {
- tokens.add(new NodeConfig.Token(principal, secret, rights, networks));
- }
- item.end();
- }
- return List.copyOf(tokens);
- }
+  List<NodeConfig.Token> tokens(Section security) {
+    var tokens = new ArrayList<NodeConfig.Token>();
+    var grants = new HashMap<String, List<Set<?>>>();
+    var secrets = new HashSet<String>();
+    for (Section item : security.sections("tokens")) {
+      String principal = item.optional("principal", ValueSyntax.ID);
+      String secret = secret(item);
+      Set<Right> rights = Set.copyOf(item.values("rights", RIGHT));
+      Set<String> networks = networks(item, rights);
+      if (!item.has("principal")) {
+        item.problem("principal", "absent; expected the name of the token's holder");
+      }
+      if (!item.has("rights")) {
+        item.problem("rights", "absent; expected a list such as [read, put]");
+      }
+      // A principal has two tokens during a rotation.
+      List<Set<?>> grant = List.of(rights, networks);
+      if (principal != null && !grants.computeIfAbsent(principal, first -> grant).equals(grant)) {
+        item.problem(
+            "principal",
+            "'"
+                + principal
+                + "' is listed twice with different rights or networks; expected distinct names");
+      }
+      if (secret != null && !secrets.add(secret)) {
+        item.problem("token", "equal to the token of another principal; expected distinct ones");
+      }
+      if (principal != null && secret != null && !rights.isEmpty()) {
+        tokens.add(new NodeConfig.Token(principal, secret, rights, networks));
+      }
+      item.end();
+    }
+    return List.copyOf(tokens);
+  }
 
- private static Set<String> networks(Section item, Set<Right> rights) {
- Set<String> networks = Set.copyOf(item.values("networks", ValueSyntax.text(256)));
- if (item.isWritten("networks") && networks.isEmpty()) {
- item.problem("networks", "names no network; list at least one, or remove the key to allow all");
- } else if (!networks.isEmpty() && rights.contains(Right.ADMIN)) {
- item.problem("networks", "given with the right admin, whose backups and restores cover all networks; expected a separate token for admin");
- } else if (URLEncoder.encode(String.join(",", networks), UTF_8).length() > NETWORK_CHARS_MAX) {
- item.problem("networks", "longer than " + NETWORK_CHARS_MAX + " characters; split it among several tokens");
- }
- return networks;
- }
+  private static Set<String> networks(Section item, Set<Right> rights) {
+    Set<String> networks = Set.copyOf(item.values("networks", ValueSyntax.text(256)));
+    if (item.isWritten("networks") && networks.isEmpty()) {
+      item.problem(
+          "networks", "names no network; list at least one, or remove the key to allow all");
+    } else if (!networks.isEmpty() && rights.contains(Right.ADMIN)) {
+      item.problem(
+          "networks",
+          "given with the right admin, whose backups and restores cover all networks; expected a separate token for admin");
+    } else if (URLEncoder.encode(String.join(",", networks), UTF_8).length() > NETWORK_CHARS_MAX) {
+      item.problem(
+          "networks",
+          "longer than " + NETWORK_CHARS_MAX + " characters; split it among several tokens");
+    }
+    return networks;
+  }
 
   @Nullable String secret(Section item) {
     String inline = item.optional("token", SECRET);
@@ -132,5 +152,4 @@ final class SecurityReader {
         && text.length() <= SECRET_CHARS_MAX
         && text.chars().allMatch(c -> c > ' ' && c < 0x7f);
   }
-
 }

@@ -1,10 +1,10 @@
 package org.mesohub.config;
 
 import java.nio.file.Path;
-import java.util.stream.Stream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The syntax of one configuration value: its parser and a description of what it expects.
@@ -18,11 +18,11 @@ record ValueSyntax<T>(String expected, Function<String, Optional<T>> parse, bool
     this(expected, parse, false);
   }
 
-    static final ValueSyntax<Path> PATH =
+  static final ValueSyntax<Path> PATH =
       new ValueSyntax<>(
           "a path", text -> text.isEmpty() ? Optional.empty() : Optional.of(Path.of(text)));
 
-static final ValueSyntax<Boolean> BOOL =
+  static final ValueSyntax<Boolean> BOOL =
       new ValueSyntax<>(
           "true or false",
           text ->
@@ -86,8 +86,10 @@ static final ValueSyntax<Boolean> BOOL =
         text -> Units.duration(text).filter(d -> d.compareTo(min) >= 0 && d.compareTo(max) <= 0));
   }
 
-/** One of some words, in any letter case. */
- static ValueSyntax<String> oneOf(String... words) {
- return new ValueSyntax<>("one of " + String.join(", ", words), text -> Stream.of(words).filter(text::equalsIgnoreCase).findAny());
- }
+  /** One of some words, in any letter case. */
+  static ValueSyntax<String> oneOf(String... words) {
+    return new ValueSyntax<>(
+        "one of " + String.join(", ", words),
+        text -> Stream.of(words).filter(text::equalsIgnoreCase).findAny());
+  }
 }

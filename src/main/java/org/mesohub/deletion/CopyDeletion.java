@@ -29,14 +29,19 @@ public record CopyDeletion(CatalogueLog catalogue, QueryEngine engine, Pins pins
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState state = pinned.state();
       if (state.tombstones().stream().anyMatch(known -> known.exported("").equals(deletion))) {
- return true;
- }
- DeleteRows command = command(state, deletion);
- boolean applied = catalogue.propose(entry(command)).hasDone();
- if (applied) {
- Audit.record("delete-copies", Audit.SYSTEM, "", "OK", Map.of("deletion", deletion, "rows", command.getDeleted()));
- }
- return applied;
+        return true;
+      }
+      DeleteRows command = command(state, deletion);
+      boolean applied = catalogue.propose(entry(command)).hasDone();
+      if (applied) {
+        Audit.record(
+            "delete-copies",
+            Audit.SYSTEM,
+            "",
+            "OK",
+            Map.of("deletion", deletion, "rows", command.getDeleted()));
+      }
+      return applied;
     }
   }
 

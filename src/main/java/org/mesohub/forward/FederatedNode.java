@@ -249,11 +249,11 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<Set<String>> networks() {
-return local.networks();
-}
+    return local.networks();
+  }
 
-@Override
-public Future<DayFingerprints> fingerprints(TimeRange range) {
+  @Override
+  public Future<DayFingerprints> fingerprints(TimeRange range) {
     return local.fingerprints(range);
   }
 
@@ -345,7 +345,8 @@ public Future<DayFingerprints> fingerprints(TimeRange range) {
       public Future<Reverted> revert(Revert request) {
         Future<Reverted> done = local.commits().revert(request);
         return request.dryRun()
-            ? done.compose(planned -> federation.copyHolders(planned.rows()).map(planned::withCopies))
+            ? done.compose(
+                planned -> federation.copyHolders(planned.rows()).map(planned::withCopies))
             : done;
       }
     };

@@ -400,7 +400,8 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   private Ask issued(NodeApi from, Query query, Order order, Reach reach) {
-    Ticket ticket = Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous());
+    Ticket ticket =
+        Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous());
 
     return new Ask(
         from, canonical(query), order, reach.scope(), ticket, settings.patience(), reach);
@@ -469,9 +470,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     return new FederatedObjects(
         own,
         others,
-        () ->
-            confirmDigests(reach.deadlineNanos())
-                .map(passed -> others.client(reach)));
+        () -> confirmDigests(reach.deadlineNanos()).map(passed -> others.client(reach)));
   }
 
   @Override

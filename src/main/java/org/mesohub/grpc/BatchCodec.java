@@ -40,7 +40,7 @@ public final class BatchCodec {
 
   /** A serialized {@link QueryResponse} that holds the batch. */
   public static byte[] queryResponse(AnswerBatch batch) {
- // Unused origins may name the files of networks that the client may not read.
+    // Unused origins may name the files of networks that the client may not read.
     return BatchEncoder.message(QueryResponse.BATCH_FIELD_NUMBER, batch.compact());
   }
 

@@ -63,7 +63,8 @@ public final class ContractDays {
 
   private Future<Listed<Day>> days(Call call, Scope scope) {
     SortedSet<String> hidden = trust.closed(call.principal(), "", true);
-    return node.calledBy(call.caller()).reaching(ReadCalls.reach(call, scope))
+    return node.calledBy(call.caller())
+        .reaching(ReadCalls.reach(call, scope))
         .listDays(TimeRange.ALL)
         .map(
             listed -> {

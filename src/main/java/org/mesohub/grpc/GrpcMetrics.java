@@ -1,6 +1,5 @@
 package org.mesohub.grpc;
 
-import java.util.concurrent.atomic.AtomicLong;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.mesohub.Internal;
 import org.mesohub.api.PutOutcome;
 
@@ -33,7 +33,7 @@ public final class GrpcMetrics {
   private final Map<Ending, Timer> calls = new ConcurrentHashMap<>();
   private final AtomicInteger inFlight;
   private final AtomicLong lastBackupSeconds;
-private final Counter turnedAway;
+  private final Counter turnedAway;
   private final Counter puts;
   private final Counter stored;
   private final Counter unchanged;
@@ -44,8 +44,9 @@ private final Counter turnedAway;
   public GrpcMetrics(MeterRegistry registry) {
     this.registry = registry;
     this.inFlight = registry.gauge("mesohub.grpc.in.flight", new AtomicInteger());
-    this.lastBackupSeconds = registry.gauge("mesohub.backup.last.success.timestamp.seconds", new AtomicLong());
-this.turnedAway = registry.counter("mesohub.grpc.turned.away");
+    this.lastBackupSeconds =
+        registry.gauge("mesohub.backup.last.success.timestamp.seconds", new AtomicLong());
+    this.turnedAway = registry.counter("mesohub.grpc.turned.away");
     this.puts = registry.counter("mesohub.puts");
     this.stored = rows(registry, "stored");
     this.unchanged = rows(registry, "unchanged");
@@ -65,9 +66,9 @@ this.turnedAway = registry.counter("mesohub.grpc.turned.away");
 
   @Internal
   public void ended(String method, GrpcStatus status, long nanos) {
- if (status == GrpcStatus.OK && method.equals("mesohub.v1.BackupService/Backup")) {
- lastBackupSeconds.set(TimeUnit.MILLISECONDS.toSeconds(registry.config().clock().wallTime()));
-}
+    if (status == GrpcStatus.OK && method.equals("mesohub.v1.BackupService/Backup")) {
+      lastBackupSeconds.set(TimeUnit.MILLISECONDS.toSeconds(registry.config().clock().wallTime()));
+    }
     inFlight.decrementAndGet();
     calls
         .computeIfAbsent(

@@ -104,7 +104,7 @@ public final class GrpcServerVerticle extends VerticleBase {
   private final GrpcOptions options;
   private final GrpcServices services;
   private final PortGuard guard;
-  
+
   private final Handler<HttpServerRequest> plain;
   private final @Nullable RelayOptions relaying;
   private volatile @Nullable LeaderProxy relay;
@@ -138,7 +138,7 @@ public final class GrpcServerVerticle extends VerticleBase {
     this.options = options;
     this.services = services;
     this.guard = guard;
-    
+
     this.plain = plain;
     this.relaying = relaying;
   }
@@ -203,8 +203,9 @@ public final class GrpcServerVerticle extends VerticleBase {
       Handler<HttpServerRequest> grpc,
       CallTranscoder web,
       UploadTranscoder uploads) {
-    var hosts = new HostGuard(services.principals().requiresTokens() ? AllowedHosts.ANY : options.hosts());
-if (UploadTranscoder.takes(request) && !options.contractOnly()) {
+    var hosts =
+        new HostGuard(services.principals().requiresTokens() ? AllowedHosts.ANY : options.hosts());
+    if (UploadTranscoder.takes(request) && !options.contractOnly()) {
       guard.connections().arrived(request);
       if (hosts.admits(request)) {
         uploads.handle(request);
@@ -268,12 +269,14 @@ if (UploadTranscoder.takes(request) && !options.contractOnly()) {
     } else if (forged == null) {
       grpc.handle(certified(request));
     } else {
-      var refusal = new ApiException(ApiException.Reason.FORBIDDEN,
+      var refusal =
+          new ApiException(
+              ApiException.Reason.FORBIDDEN,
               "the header "
                   + forged
                   + " is internal to the cluster and not accepted on this port: remove it");
- services.principals().refused(request, refusal);
- RawStatus.end(request, refusal);
+      services.principals().refused(request, refusal);
+      RawStatus.end(request, refusal);
     }
   }
 

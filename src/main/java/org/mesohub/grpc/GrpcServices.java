@@ -1,6 +1,5 @@
 package org.mesohub.grpc;
 
-import org.mesohub.grpc.call.ProxiedCallers;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ import org.mesohub.api.SharedPeers;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.ObjectReadLimiter;
-import org.mesohub.grpc.call.ProxyHeaders;
+import org.mesohub.grpc.call.ProxiedCallers;
 import org.mesohub.grpc.legacy.LegacyAccessPolicy;
 import org.mesohub.grpc.legacy.LegacyService;
 import org.mesohub.grpc.peer.FederationService;

@@ -1,21 +1,37 @@
 package org.mesohub.grpc;
 
-import org.mesohub.api.Caller;
 import io.vertx.core.http.HttpServerRequest;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.Caller;
 import org.mesohub.api.Refusal;
 import org.mesohub.api.Right;
 import org.mesohub.http.Web;
+
 /** Applies the access rules of gRPC calls to the plain HTTP routes. */
 public record HttpAccess(Principals principals) implements Web.Access {
- @Override public String demand(@Nullable String token, Right right) { return principals.demand(token, right); }
+  @Override
+  public String demand(@Nullable String token, Right right) {
+    return principals.demand(token, right);
+  }
 
- @Override public Caller reader(@Nullable String token, String host, HttpServerRequest request) {
- return principals.enter(principals.authorize(Principals.header(token), Right.READ), principals.address(host, request.headers()), Long.MAX_VALUE);
- }
+  @Override
+  public Caller reader(@Nullable String token, String host, HttpServerRequest request) {
+    return principals.enter(
+        principals.authorize(Principals.header(token), Right.READ),
+        principals.address(host, request.headers()),
+        Long.MAX_VALUE);
+  }
 
- /** Records the path only: the query may contain a token. */
- @Override public void refused(@Nullable String token, String host, HttpServerRequest request, Refusal refusal) {
- principals.refusals().record(String.valueOf(request.path()), principals.nameOf(token), principals.address(host, request.headers()), refusal);
- }
+  /** Records the path only: the query may contain a token. */
+  @Override
+  public void refused(
+      @Nullable String token, String host, HttpServerRequest request, Refusal refusal) {
+    principals
+        .refusals()
+        .record(
+            String.valueOf(request.path()),
+            principals.nameOf(token),
+            principals.address(host, request.headers()),
+            refusal);
+  }
 }

@@ -1,11 +1,10 @@
 package org.mesohub.grpc;
 
-import java.util.List;
-import org.mesohub.grpc.call.ProxiedCallers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
-import org.mesohub.grpc.call.ProxyHeaders;
+import java.util.List;
+import org.mesohub.grpc.call.ProxiedCallers;
 import org.mesohub.grpc.call.RawServiceBuilder;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.proto.internal.v1.NodeInfoRequest;
@@ -24,7 +23,10 @@ public final class NodeService {
 
   public static Service of(Vertx vertx, GrpcMetrics metrics, PeerNode node) {
     return new RawServiceBuilder(
-            vertx, new ProxiedCallers(Principals.of(List.of())), metrics, NodeServiceGrpcService.SERVICE_DESCRIPTOR)
+            vertx,
+            new ProxiedCallers(Principals.of(List.of())),
+            metrics,
+            NodeServiceGrpcService.SERVICE_DESCRIPTOR)
         .unary(
             "Info", null, NodeInfoRequest.parser(), (who, ask) -> node.info().map(NodeService::of))
         .unary("Pins", null, PinsRequest.parser(), (who, ask) -> pins(node, ask))

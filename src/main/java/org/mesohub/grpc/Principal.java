@@ -1,10 +1,10 @@
 package org.mesohub.grpc;
 
-import org.mesohub.api.Caller;
-import org.mesohub.api.NetworkScope;
 import java.util.EnumSet;
 import java.util.Set;
 import org.mesohub.Internal;
+import org.mesohub.api.Caller;
+import org.mesohub.api.NetworkScope;
 import org.mesohub.api.Right;
 
 /**
@@ -24,25 +24,26 @@ public record Principal(String name, Set<Right> rights, NetworkScope scope, Stri
   @Internal public static final Principal STRANGER = new Principal("", Set.of());
 
   /** A caller without a token, when {@code security.anonymous} allows reading. */
- @Internal
- public static final Principal PUBLIC = new Principal("anonymous", Set.of(Right.READ), NetworkScope.PUBLIC, "public");
+  @Internal
+  public static final Principal PUBLIC =
+      new Principal("anonymous", Set.of(Right.READ), NetworkScope.PUBLIC, "public");
 
- public Principal {
+  public Principal {
     rights = Set.copyOf(rights);
   }
 
-/** For all networks. */
- public Principal(String name, Set<Right> rights) {
- this(name, rights, NetworkScope.ALL, "");
- }
+  /** For all networks. */
+  public Principal(String name, Set<Right> rights) {
+    this(name, rights, NetworkScope.ALL, "");
+  }
 
- /** Whether callers share this principal, so that only their addresses distinguish them. */
- public boolean isAnonymous() {
- return equals(ANONYMOUS) || scope.publicOnly();
- }
+  /** Whether callers share this principal, so that only their addresses distinguish them. */
+  public boolean isAnonymous() {
+    return equals(ANONYMOUS) || scope.publicOnly();
+  }
 
- /** The caller of a request that neither waits for a query slot nor subscribes. */
- public Caller caller() {
- return new Caller(name, Long.MAX_VALUE).within(scope);
- }
+  /** The caller of a request that neither waits for a query slot nor subscribes. */
+  public Caller caller() {
+    return new Caller(name, Long.MAX_VALUE).within(scope);
+  }
 }

@@ -1,230 +1,273 @@
 package org.mesohub.grpc;
 
-import org.mesohub.access.AddressLimiter;
-import org.mesohub.api.ApiException;
-import org.mesohub.grpc.call.Authenticator;
-import org.mesohub.api.Caller;
-import java.util.stream.Collectors;
-import org.mesohub.http.Credentials;
+import io.vertx.core.MultiMap;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.HexFormat;
-import org.mesohub.Internal;
 import java.util.List;
-import java.security.MessageDigest;
-import io.vertx.core.MultiMap;
-import org.mesohub.api.NetworkScope;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.grpc.call.ProxyHeaders;
-import org.mesohub.access.RefusalLog;
-import org.mesohub.api.Right;
 import java.util.Set;
-import org.mesohub.hash.Sha256;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.access.AddressLimiter;
+import org.mesohub.access.RefusalLog;
 import org.mesohub.access.TrustedProxies;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.api.Right;
+import org.mesohub.grpc.call.Authenticator;
+import org.mesohub.grpc.call.ProxyHeaders;
+import org.mesohub.hash.Sha256;
+import org.mesohub.http.Credentials;
+
 /**
- * Authenticates callers by {@code authorization: Bearer <token>} or, without one, by the certificate of a cluster. Without tokens and anonymous access, everyone has all rights. Only the tokens' SHA-256 stays in memory. Thread-safe.
+ * Authenticates callers by {@code authorization: Bearer <token>} or, without one, by the
+ * certificate of a cluster. Without tokens and anonymous access, everyone has all rights. Only the
+ * tokens' SHA-256 stays in memory. Thread-safe.
  */
 public final class Principals implements Authenticator {
- private static final String SCHEME = "Bearer ";
- private static final Set<Right> EVERYTHING = Set.copyOf(EnumSet.allOf(Right.class));
+  private static final String SCHEME = "Bearer ";
+  private static final Set<Right> EVERYTHING = Set.copyOf(EnumSet.allOf(Right.class));
 
- /** What a cluster may do that is known by its certificate. */
- private static final Set<Right> OF_CLUSTERS = Set.of(Right.PEER);
+  /** What a cluster may do that is known by its certificate. */
+  private static final Set<Right> OF_CLUSTERS = Set.of(Right.PEER);
 
- private static final int CREDENTIAL_BYTES = 8;
+  private static final int CREDENTIAL_BYTES = 8;
 
- private final RefusalLog refusals = new RefusalLog(System::nanoTime);
- private volatile Rules rules = new Rules(List.of(), null, new TrustedProxies(List.of()), Set.of());
+  private final RefusalLog refusals = new RefusalLog(System::nanoTime);
+  private volatile Rules rules =
+      new Rules(List.of(), null, new TrustedProxies(List.of()), Set.of());
 
- @SuppressWarnings("ArrayRecordComponent")
- private record Known(Principal principal, byte[] hash) {}
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Known(Principal principal, byte[] hash) {}
 
- /** @param revoked credentials that this node has had and has no longer. One that it has never had may be valid at the member that proxies a call. */
- private record Rules(List<Known> known, @Nullable AddressLimiter anonymous, TrustedProxies proxies, Set<String> revoked) {
- boolean isOpen() {
- return known.isEmpty() && anonymous == null;
- }
- }
+  /**
+   * @param revoked credentials that this node has had and has no longer. One that it has never had
+   *     may be valid at the member that proxies a call.
+   */
+  private record Rules(
+      List<Known> known,
+      @Nullable AddressLimiter anonymous,
+      TrustedProxies proxies,
+      Set<String> revoked) {
+    boolean isOpen() {
+      return known.isEmpty() && anonymous == null;
+    }
+  }
 
- /**
- * A token as configured.
- *
- * @param name who has it
- * @param token the secret
- * @param rights what they may do
- */
- public record Token(String name, String token, Set<Right> rights, NetworkScope scope) {
- /** For all networks. */
- public Token(String name, String token, Set<Right> rights) {
- this(name, token, rights, NetworkScope.ALL);
- }
+  /**
+   * A token as configured.
+   *
+   * @param name who has it
+   * @param token the secret
+   * @param rights what they may do
+   */
+  public record Token(String name, String token, Set<Right> rights, NetworkScope scope) {
+    /** For all networks. */
+    public Token(String name, String token, Set<Right> rights) {
+      this(name, token, rights, NetworkScope.ALL);
+    }
 
- /** Keeps the secret out of logs. */
- @Override
- public String toString() {
- return "Token[name=" + name + ", rights=" + rights + "]";
- }
- }
+    /** Keeps the secret out of logs. */
+    @Override
+    public String toString() {
+      return "Token[name=" + name + ", rights=" + rights + "]";
+    }
+  }
 
- private Principals() {}
+  private Principals() {}
 
- /** Those who have one of the tokens; everybody when the list is empty. */
- public static Principals of(List<Token> tokens) {
- var principals = new Principals();
- principals.replace(tokens, null, new TrustedProxies(List.of()));
- return principals;
- }
+  /** Those who have one of the tokens; everybody when the list is empty. */
+  public static Principals of(List<Token> tokens) {
+    var principals = new Principals();
+    principals.replace(tokens, null, new TrustedProxies(List.of()));
+    return principals;
+  }
 
- /**
- * Replaces all settings at once, for calls that begin from now on.
- *
- * @param anonymous the rate limit of readers without a token; null refuses them
- */
- public synchronized void replace(List<Token> tokens, @Nullable AddressLimiter anonymous, TrustedProxies proxies) {
- List<Known> known = tokens.stream().map(Principals::known).toList();
- var revoked = new HashSet<>(rules.revoked);
- revoked.addAll(credentials(rules.known, rules.anonymous != null));
- revoked.removeAll(credentials(known, anonymous != null));
- rules = new Rules(known, anonymous, proxies, revoked);
- }
+  /**
+   * Replaces all settings at once, for calls that begin from now on.
+   *
+   * @param anonymous the rate limit of readers without a token; null refuses them
+   */
+  public synchronized void replace(
+      List<Token> tokens, @Nullable AddressLimiter anonymous, TrustedProxies proxies) {
+    List<Known> known = tokens.stream().map(Principals::known).toList();
+    var revoked = new HashSet<>(rules.revoked);
+    revoked.addAll(credentials(rules.known, rules.anonymous != null));
+    revoked.removeAll(credentials(known, anonymous != null));
+    rules = new Rules(known, anonymous, proxies, revoked);
+  }
 
- private static Set<String> credentials(List<Known> known, boolean anonymous) {
- return Stream.concat(known.stream().map(Known::principal), anonymous ? Stream.of(Principal.PUBLIC) : Stream.empty()).map(Principal::credential).collect(Collectors.toSet());
- }
+  private static Set<String> credentials(List<Known> known, boolean anonymous) {
+    return Stream.concat(
+            known.stream().map(Known::principal),
+            anonymous ? Stream.of(Principal.PUBLIC) : Stream.empty())
+        .map(Principal::credential)
+        .collect(Collectors.toSet());
+  }
 
- private static Known known(Token token) {
- byte[] grant = sha256(token.token() + " " + new TreeSet<>(token.rights()) + token.scope().networks());
- return new Known(new Principal(token.name(), token.rights(), token.scope(), HexFormat.of().formatHex(grant, 0, CREDENTIAL_BYTES)), sha256(token.token()));
- }
+  private static Known known(Token token) {
+    byte[] grant =
+        sha256(token.token() + " " + new TreeSet<>(token.rights()) + token.scope().networks());
+    return new Known(
+        new Principal(
+            token.name(),
+            token.rights(),
+            token.scope(),
+            HexFormat.of().formatHex(grant, 0, CREDENTIAL_BYTES)),
+        sha256(token.token()));
+  }
 
- /** Whether any call needs a token. */
- boolean requiresTokens() {
- return !rules.isOpen();
- }
+  /** Whether any call needs a token. */
+  boolean requiresTokens() {
+    return !rules.isOpen();
+  }
 
- /** Who sent this header. Fails as UNAUTHENTICATED for a header that names nobody known. */
- Principal authenticate(@Nullable String authorization) {
- Rules now = rules;
- if (now.isOpen()) {
- return Principal.ANONYMOUS;
- }
- if (authorization == null) {
- return now.anonymous == null ? Principal.STRANGER : Principal.PUBLIC;
- }
- if (!authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
- throw unauthenticated("the authorization metadata must read: Bearer <token>");
- }
- String token = authorization.substring(SCHEME.length()).trim();
- byte[] hash = sha256(token);
- Principal found = null;
- for (Known one : now.known) { // all of them: the time taken reveals nothing
- if (MessageDigest.isEqual(one.hash(), hash)) {
- found = one.principal();
- }
- }
- if (found != null) {
- return found;
- }
- // For clients that insist on a token. A mistyped one must not yield a smaller result.
- if (now.anonymous != null && (token.isEmpty() || token.equals(Principal.PUBLIC.name()))) {
- return Principal.PUBLIC;
- }
- throw unauthenticated("unknown token: ask the operator of this node for one" + (now.anonymous == null ? "" : "; public data needs none, or the token 'anonymous'"));
- }
+  /** Who sent this header. Fails as UNAUTHENTICATED for a header that names nobody known. */
+  Principal authenticate(@Nullable String authorization) {
+    Rules now = rules;
+    if (now.isOpen()) {
+      return Principal.ANONYMOUS;
+    }
+    if (authorization == null) {
+      return now.anonymous == null ? Principal.STRANGER : Principal.PUBLIC;
+    }
+    if (!authorization.regionMatches(true, 0, SCHEME, 0, SCHEME.length())) {
+      throw unauthenticated("the authorization metadata must read: Bearer <token>");
+    }
+    String token = authorization.substring(SCHEME.length()).trim();
+    byte[] hash = sha256(token);
+    Principal found = null;
+    for (Known one : now.known) { // all of them: the time taken reveals nothing
+      if (MessageDigest.isEqual(one.hash(), hash)) {
+        found = one.principal();
+      }
+    }
+    if (found != null) {
+      return found;
+    }
+    // For clients that insist on a token. A mistyped one must not yield a smaller result.
+    if (now.anonymous != null && (token.isEmpty() || token.equals(Principal.PUBLIC.name()))) {
+      return Principal.PUBLIC;
+    }
+    throw unauthenticated(
+        "unknown token: ask the operator of this node for one"
+            + (now.anonymous == null ? "" : "; public data needs none, or the token 'anonymous'"));
+  }
 
- /**
- * The name of who has a token, empty for an anonymous caller. Fails as UNAUTHENTICATED or FORBIDDEN unless they have a right.
- *
- * @param token null when none was sent
- */
- public String demand(@Nullable String token, Right right) {
- Principal principal = authorize(header(token), right);
- return principal.isAnonymous() ? "" : principal.name();
- }
+  /**
+   * The name of who has a token, empty for an anonymous caller. Fails as UNAUTHENTICATED or
+   * FORBIDDEN unless they have a right.
+   *
+   * @param token null when none was sent
+   */
+  public String demand(@Nullable String token, Right right) {
+    Principal principal = authorize(header(token), right);
+    return principal.isAnonymous() ? "" : principal.name();
+  }
 
- static @Nullable String header(@Nullable String token) {
- return token == null ? null : SCHEME + token;
- }
+  static @Nullable String header(@Nullable String token) {
+    return token == null ? null : SCHEME + token;
+  }
 
- /** Fails as UNAUTHENTICATED or FORBIDDEN unless the sender of this header has a right; null asks for none. */
- Principal authorize(@Nullable String authorization, @Nullable Right right) {
- if (right == null) {
- return Principal.ANONYMOUS;
- }
- Principal principal = authenticate(authorization);
- if (principal.equals(Principal.STRANGER) || (principal.isAnonymous() && !principal.rights().contains(right))) {
- throw unauthenticated("this node wants a token: send authorization metadata, Bearer <token>");
- }
- demand(principal, right);
- return principal;
- }
+  /**
+   * Fails as UNAUTHENTICATED or FORBIDDEN unless the sender of this header has a right; null asks
+   * for none.
+   */
+  Principal authorize(@Nullable String authorization, @Nullable Right right) {
+    if (right == null) {
+      return Principal.ANONYMOUS;
+    }
+    Principal principal = authenticate(authorization);
+    if (principal.equals(Principal.STRANGER)
+        || (principal.isAnonymous() && !principal.rights().contains(right))) {
+      throw unauthenticated("this node wants a token: send authorization metadata, Bearer <token>");
+    }
+    demand(principal, right);
+    return principal;
+  }
 
- /** Fails as FORBIDDEN unless the principal has a right. */
- @Internal
- public static void demand(Principal principal, Right right) {
- if (!principal.rights().contains(right)) {
- throw new ApiException(ApiException.Reason.FORBIDDEN, "the token of " + principal.name() + " lacks the right to " + right);
- }
- }
+  /** Fails as FORBIDDEN unless the principal has a right. */
+  @Internal
+  public static void demand(Principal principal, Right right) {
+    if (!principal.rights().contains(right)) {
+      throw new ApiException(
+          ApiException.Reason.FORBIDDEN,
+          "the token of " + principal.name() + " lacks the right to " + right);
+    }
+  }
 
- @Override
- public Principal admit(MultiMap headers, @Nullable Right right) {
- String authorization = headers.get("authorization");
- String cluster = headers.get(ProxyHeaders.CERTIFIED);
- Rules now = rules;
- if (right == null || authorization != null || cluster == null || (right == Right.READ && now.anonymous != null)) {
- return authorize(authorization, right);
- }
- var principal = new Principal(cluster, now.isOpen() ? EVERYTHING : OF_CLUSTERS);
- demand(principal, right);
- return principal;
- }
+  @Override
+  public Principal admit(MultiMap headers, @Nullable Right right) {
+    String authorization = headers.get("authorization");
+    String cluster = headers.get(ProxyHeaders.CERTIFIED);
+    Rules now = rules;
+    if (right == null
+        || authorization != null
+        || cluster == null
+        || (right == Right.READ && now.anonymous != null)) {
+      return authorize(authorization, right);
+    }
+    var principal = new Principal(cluster, now.isOpen() ? EVERYTHING : OF_CLUSTERS);
+    demand(principal, right);
+    return principal;
+  }
 
- @Override
- public String address(String connection, MultiMap headers) {
- return headers.contains(TrustedProxies.HEADER) ? rules.proxies.client(connection, headers.getAll(TrustedProxies.HEADER)) : connection;
- }
+  @Override
+  public String address(String connection, MultiMap headers) {
+    return headers.contains(TrustedProxies.HEADER)
+        ? rules.proxies.client(connection, headers.getAll(TrustedProxies.HEADER))
+        : connection;
+  }
 
- @Override
- public Caller enter(Principal principal, String address, long deadlineNanos) {
- AddressLimiter limiter = rules.anonymous;
- if (limiter != null && principal.scope().publicOnly()) {
- limiter.admit(address, System.nanoTime());
- }
- return new Caller(principal.isAnonymous() ? address : principal.name(), deadlineNanos, principal.scope(), () -> isRevoked(principal));
- }
+  @Override
+  public Caller enter(Principal principal, String address, long deadlineNanos) {
+    AddressLimiter limiter = rules.anonymous;
+    if (limiter != null && principal.scope().publicOnly()) {
+      limiter.admit(address, System.nanoTime());
+    }
+    return new Caller(
+        principal.isAnonymous() ? address : principal.name(),
+        deadlineNanos,
+        principal.scope(),
+        () -> isRevoked(principal));
+  }
 
- private boolean isRevoked(Principal principal) {
- return principal.equals(Principal.ANONYMOUS) ? requiresTokens() : rules.revoked.contains(principal.credential());
- }
+  private boolean isRevoked(Principal principal) {
+    return principal.equals(Principal.ANONYMOUS)
+        ? requiresTokens()
+        : rules.revoked.contains(principal.credential());
+  }
 
- @Override
- public String claimedName(MultiMap headers) {
- return nameOf(Credentials.token(headers.get("authorization")));
- }
+  @Override
+  public String claimedName(MultiMap headers) {
+    return nameOf(Credentials.token(headers.get("authorization")));
+  }
 
- /** The holder of a token for the audit log, whatever its rights. */
- String nameOf(@Nullable String token) {
- try {
- return token == null ? Principal.PUBLIC.name() : authenticate(header(token)).name();
- } catch (ApiException e) {
- return "(unknown)";
- }
- }
+  /** The holder of a token for the audit log, whatever its rights. */
+  String nameOf(@Nullable String token) {
+    try {
+      return token == null ? Principal.PUBLIC.name() : authenticate(header(token)).name();
+    } catch (ApiException e) {
+      return "(unknown)";
+    }
+  }
 
- @Override
- public RefusalLog refusals() {
- return refusals;
- }
+  @Override
+  public RefusalLog refusals() {
+    return refusals;
+  }
 
- private static ApiException unauthenticated(String message) {
- return new ApiException(ApiException.Reason.UNAUTHENTICATED, message);
- }
+  private static ApiException unauthenticated(String message) {
+    return new ApiException(ApiException.Reason.UNAUTHENTICATED, message);
+  }
 
- private static byte[] sha256(String text) {
- return Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
- }
+  private static byte[] sha256(String text) {
+    return Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
+  }
 }

@@ -57,7 +57,8 @@ public final class VersionCodec {
   public static Tombstone read(RowDeletion message, String sender) {
     RevertedVersions only = message.getReverted();
     Selection selection =
-        RequestCodec.selection(message.hasReverted() ? only.getSelection() : message.getSelection());
+        RequestCodec.selection(
+            message.hasReverted() ? only.getSelection() : message.getSelection());
     TimeRange range = selection.range().intersect(TimeRange.ALL);
     if (!(message.hasReverted() ? only.hasSelection() : message.hasSelection())
         || selection.hasFilter()

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Warns before certificates expire. Those of a cluster are mostly issued on one day, so all nodes
- * would stop trusting each other at once. It checks the certificates as last loaded, which
- * are the ones that the ports present.
+ * would stop trusting each other at once. It checks the certificates as last loaded, which are the
+ * ones that the ports present.
  */
 public final class CertificateExpiryMonitor {
   private static final Logger LOG = LoggerFactory.getLogger(CertificateExpiryMonitor.class);

@@ -1,6 +1,5 @@
 package org.mesohub.http;
 
-import org.mesohub.http.metadata.MetadataCaches;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -16,8 +15,7 @@ import org.mesohub.http.body.Exchange;
 import org.mesohub.http.erddap.ErddapRoutes;
 import org.mesohub.http.events.EventRoutes;
 import org.mesohub.http.mesonet.MesonetRoutes;
-import org.mesohub.http.metadata.ColumnCache;
-import org.mesohub.http.metadata.StationCache;
+import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.pages.PageRoutes;
 import org.mesohub.http.statistics.StatisticsRoutes;
 
@@ -70,7 +68,7 @@ final class DataRoutes {
             });
     var caches = new MetadataCaches(vertx, web);
     new MesonetRoutes(web, caches).mount(router);
-    
+
     new ErddapRoutes(web, caches).mount(router);
     new StatisticsRoutes(web).mount(router);
     new EventRoutes(web, caches).mount(router);

@@ -1,16 +1,16 @@
 package org.mesohub.http;
 
-import org.mesohub.api.Caller;
 import io.vertx.core.http.HttpServerRequest;
-import org.mesohub.api.Refusal;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.Caller;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.Refusal;
 import org.mesohub.api.Right;
 import org.mesohub.cache.ResultCache;
 
@@ -126,17 +126,18 @@ public record Web(
      */
     String demand(@Nullable String token, Right right);
 
- /**
- * Admits a read, as {@link #demand} does; also fails as OVERLOADED above a rate limit.
- *
- * @param host the remote address of the client's connection to the cluster
- */
- default Caller reader(@Nullable String token, String host, HttpServerRequest request) {
- String name = demand(token, Right.READ);
- return new Caller(name.isEmpty() ? host : name, Long.MAX_VALUE);
- }
+    /**
+     * Admits a read, as {@link #demand} does; also fails as OVERLOADED above a rate limit.
+     *
+     * @param host the remote address of the client's connection to the cluster
+     */
+    default Caller reader(@Nullable String token, String host, HttpServerRequest request) {
+      String name = demand(token, Right.READ);
+      return new Caller(name.isEmpty() ? host : name, Long.MAX_VALUE);
+    }
 
- /** Audits a request that was denied or rate-limited. */
- default void refused(@Nullable String token, String host, HttpServerRequest request, Refusal refusal) {}
+    /** Audits a request that was denied or rate-limited. */
+    default void refused(
+        @Nullable String token, String host, HttpServerRequest request, Refusal refusal) {}
   }
 }

@@ -1,40 +1,57 @@
 package org.mesohub.node;
 
+import java.nio.file.Path;
+import java.util.Map;
 import org.mesohub.access.Audit;
-import org.mesohub.node.log.AuditFile;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigFile;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.config.Reconfiguration;
+import org.mesohub.node.log.AuditFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.Map;
-import org.mesohub.config.NodeConfig;
-import java.nio.file.Path;
-import org.mesohub.config.Reconfiguration;
+
 /** One reload of the configuration file. */
 final class ConfigReload {
- private static final Logger LOG = LoggerFactory.getLogger(ConfigReload.class);
+  private static final Logger LOG = LoggerFactory.getLogger(ConfigReload.class);
 
- private ConfigReload() {}
+  private ConfigReload() {}
 
- /** Returns the configuration that is in effect afterwards. Blocks. */
- static NodeConfig apply(Path file, NodeConfig running, NodeSecurity security) {
- try {
- Reconfiguration change = Reconfiguration.of(running, ConfigFile.read(file));
- NodeConfig next = change.effective();
- AuditFile.check(next.log().audit());
- security.reload(next);
- Logging.apply(next.log());
- if (!change.needRestart().isEmpty()) {
- LOG.warn("changes under {} in {} take effect only at a restart", String.join(", ", change.needRestart()), file);
- }
- LOG.info("reloaded tokens, certificates and log settings from {}", file);
- Audit.record("reload", Audit.SYSTEM, "", "OK", Map.of("principals", next.tokens().stream().map(NodeConfig.Token::principal).toList(), "anonymous", next.access().anonymousRead(), "needRestart", String.join(", ", change.needRestart())));
- return next;
- } catch (ConfigException | RuntimeException e) {
- security.reloadFailed();
- LOG.error("the configuration was not reloaded, and the previous settings stay in effect: {}", String.valueOf(e.getMessage()).replace("\n", "; "));
- Audit.record("reload", Audit.SYSTEM, "", "FAILED", Map.of());
- return running;
- }
- }
+  /** Returns the configuration that is in effect afterwards. Blocks. */
+  static NodeConfig apply(Path file, NodeConfig running, NodeSecurity security) {
+    try {
+      Reconfiguration change = Reconfiguration.of(running, ConfigFile.read(file));
+      NodeConfig next = change.effective();
+      AuditFile.check(next.log().audit());
+      security.reload(next);
+      Logging.apply(next.log());
+      if (!change.needRestart().isEmpty()) {
+        LOG.warn(
+            "changes under {} in {} take effect only at a restart",
+            String.join(", ", change.needRestart()),
+            file);
+      }
+      LOG.info("reloaded tokens, certificates and log settings from {}", file);
+      Audit.record(
+          "reload",
+          Audit.SYSTEM,
+          "",
+          "OK",
+          Map.of(
+              "principals",
+              next.tokens().stream().map(NodeConfig.Token::principal).toList(),
+              "anonymous",
+              next.access().anonymousRead(),
+              "needRestart",
+              String.join(", ", change.needRestart())));
+      return next;
+    } catch (ConfigException | RuntimeException e) {
+      security.reloadFailed();
+      LOG.error(
+          "the configuration was not reloaded, and the previous settings stay in effect: {}",
+          String.valueOf(e.getMessage()).replace("\n", "; "));
+      Audit.record("reload", Audit.SYSTEM, "", "FAILED", Map.of());
+      return running;
+    }
+  }
 }

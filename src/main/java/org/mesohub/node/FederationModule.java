@@ -62,7 +62,7 @@ final class FederationModule {
   private volatile List<String> clashes = List.of();
   private SortedMap<String, Registers.Value> followed;
   private volatile boolean missed;
- private volatile List<NodeConfig.Peer> configuredPeers;
+  private volatile List<NodeConfig.Peer> configuredPeers;
   private long identifiedNanos;
 
   /**
@@ -79,7 +79,7 @@ final class FederationModule {
     CatalogueLog catalogue = commits.catalogue();
     NodeConfig.Federation federation = config.federation();
     this.config = config;
- this.configuredPeers = withLoadedAuthorities(federation.peers());
+    this.configuredPeers = withLoadedAuthorities(federation.peers());
     this.identifiedNanos = System.nanoTime() - IDENTIFY_NANOS;
     this.register =
         new PeerRegistry(
@@ -134,8 +134,7 @@ final class FederationModule {
       }
     }
     clashes = List.copyOf(twice);
-    if (config.isOpen()
-        && all.stream().anyMatch(peer -> peer.dial() == NodeConfig.Peer.Dial.OUT)) {
+    if (config.isOpen() && all.stream().anyMatch(peer -> peer.dial() == NodeConfig.Peer.Dial.OUT)) {
       LOG.warn(
           "peers with dial: out reach this node's port, which requires no token: anyone who can"
               + " connect to loopback on such a peer has full access here; set security.tokens");
@@ -147,19 +146,23 @@ final class FederationModule {
   }
 
   /** Reads the peers' authority files, so that a changed file makes a changed peer. */
- static List<NodeConfig.Peer> withLoadedAuthorities(List<NodeConfig.Peer> peers) {
- return peers.stream().map(peer -> peer.withCredentials(peer.token(), peer.tls() == null ? null : peer.tls().loaded())).toList();
- }
+  static List<NodeConfig.Peer> withLoadedAuthorities(List<NodeConfig.Peer> peers) {
+    return peers.stream()
+        .map(
+            peer ->
+                peer.withCredentials(peer.token(), peer.tls() == null ? null : peer.tls().loaded()))
+        .toList();
+  }
 
- /** Reconnects to the peers whose credentials have changed; queries in flight finish. */
- void reconfigure(List<NodeConfig.Peer> peers) {
- if (!peers.equals(configuredPeers)) {
- configuredPeers = peers;
- missed = true;
- }
- }
+  /** Reconnects to the peers whose credentials have changed; queries in flight finish. */
+  void reconfigure(List<NodeConfig.Peer> peers) {
+    if (!peers.equals(configuredPeers)) {
+      configuredPeers = peers;
+      missed = true;
+    }
+  }
 
- /** Meets others when the nodes have agreed on that. */
+  /** Meets others when the nodes have agreed on that. */
   private void follow(Runnable met) {
     identify();
     SortedMap<String, Registers.Value> now = register.entries();

@@ -1,7 +1,5 @@
 package org.mesohub.node;
 
-import org.mesohub.node.log.AuditFile;
-import org.mesohub.config.NodeConfig;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
@@ -13,6 +11,8 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.spi.FilterReply;
 import java.util.List;
 import java.util.Locale;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.node.log.AuditFile;
 import org.mesohub.node.log.JulBridge;
 import org.mesohub.node.log.StandardError;
 import org.mesohub.node.log.StderrAppender;
@@ -35,8 +35,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
 
   /**
    * Sets the level and the format of this process's log; may be called again at any time. The audit
-   * log stays at INFO, and libraries log no more than warnings. With JSON, lines printed to standard
-   * error become JSON too. Has no effect with {@code -Dlogback.configurationFile}.
+   * log stays at INFO, and libraries log no more than warnings. With JSON, lines printed to
+   * standard error become JSON too. Has no effect with {@code -Dlogback.configurationFile}.
    *
    * @param level error, warn, info, debug or trace
    * @throws IllegalArgumentException for any other level; nothing is changed then
@@ -55,12 +55,12 @@ public final class Logging extends ContextAwareBase implements Configurator {
   }
 
   /** Applies a node's settings; throws IllegalStateException if the audit file is not writable. */
- public static void apply(NodeConfig.Log settings) {
- AuditFile.use(settings.audit());
- apply(settings.level(), settings.json());
- }
+  public static void apply(NodeConfig.Log settings) {
+    AuditFile.use(settings.audit());
+    apply(settings.level(), settings.json());
+  }
 
- /** Whether the log is written as JSON. */
+  /** Whether the log is written as JSON. */
   public static boolean isJson() {
     return jsonFormat;
   }

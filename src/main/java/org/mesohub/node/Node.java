@@ -1,10 +1,10 @@
 package org.mesohub.node;
 
-import java.util.Optional;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.WorkerExecutor;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -109,7 +109,7 @@ public final class Node {
   private @Nullable Scrub scrub;
   private @Nullable DamageMonitor damage;
   private @Nullable LocalNode api;
- private volatile @Nullable NodeSecurity security;
+  private volatile @Nullable NodeSecurity security;
 
   private Node(NodeConfig config, NodeEnvironment surroundings) {
     this.config = config;
@@ -130,11 +130,11 @@ public final class Node {
   }
 
   /** What would stop a valid configuration from starting, as far as is known without I/O. */
- public static Optional<String> startupProblem(NodeConfig config) {
- return Optional.ofNullable(config.mongoUri()).flatMap(MongoVerticle::uriProblem);
-}
+  public static Optional<String> startupProblem(NodeConfig config) {
+    return Optional.ofNullable(config.mongoUri()).flatMap(MongoVerticle::uriProblem);
+  }
 
-/** Starts a node; fails with a clear text and nothing left behind when a part does not start. */
+  /** Starts a node; fails with a clear text and nothing left behind when a part does not start. */
   public static Future<Node> start(NodeConfig config) {
     return start(config, NodeEnvironment.of(SystemClock::micros));
   }
@@ -279,7 +279,7 @@ public final class Node {
     }
     FederationModule others = federation(engine, local, among);
     security = new NodeSecurity(vertx, config, registry, clockMicros, others, bus);
-Supplier<Future<?>> part = () -> surroundings.takePart(vertx, started(raft), among);
+    Supplier<Future<?>> part = () -> surroundings.takePart(vertx, started(raft), among);
     return bound
         .compose(ready -> others.start(vertx, () -> metrics.peers(others.api())))
         .compose(ready -> ports.open(local, among, others, security().principals(), part));
@@ -539,10 +539,10 @@ Supplier<Future<?>> part = () -> surroundings.takePart(vertx, started(raft), amo
   }
 
   NodeSecurity security() {
- return started(security);
-}
+    return started(security);
+  }
 
-/** The public port; 0 before it is open. */
+  /** The public port; 0 before it is open. */
   public int port() {
     return ports.port();
   }

@@ -1,88 +1,111 @@
 package org.mesohub.node;
 
-import org.mesohub.access.AddressLimiter;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.mesohub.retrieval.Blocking;
-import org.mesohub.bus.BusTls;
-import org.mesohub.host.CertificateExpiryMonitor;
-import java.util.stream.Collectors;
-import java.util.function.Consumer;
 import io.micrometer.core.instrument.Gauge;
-import java.util.List;
-import java.util.function.LongSupplier;
-import java.util.Map;
 import io.micrometer.core.instrument.MeterRegistry;
-import org.mesohub.api.NetworkScope;
-import org.mesohub.config.NodeConfig;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import org.mesohub.tls.PeerTls;
-import org.mesohub.grpc.Principals;
-import org.mesohub.tls.PublicTls;
-import java.util.Set;
-import org.mesohub.access.TrustedProxies;
 import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.access.AddressLimiter;
+import org.mesohub.access.TrustedProxies;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.bus.BusTls;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.grpc.Principals;
+import org.mesohub.host.CertificateExpiryMonitor;
+import org.mesohub.retrieval.Blocking;
+import org.mesohub.tls.PeerTls;
+import org.mesohub.tls.PublicTls;
+
 /** The tokens and certificates of a running node, and their replacement. */
 final class NodeSecurity {
- private static final long REFUSALS_FLUSH_MS = 10_000;
- private static final long BUS_TIMEOUT_MS = 15_000;
+  private static final long REFUSALS_FLUSH_MS = 10_000;
+  private static final long BUS_TIMEOUT_MS = 15_000;
 
- private final Vertx vertx;
- private final NodeConfig initial;
- 
- private final CertificateExpiryMonitor expiry;
- private final Principals principals = Principals.of(List.of());
- private final AtomicInteger reloadSucceeded = new AtomicInteger(1);
- private final FederationModule federation;
- private final @Nullable ClusterBus bus;
+  private final Vertx vertx;
+  private final NodeConfig initial;
 
- NodeSecurity(Vertx vertx, NodeConfig config, MeterRegistry registry, LongSupplier clockMicros, FederationModule federation, @Nullable ClusterBus bus) {
- this.vertx = vertx;
- this.initial = config;
- 
- this.federation = federation;
- this.bus = bus;
- this.expiry = new CertificateExpiryMonitor(config, clockMicros);
- applyAccess(config);
- expiry.start(vertx, registry);
- vertx.setPeriodic(REFUSALS_FLUSH_MS, timer -> principals.refusals().flush());
- Gauge.builder("mesohub.config.last.reload.successful", reloadSucceeded, AtomicInteger::get).description("0 if the last reload of the configuration was refused, else 1").register(registry);
- }
+  private final CertificateExpiryMonitor expiry;
+  private final Principals principals = Principals.of(List.of());
+  private final AtomicInteger reloadSucceeded = new AtomicInteger(1);
+  private final FederationModule federation;
+  private final @Nullable ClusterBus bus;
 
- Principals principals() { return principals; }
+  NodeSecurity(
+      Vertx vertx,
+      NodeConfig config,
+      MeterRegistry registry,
+      LongSupplier clockMicros,
+      FederationModule federation,
+      @Nullable ClusterBus bus) {
+    this.vertx = vertx;
+    this.initial = config;
 
- /** Reads all files before it changes anything, and throws if one is unusable. Blocks. */
- void reload(NodeConfig next) {
- Consumer<Vertx> rotation = unchanged -> {};
- PublicTls secure = initial.secure();
- if (secure != null) {
- rotation = secure.prepareRotation(Objects.requireNonNull(next.secure()));
- }
- List<NodeConfig.Peer> peers = FederationModule.withLoadedAuthorities(next.federation().peers());
- PeerTls members = initial.cluster().tls();
- if (members != null && bus != null) {
- Consumer<Vertx> ofMembers = members.prepareRotation(Objects.requireNonNull(next.cluster().tls()));
- ofMembers.accept(bus.vertx());
- Blocking.await(BusTls.followRotations(bus.vertx(), members), BUS_TIMEOUT_MS, "the bus");
- ofMembers.accept(vertx);
- }
- rotation.accept(vertx);
- federation.reconfigure(peers);
- applyAccess(next);
- expiry.reload(next);
- reloadSucceeded.set(1);
- }
+    this.federation = federation;
+    this.bus = bus;
+    this.expiry = new CertificateExpiryMonitor(config, clockMicros);
+    applyAccess(config);
+    expiry.start(vertx, registry);
+    vertx.setPeriodic(REFUSALS_FLUSH_MS, timer -> principals.refusals().flush());
+    Gauge.builder("mesohub.config.last.reload.successful", reloadSucceeded, AtomicInteger::get)
+        .description("0 if the last reload of the configuration was refused, else 1")
+        .register(registry);
+  }
 
- void reloadFailed() { reloadSucceeded.set(0); }
+  Principals principals() {
+    return principals;
+  }
 
- private void applyAccess(NodeConfig config) {
- NodeConfig.Access access = config.access();
- principals.replace(config.tokens().stream().map(this::token).toList(), access.anonymousRead() ? new AddressLimiter(access.requestsPerMinute(), access.burst()) : null, new TrustedProxies(access.trustedProxies()));
- }
+  /** Reads all files before it changes anything, and throws if one is unusable. Blocks. */
+  void reload(NodeConfig next) {
+    Consumer<Vertx> rotation = unchanged -> {};
+    PublicTls secure = initial.secure();
+    if (secure != null) {
+      rotation = secure.prepareRotation(Objects.requireNonNull(next.secure()));
+    }
+    List<NodeConfig.Peer> peers = FederationModule.withLoadedAuthorities(next.federation().peers());
+    PeerTls members = initial.cluster().tls();
+    if (members != null && bus != null) {
+      Consumer<Vertx> ofMembers =
+          members.prepareRotation(Objects.requireNonNull(next.cluster().tls()));
+      ofMembers.accept(bus.vertx());
+      Blocking.await(BusTls.followRotations(bus.vertx(), members), BUS_TIMEOUT_MS, "the bus");
+      ofMembers.accept(vertx);
+    }
+    rotation.accept(vertx);
+    federation.reconfigure(peers);
+    applyAccess(next);
+    expiry.reload(next);
+    reloadSucceeded.set(1);
+  }
 
- private Principals.Token token(NodeConfig.Token token) {
- Map<String, String> aliases = initial.networks().aliases();
- Set<String> networks = token.networks().stream().map(name -> aliases.getOrDefault(name, name)).collect(Collectors.toSet());
- return new Principals.Token(token.principal(), token.secret(), token.rights(), NetworkScope.of(networks));
- }
+  void reloadFailed() {
+    reloadSucceeded.set(0);
+  }
+
+  private void applyAccess(NodeConfig config) {
+    NodeConfig.Access access = config.access();
+    principals.replace(
+        config.tokens().stream().map(this::token).toList(),
+        access.anonymousRead()
+            ? new AddressLimiter(access.requestsPerMinute(), access.burst())
+            : null,
+        new TrustedProxies(access.trustedProxies()));
+  }
+
+  private Principals.Token token(NodeConfig.Token token) {
+    Map<String, String> aliases = initial.networks().aliases();
+    Set<String> networks =
+        token.networks().stream()
+            .map(name -> aliases.getOrDefault(name, name))
+            .collect(Collectors.toSet());
+    return new Principals.Token(
+        token.principal(), token.secret(), token.rights(), NetworkScope.of(networks));
+  }
 }

@@ -1,7 +1,5 @@
 package org.mesohub.node;
 
-import org.mesohub.grpc.HttpAccess;
-import org.mesohub.access.ScopedNode;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.util.internal.PlatformDependent;
@@ -18,6 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.access.ScopedNode;
 import org.mesohub.admission.RelayTurns;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.cache.ResultCache;
@@ -29,12 +28,12 @@ import org.mesohub.grpc.GrpcOptions;
 import org.mesohub.grpc.GrpcServerVerticle;
 import org.mesohub.grpc.GrpcServices;
 import org.mesohub.grpc.HostGuard;
+import org.mesohub.grpc.HttpAccess;
 import org.mesohub.grpc.InternalServerVerticle;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.PortLimits;
 import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.RelayOptions;
-import org.mesohub.host.CertificateExpiryMonitor;
 import org.mesohub.http.HttpVerticle;
 import org.mesohub.http.MapTiles;
 import org.mesohub.http.Readiness;
@@ -107,7 +106,8 @@ final class Ports {
   Future<?> open(
       LocalNode node,
       @Nullable ClusterModule side,
-      FederationModule federation, Principals principals,
+      FederationModule federation,
+      Principals principals,
       Supplier<Future<?>> between) {
     others = federation;
     vertx.setPeriodic(
@@ -116,7 +116,7 @@ final class Ports {
         () -> node.isCrowded() || objects.isCrowded() || web.isCrowded() || sendBudget.isCrowded();
     expected = node::expectedNanos;
     new NodeMetrics(registry).crowded(crowded);
-    
+
     var readiness = new Readiness(vertx, node::ready);
     var served = new ScopedNode(federation.served(), federation.api());
     var http =

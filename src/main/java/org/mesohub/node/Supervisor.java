@@ -42,8 +42,8 @@ public final class Supervisor {
 
   private volatile NodeConfig config;
 
- /** A reload that arrived while no node was running. */
- private @Nullable Runnable deferredReload;
+  /** A reload that arrived while no node was running. */
+  private @Nullable Runnable deferredReload;
 
   /** Null while the first node starts. */
   private @Nullable BallastFile spare;
@@ -99,21 +99,24 @@ public final class Supervisor {
     return node == null ? Future.succeededFuture() : node.close();
   }
 
-  /** Applies what can change at run time from a configuration file, and logs the outcome. An invalid file changes nothing. While a node is starting, this happens when it has started. Blocks. */
- public synchronized void reload(Path file) {
- if (node == null) {
- deferredReload = () -> reload(file);
- } else if (!closed) {
- config = ConfigReload.apply(file, config, node.security());
- }
- }
+  /**
+   * Applies what can change at run time from a configuration file, and logs the outcome. An invalid
+   * file changes nothing. While a node is starting, this happens when it has started. Blocks.
+   */
+  public synchronized void reload(Path file) {
+    if (node == null) {
+      deferredReload = () -> reload(file);
+    } else if (!closed) {
+      config = ConfigReload.apply(file, config, node.security());
+    }
+  }
 
- private synchronized Node detach(Node stopped) {
- node = null;
- return stopped;
- }
+  private synchronized Node detach(Node stopped) {
+    node = null;
+    return stopped;
+  }
 
- private synchronized boolean isClosed() {
+  private synchronized boolean isClosed() {
     return closed;
   }
 
@@ -152,7 +155,7 @@ public final class Supervisor {
     }
     LOG.warn("restarting the node after it stopped: {}", stop.why());
     try {
- detach(stopped).close().toCompletionStage().toCompletableFuture().join();
+      detach(stopped).close().toCompletionStage().toCompletableFuture().join();
     } catch (CompletionException e) {
       LOG.warn("the node did not shut down gracefully; acknowledged writes are safe", e);
     }
@@ -185,10 +188,10 @@ public final class Supervisor {
       spare = BallastFile.in(config.data());
     }
     watch(started);
- if (deferredReload != null) {
- new Thread(deferredReload, "mesohub-reload").start();
- deferredReload = null;
- }
+    if (deferredReload != null) {
+      new Thread(deferredReload, "mesohub-reload").start();
+      deferredReload = null;
+    }
     return started;
   }
 

@@ -26,7 +26,8 @@ record DeletedHistory(Answer versions, List<Tombstone> deletions) implements Ans
     if (!query.history()) {
       throw new InvalidQueryException("deletions are shown only in a history: request both");
     }
-    List<Tombstone> expired = at.tombstones().stream().filter(t -> t.commit() <= at.floor()).toList();
+    List<Tombstone> expired =
+        at.tombstones().stream().filter(t -> t.commit() <= at.floor()).toList();
     return new DeletedHistory(
         engine.open(at.withTombstones(TreePVector.from(expired)), query.withDeletions(false)),
         at.tombstones().stream()
@@ -64,7 +65,8 @@ record DeletedHistory(Answer versions, List<Tombstone> deletions) implements Ans
     List<ColumnVector> columns = new ArrayList<>(rows.columns());
     columns.add(0, new ColumnVector.Decimals(HistoryColumns.DELETED, rows.rows(), states, commits));
     return new AnswerBatch(
-        new ObservationBatch(rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns),
+        new ObservationBatch(
+            rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns),
         batch.flags(),
         batch.origins(),
         batch.origin(),

@@ -13,7 +13,8 @@ import org.mesohub.segment.Origin;
 /** Shows where versions come from, in the columns of {@link Provenance}. */
 public final class HistoryColumns {
   /** The first column of a history with deletions: the commit that removed a version, if any. */
-  public static final Column DELETED = new Column("deleted_commit", "", 0, 0, "", ValueKind.DECIMAL);
+  public static final Column DELETED =
+      new Column("deleted_commit", "", 0, 0, "", ValueKind.DECIMAL);
 
   private HistoryColumns() {}
 

@@ -46,7 +46,18 @@ public record Query(
       Quality quality,
       @Nullable VersionRead versions,
       ScanHint hint) {
-    this(selection, variables, units, asOfCommit, history, limit, stamped, quality, versions, hint, false);
+    this(
+        selection,
+        variables,
+        units,
+        asOfCommit,
+        history,
+        limit,
+        stamped,
+        quality,
+        versions,
+        hint,
+        false);
   }
 
   /** All rows in key order. */
@@ -100,31 +111,81 @@ public record Query(
   /** The same with a stamp on each row. */
   public Query stamp() {
     return new Query(
-        selection, variables, units, asOfCommit, history, limit, true, quality, versions, ScanHint.NONE, deletions);
+        selection,
+        variables,
+        units,
+        asOfCommit,
+        history,
+        limit,
+        true,
+        quality,
+        versions,
+        ScanHint.NONE,
+        deletions);
   }
 
   /** The same with another way of values that fail a check. */
   public Query with(Quality other) {
     return new Query(
-        selection, variables, units, asOfCommit, history, limit, stamped, other, versions, ScanHint.NONE, deletions);
+        selection,
+        variables,
+        units,
+        asOfCommit,
+        history,
+        limit,
+        stamped,
+        other,
+        versions,
+        ScanHint.NONE,
+        deletions);
   }
 
   /** The same with another hint. */
   public Query hinting(ScanHint other) {
     return new Query(
-        selection, variables, units, asOfCommit, history, limit, stamped, quality, versions, other, deletions);
+        selection,
+        variables,
+        units,
+        asOfCommit,
+        history,
+        limit,
+        stamped,
+        quality,
+        versions,
+        other,
+        deletions);
   }
 
   /** The same history with or without deleted versions. */
   public Query withDeletions(boolean shown) {
     return new Query(
-        selection, variables, units, asOfCommit, history, limit, stamped, quality, versions, hint, shown);
+        selection,
+        variables,
+        units,
+        asOfCommit,
+        history,
+        limit,
+        stamped,
+        quality,
+        versions,
+        hint,
+        shown);
   }
 
   /** The same for other rows. */
   public Query of(Selection other, long otherLimit) {
     return new Query(
-        other, variables, units, asOfCommit, history, otherLimit, stamped, quality, versions, ScanHint.NONE, deletions);
+        other,
+        variables,
+        units,
+        asOfCommit,
+        history,
+        otherLimit,
+        stamped,
+        quality,
+        versions,
+        ScanHint.NONE,
+        deletions);
   }
 
   /** All columns as stored of some rows, as of now. */

@@ -251,8 +251,9 @@ public final class QueryEngine {
         predicate.exempting(versions),
         Projection.identity(List.copyOf(columns)),
         new VersionRead.Context(
-            VisibilityFilter.of(Long.MAX_VALUE, at.tombstones(), scope).tombstones(),
-            box == null ? Set.of() : box.listed()).within(query.selection().networks()));
+                VisibilityFilter.of(Long.MAX_VALUE, at.tombstones(), scope).tombstones(),
+                box == null ? Set.of() : box.listed())
+            .within(query.selection().networks()));
   }
 
   /**

@@ -1,9 +1,9 @@
 package org.mesohub.query;
 
-import java.util.function.Predicate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -49,19 +49,17 @@ public record VersionRead(List<Days> unfiltered) {
 
     /** For a cluster that must not learn of some networks. */
     public Context without(Set<String> networks) {
- return filtered(network -> !networks.contains(network));
- }
+      return filtered(network -> !networks.contains(network));
+    }
 
- /** Only what concerns the selected networks; an empty set selects all. */
- Context within(Set<String> networks) {
- return networks.isEmpty() ? this : filtered(networks::contains);
- }
+    /** Only what concerns the selected networks; an empty set selects all. */
+    Context within(Set<String> networks) {
+      return networks.isEmpty() ? this : filtered(networks::contains);
+    }
 
- private Context filtered(Predicate<String> networks) {
+    private Context filtered(Predicate<String> networks) {
       return new Context(
-          deletions.stream()
-              .flatMap(t -> t.ofNetworks(networks).stream())
-              .toList(),
+          deletions.stream().flatMap(t -> t.ofNetworks(networks).stream()).toList(),
           listed.stream().filter(s -> networks.test(s.network())).collect(Collectors.toSet()));
     }
   }

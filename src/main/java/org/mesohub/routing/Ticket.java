@@ -31,8 +31,11 @@ public record Ticket(
   /** Most calls that one query may cause. */
   public static final int CALLS_MAX = 1_000;
 
- /** Begins the path of an anonymous reader's query. No policy can name it, so every cluster, of any release, withholds its restricted networks. */
- public static final String ANONYMOUS = "(anonymous)";
+  /**
+   * Begins the path of an anonymous reader's query. No policy can name it, so every cluster, of any
+   * release, withholds its restricted networks.
+   */
+  public static final String ANONYMOUS = "(anonymous)";
 
   public Ticket {
     path = List.copyOf(path);
@@ -55,16 +58,24 @@ public record Ticket(
   }
 
   /** The same, marked if the client is anonymous. */
- public static Ticket issue(RequestId requestId, String cluster, int hops, boolean anonymous) {
- return anonymous ? new Ticket(requestId, ANONYMOUS, List.of(ANONYMOUS, cluster), Set.of(), Math.min(hops, PATH_MAX - 1), CALLS_MAX) : issue(requestId, cluster, hops);
- }
+  public static Ticket issue(RequestId requestId, String cluster, int hops, boolean anonymous) {
+    return anonymous
+        ? new Ticket(
+            requestId,
+            ANONYMOUS,
+            List.of(ANONYMOUS, cluster),
+            Set.of(),
+            Math.min(hops, PATH_MAX - 1),
+            CALLS_MAX)
+        : issue(requestId, cluster, hops);
+  }
 
- /** The number of clusters on the path. */
- public int clusters() {
- return Math.max(1, path.size() - (origin.equals(ANONYMOUS) ? 1 : 0));
- }
+  /** The number of clusters on the path. */
+  public int clusters() {
+    return Math.max(1, path.size() - (origin.equals(ANONYMOUS) ? 1 : 0));
+  }
 
- /** The cluster that calls. */
+  /** The cluster that calls. */
   public String caller() {
     return path.get(path.size() - 1);
   }

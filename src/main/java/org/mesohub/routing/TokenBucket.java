@@ -8,7 +8,7 @@ public final class TokenBucket {
   private static final long SECOND_NANOS = 1_000_000_000L;
 
   private final long nanosEach;
- private final long capacityNanos;
+  private final long capacityNanos;
 
   /** When the bucket is full; never more than its capacity from now. */
   private long fullNanos;
@@ -20,13 +20,13 @@ public final class TokenBucket {
    */
   public TokenBucket(int perSecond) {
     this.nanosEach = SECOND_NANOS / perSecond;
- this.capacityNanos = SECOND_NANOS;
- }
+    this.capacityNanos = SECOND_NANOS;
+  }
 
- /** A bucket with a rate per minute and a capacity of its own, both at least 1. */
- public TokenBucket(int perMinute, int burst) {
- this.nanosEach = 60 * SECOND_NANOS / perMinute;
- this.capacityNanos = burst * nanosEach;
+  /** A bucket with a rate per minute and a capacity of its own, both at least 1. */
+  public TokenBucket(int perMinute, int burst) {
+    this.nanosEach = 60 * SECOND_NANOS / perMinute;
+    this.capacityNanos = burst * nanosEach;
   }
 
   /** Takes a token: 0; or tells after how many nanoseconds there will be one. */

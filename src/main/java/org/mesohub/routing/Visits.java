@@ -49,9 +49,7 @@ public final class Visits {
    */
   public Verdict visit(Ticket ticket, List<DaysPart> parts, long nowNanos, long untilNanos) {
     return visit(
-        ticket.requestId(),
-        new Visit(untilNanos, ticket.clusters() == 1, hash(parts)),
-        nowNanos);
+        ticket.requestId(), new Visit(untilNanos, ticket.clusters() == 1, hash(parts)), nowNanos);
   }
 
   private synchronized Verdict visit(RequestId requestId, Visit now, long nowNanos) {

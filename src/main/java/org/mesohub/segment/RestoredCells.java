@@ -74,7 +74,9 @@ final class RestoredCells {
     versions.forEach(this::write);
   }
 
-  /** Whether a restored value would hide a column, such as its flags, unless that is written too. */
+  /**
+   * Whether a restored value would hide a column, such as its flags, unless that is written too.
+   */
   private boolean isSuperseded(int column, int key, boolean byLocal) {
     for (int other : superseding[column]) {
       int version = wanted.winner(other, key);

@@ -1,6 +1,5 @@
 package org.mesohub.segment;
 
-import java.util.function.Predicate;
 import static org.mesohub.segment.diff.ShownCells.NONE;
 
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.BatchBuilder;
@@ -37,7 +37,7 @@ public final class SourceRemoval {
   private final long lastCommit;
   private final VersionCursor input;
   private final VersionRank rank;
- private final Predicate<String> networks;
+  private final Predicate<String> networks;
 
   /** The window of the input that later keys may be in; null at the end. */
   private @Nullable Revision window;
@@ -50,12 +50,17 @@ public final class SourceRemoval {
    * @param input the new rows as sorted windows that share no key; not closed
    */
   public SourceRemoval(String source, long lastCommit, VersionCursor input, VersionRank rank) {
- this(source, lastCommit, input, rank, network -> true);
- }
+    this(source, lastCommit, input, rank, network -> true);
+  }
 
- /** The same within some networks; rows of the source in others stay as they are. */
- public SourceRemoval(String source, long lastCommit, VersionCursor input, VersionRank rank, Predicate<String> networks) {
- this.networks = networks;
+  /** The same within some networks; rows of the source in others stay as they are. */
+  public SourceRemoval(
+      String source,
+      long lastCommit,
+      VersionCursor input,
+      VersionRank rank,
+      Predicate<String> networks) {
+    this.networks = networks;
     this.source = source;
     this.lastCommit = lastCommit;
     this.input = input;
@@ -95,7 +100,7 @@ public final class SourceRemoval {
       int other = next < others.keys() && others.key(next).equals(rowKey) ? next++ : NONE;
       int group = inputGroup(rowKey, keys);
       boolean included = networks.test(rowKey.station().network());
- boolean deleted = included && group < 0 && other == NONE;
+      boolean deleted = included && group < 0 && other == NONE;
       keys.accept(rowKey, deleted);
       if (included && !deleted) {
         correct(new Row(all, key, others, other, group), corrections);

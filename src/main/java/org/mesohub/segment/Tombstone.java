@@ -100,7 +100,9 @@ public record Tombstone(
         range,
         networks,
         stations,
-        known.cluster.isEmpty() ? new Author(holder, known.commit, known.timeMicros, known.retraction) : known);
+        known.cluster.isEmpty()
+            ? new Author(holder, known.commit, known.timeMicros, known.retraction)
+            : known);
   }
 
   /** The same without the names of other networks and their stations; empty if nothing is left. */

@@ -93,7 +93,8 @@ final class ArchivingPutSession implements PutSession {
         options.dryRun(),
         options.principal(),
         options.hints(),
-        options.passedOn(), options.scope());
+        options.passedOn(),
+        options.scope());
   }
 
   private PutSession rows() {

@@ -1,16 +1,15 @@
 package org.mesohub.service;
 
-import org.mesohub.catalog.CatalogueState;
-import java.util.HashSet;
-import java.util.Set;
 import static org.mesohub.retrieval.ApiErrors.translated;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -34,6 +33,7 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.ReplicatedLog;
@@ -221,7 +221,7 @@ public final class LocalNode implements NodeApi {
   }
 
   private LocalNode(Parts parts, Self self, boolean skipsDamage, long startedNanos) {
-this.startedNanos = startedNanos;
+    this.startedNanos = startedNanos;
     this.skipsDamage = skipsDamage;
     this.parts = parts;
     this.self = self;
@@ -284,7 +284,12 @@ this.startedNanos = startedNanos;
                             parts
                                 .ingest
                                 .committer()
-                                .exclusively(() -> parts.deletion.by(principal).between(meant, token, dryRun))))
+                                .exclusively(
+                                    () ->
+                                        parts
+                                            .deletion
+                                            .by(principal)
+                                            .between(meant, token, dryRun))))
             .compose(
                 outcome ->
                     dryRun || parts.damage.latest().isEmpty()
@@ -358,17 +363,17 @@ this.startedNanos = startedNanos;
 
   @Override
   public Future<Set<String>> networks() {
- return translated(parts.retrieval.pinned(LocalNode::networksOf));
- }
+    return translated(parts.retrieval.pinned(LocalNode::networksOf));
+  }
 
- private static Set<String> networksOf(CatalogueState state) {
- var networks = new HashSet<String>();
- state.days().values().forEach(day -> networks.addAll(day.networks()));
- return new TreeSet<>(networks);
- }
+  private static Set<String> networksOf(CatalogueState state) {
+    var networks = new HashSet<String>();
+    state.days().values().forEach(day -> networks.addAll(day.networks()));
+    return new TreeSet<>(networks);
+  }
 
- @Override
- public Future<DayFingerprints> fingerprints(TimeRange range) {
+  @Override
+  public Future<DayFingerprints> fingerprints(TimeRange range) {
     return translated(parts.retrieval.fingerprints(range));
   }
 
@@ -407,7 +412,9 @@ this.startedNanos = startedNanos;
   /** A leader asks the others all the same: it may have been one. */
   @Override
   public NodeApi allowing(Duration staleness) {
-    return parts.place.follows(staleness) ? new LocalNode(parts.stale(), self, skipsDamage, startedNanos) : this;
+    return parts.place.follows(staleness)
+        ? new LocalNode(parts.stale(), self, skipsDamage, startedNanos)
+        : this;
   }
 
   @Override
@@ -417,12 +424,14 @@ this.startedNanos = startedNanos;
 
   @Override
   public NodeApi relayed(int clusters) {
-    return new LocalNode(parts.reading(parts.retrieval.relayed(clusters)), self, skipsDamage, startedNanos);
+    return new LocalNode(
+        parts.reading(parts.retrieval.relayed(clusters)), self, skipsDamage, startedNanos);
   }
 
   @Override
   public NodeApi calledBy(Caller caller) {
-    return new LocalNode(parts.reading(parts.retrieval.calledBy(caller)), self, skipsDamage, startedNanos);
+    return new LocalNode(
+        parts.reading(parts.retrieval.calledBy(caller)), self, skipsDamage, startedNanos);
   }
 
   /** Whether readers wait for others to end. */

@@ -16,8 +16,8 @@ public record DatabaseSpace(long usedBytes, DiskSpace disk) {
 
   /**
    * Reads an answer to {@code dbStats}. Files of WiredTiger do not shrink, and grow a minute later:
-   * so the documents count, which are as long there, being compressed already. Through mongos
-   * the disk is that of the fullest shard, since any put may need it.
+   * so the documents count, which are as long there, being compressed already. Through mongos the
+   * disk is that of the fullest shard, since any put may need it.
    */
   @Internal
   public static DatabaseSpace of(JsonObject stats) {

@@ -88,9 +88,9 @@ public final class MongoVerticle extends VerticleBase {
     verifiers = workers;
     // Loading the driver and its commands takes long enough to be noticed on an event loop.
     return StartupRetry.run(
-        vertx,
-        startupTimeout,
-        () -> vertx.executeBlocking(() -> open(workers).probe()).compose(probing -> probing))
+            vertx,
+            startupTimeout,
+            () -> vertx.executeBlocking(() -> open(workers).probe()).compose(probing -> probing))
         .recover(failure -> stop().transform(stopped -> Future.failedFuture(failure)));
   }
 
@@ -129,7 +129,8 @@ public final class MongoVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     MongoClient opened = client;
-    Future<Void> closed = opened == null ? Future.succeededFuture() : MongoConnector.close(vertx, opened);
+    Future<Void> closed =
+        opened == null ? Future.succeededFuture() : MongoConnector.close(vertx, opened);
     return closed.eventually(
         () -> verifiers == null ? Future.succeededFuture() : verifiers.close());
   }
@@ -222,13 +223,13 @@ public final class MongoVerticle extends VerticleBase {
     return part;
   }
 
-/** Why a URI cannot be used, as far as its text shows; never quotes a password. */
- public static Optional<String> uriProblem(String uri) {
- try {
- MongoConnector.checkSyntax(uri);
- return Optional.empty();
- } catch (IllegalArgumentException e) {
- return Optional.of("invalid mongo URI: " + e.getMessage());
- }
- }
+  /** Why a URI cannot be used, as far as its text shows; never quotes a password. */
+  public static Optional<String> uriProblem(String uri) {
+    try {
+      MongoConnector.checkSyntax(uri);
+      return Optional.empty();
+    } catch (IllegalArgumentException e) {
+      return Optional.of("invalid mongo URI: " + e.getMessage());
+    }
+  }
 }

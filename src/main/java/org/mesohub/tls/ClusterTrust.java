@@ -1,8 +1,5 @@
 package org.mesohub.tls;
 
-import java.util.Base64;
-import java.util.Comparator;
-import java.util.stream.Stream;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.ByteArrayInputStream;
@@ -18,9 +15,12 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -95,23 +95,31 @@ public record ClusterTrust(
     }
   }
 
-  /** The same with the content of the authority's file, so that later changes of the file have no effect. Throws IllegalStateException when it cannot be used. */
- public ClusterTrust loaded() {
- if (authority == null || isPem(authority)) {
- return this;
- }
- var pem = new StringBuilder();
- for (X509Certificate one : Stream.of(manager().getAcceptedIssuers()).sorted(Comparator.comparing(X509Certificate::getSerialNumber)).toList()) {
- try {
- pem.append(PEM + "CERTIFICATE-----\n").append(Base64.getMimeEncoder().encodeToString(one.getEncoded())).append("\n-----END CERTIFICATE-----\n");
- } catch (CertificateException e) {
- throw new IllegalStateException(authority + " cannot be used: " + e, e);
- }
- }
- return new ClusterTrust(cluster, pem.toString(), fingerprint);
- }
+  /**
+   * The same with the content of the authority's file, so that later changes of the file have no
+   * effect. Throws IllegalStateException when it cannot be used.
+   */
+  public ClusterTrust loaded() {
+    if (authority == null || isPem(authority)) {
+      return this;
+    }
+    var pem = new StringBuilder();
+    for (X509Certificate one :
+        Stream.of(manager().getAcceptedIssuers())
+            .sorted(Comparator.comparing(X509Certificate::getSerialNumber))
+            .toList()) {
+      try {
+        pem.append(PEM + "CERTIFICATE-----\n")
+            .append(Base64.getMimeEncoder().encodeToString(one.getEncoded()))
+            .append("\n-----END CERTIFICATE-----\n");
+      } catch (CertificateException e) {
+        throw new IllegalStateException(authority + " cannot be used: " + e, e);
+      }
+    }
+    return new ClusterTrust(cluster, pem.toString(), fingerprint);
+  }
 
- /** Judges certificates by this cluster's authority, or its fingerprint. */
+  /** Judges certificates by this cluster's authority, or its fingerprint. */
   X509TrustManager manager() {
     String pinned = fingerprint;
     if (pinned != null) {

@@ -1,8 +1,5 @@
 package org.mesohub.tls;
 
-import java.util.List;
-import java.util.stream.Stream;
-import java.security.cert.X509Certificate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,10 +13,13 @@ import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Private keys, and whether they belong to a certificate. */
 final class KeyPairs {
@@ -33,14 +33,14 @@ final class KeyPairs {
 
   /** Reads a certificate and its key; throws IllegalStateException unless they belong together. */
   static RotatingKeyManager.Material load(Path certificate, Path key) {
- List<X509Certificate> chain;
- try {
- chain = Stream.of(chain(certificate)).map(X509Certificate.class::cast).toList();
+    List<X509Certificate> chain;
+    try {
+      chain = Stream.of(chain(certificate)).map(X509Certificate.class::cast).toList();
     } catch (IOException | GeneralSecurityException e) {
       throw new IllegalStateException(certificate + " holds no certificate in PEM: " + e, e);
     }
     PublicKey shown = chain.get(0).getPublicKey();
-PrivateKey own;
+    PrivateKey own;
     try {
       own = key(key, shown);
     } catch (IOException | GeneralSecurityException e) {
@@ -50,7 +50,7 @@ PrivateKey own;
       if (!signs(own, shown)) {
         throw apart(certificate, key, null);
       }
- return new RotatingKeyManager.Material(chain, own);
+      return new RotatingKeyManager.Material(chain, own);
     } catch (GeneralSecurityException e) {
       throw apart(certificate, key, e);
     }

@@ -1,9 +1,6 @@
 package org.mesohub.tls;
 
-import java.security.cert.CertificateException;
-import java.util.function.Consumer;
 import io.vertx.core.Vertx;
-import java.security.cert.X509Certificate;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
@@ -15,7 +12,10 @@ import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.SSLEngineOptions;
 import java.nio.file.Path;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What a node needs for mutual TLS with the others: files in PEM.
@@ -82,24 +82,31 @@ public record PeerTls(Path certificate, Path key, Path authority) {
     return new PemTrustOptions().addCertPath(authority.toString());
   }
 
-/**
- * Reads replacement files. Throws IllegalStateException unless other members would accept them.
- *
- * @return makes all that this object has secured on a Vert.x instance use them for new connections
- */
- public Consumer<Vertx> prepareRotation(PeerTls next) {
- RotatingKeyManager.Material material = next.rotatingIdentity().load();
- var trust = new PemAuthority(next.authority).load();
- try {
- trust.checkClientTrusted(material.chain().toArray(X509Certificate[]::new), material.key().getAlgorithm());
- } catch (CertificateException e) {
- throw new IllegalStateException("%s is not valid under the authority %s (%s): issue it again with mesohub cert".formatted(next.certificate, next.authority, e.getMessage()), e);
- }
- return vertx -> {
- new PemAuthority(authority).rotate(vertx, trust);
- rotatingIdentity().rotate(vertx, material);
- };
- }
+  /**
+   * Reads replacement files. Throws IllegalStateException unless other members would accept them.
+   *
+   * @return makes all that this object has secured on a Vert.x instance use them for new
+   *     connections
+   */
+  public Consumer<Vertx> prepareRotation(PeerTls next) {
+    RotatingKeyManager.Material material = next.rotatingIdentity().load();
+    var trust = new PemAuthority(next.authority).load();
+    try {
+      trust.checkClientTrusted(
+          material.chain().toArray(X509Certificate[]::new), material.key().getAlgorithm());
+    } catch (CertificateException e) {
+      throw new IllegalStateException(
+          "%s is not valid under the authority %s (%s): issue it again with mesohub cert"
+              .formatted(next.certificate, next.authority, e.getMessage()),
+          e);
+    }
+    return vertx -> {
+      new PemAuthority(authority).rotate(vertx, trust);
+      rotatingIdentity().rotate(vertx, material);
+    };
+  }
 
- private PemIdentity rotatingIdentity() { return new PemIdentity("member", certificate, key); }
+  private PemIdentity rotatingIdentity() {
+    return new PemIdentity("member", certificate, key);
+  }
 }

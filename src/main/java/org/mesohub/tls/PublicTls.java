@@ -1,19 +1,18 @@
 package org.mesohub.tls;
 
-import java.security.cert.CertificateException;
-import java.util.function.Consumer;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * What a node proves itself with on its public port, and as a client of other clusters: files in
@@ -69,16 +68,18 @@ public record PublicTls(Path certificate, Path key) {
   }
 
   /** As {@link PeerTls#prepareRotation}; an expired certificate is refused. */
- public Consumer<Vertx> prepareRotation(PublicTls next) {
- RotatingKeyManager.Material material = next.identity().load();
- try {
- material.chain().get(0).checkValidity();
- } catch (CertificateException e) {
- throw new IllegalStateException("%s is not valid now (%s): replace it".formatted(next.certificate, e.getMessage()), e);
- }
- return vertx -> identity().rotate(vertx, material);
- }
+  public Consumer<Vertx> prepareRotation(PublicTls next) {
+    RotatingKeyManager.Material material = next.identity().load();
+    try {
+      material.chain().get(0).checkValidity();
+    } catch (CertificateException e) {
+      throw new IllegalStateException(
+          "%s is not valid now (%s): replace it".formatted(next.certificate, e.getMessage()), e);
+    }
+    return vertx -> identity().rotate(vertx, material);
+  }
 
- private PemIdentity identity() { return new PemIdentity("public", certificate, key);
+  private PemIdentity identity() {
+    return new PemIdentity("public", certificate, key);
   }
 }

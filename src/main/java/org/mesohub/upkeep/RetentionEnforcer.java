@@ -1,17 +1,17 @@
 package org.mesohub.upkeep;
 
-import org.mesohub.access.Audit;
-import java.util.Collections;
-import java.util.Set;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.access.Audit;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
@@ -73,18 +73,35 @@ final class RetentionEnforcer {
       }
       any = true;
       dropped.add(task.inputs().size());
- audit(state, task.inputs().keySet());
+      audit(state, task.inputs().keySet());
       task = next();
     }
     return any;
   }
 
   private static void audit(CatalogueState before, Set<Day> days) {
- long rows = before.days().entrySet().stream().filter(day -> days.contains(day.getKey())).mapToLong(day -> day.getValue().rows()).sum();
- Audit.record("retention", Audit.SYSTEM, "", "OK", Map.of("firstDay", Collections.min(days), "lastDay", Collections.max(days), "days", days.size(), "rows", rows));
- }
+    long rows =
+        before.days().entrySet().stream()
+            .filter(day -> days.contains(day.getKey()))
+            .mapToLong(day -> day.getValue().rows())
+            .sum();
+    Audit.record(
+        "retention",
+        Audit.SYSTEM,
+        "",
+        "OK",
+        Map.of(
+            "firstDay",
+            Collections.min(days),
+            "lastDay",
+            Collections.max(days),
+            "days",
+            days.size(),
+            "rows",
+            rows));
+  }
 
- private CompactionPlan.@Nullable Task next() {
+  private CompactionPlan.@Nullable Task next() {
     if (kept == null) {
       return null;
     }

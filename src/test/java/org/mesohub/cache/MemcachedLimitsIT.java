@@ -24,13 +24,15 @@ class MemcachedLimitsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-I 512k", "-I 96k -o slab_chunk_max=16384", "-I 16k -o slab_chunk_max=16384"})
+  @ValueSource(
+      strings = {"-I 512k", "-I 96k -o slab_chunk_max=16384", "-I 16k -o slab_chunk_max=16384"})
   void anotherNodeReadsPartsThatExceedTheItemLimit(String options) throws Exception {
     try (Memcached server = Memcached.start(64, List.of(options.split(" ", -1)))) {
       MemcachedServer writer = client(server);
       MemcachedServer reader = client(server);
       for (int length : new int[] {0, 100_000, LARGE, 16_384, 524_288}) {
-        assertThat(roundTrip(writer, reader, "part." + length, value(length, length))).isEqualTo(value(length, length));
+        assertThat(roundTrip(writer, reader, "part." + length, value(length, length)))
+            .isEqualTo(value(length, length));
       }
     }
   }
@@ -66,17 +68,23 @@ class MemcachedLimitsIT {
     try (Memcached server = Memcached.start(8, List.of(options.split(" ", -1)))) {
       MemcachedServer client = client(server);
       for (int i = 0; i < 30; i++) {
-        assertThat(roundTrip(client, client, "part." + i, value(i, LARGE))).isEqualTo(value(i, LARGE));
+        assertThat(roundTrip(client, client, "part." + i, value(i, LARGE)))
+            .isEqualTo(value(i, LARGE));
       }
       assertThat(statistic(server, "evictions")).isPositive();
       for (int i = 0; i < 30; i++) {
         byte[] found = client.get("part." + i);
-        assertThat(found == null || Arrays.equals(found, value(i, LARGE))).as("part %d", i).isTrue();
+        assertThat(found == null || Arrays.equals(found, value(i, LARGE)))
+            .as("part %d", i)
+            .isTrue();
       }
     }
   }
 
-  /** Ten failed puts in a row leave the breaker closed; timeouts of a busy machine restart the count. */
+  /**
+   * Ten failed puts in a row leave the breaker closed; timeouts of a busy machine restart the
+   * count.
+   */
   private static void assertRefusalsAreNoOutage(MemcachedServer client) throws Exception {
     byte[] large = value(0, LARGE);
     int refusals = 0;
@@ -91,7 +99,8 @@ class MemcachedLimitsIT {
   }
 
   /** Stores a value unless one is there. Repeats, because a busy machine can time out any call. */
-  private static byte[] roundTrip(MemcachedServer writer, MemcachedServer reader, String key, byte[] value) throws Exception {
+  private static byte[] roundTrip(
+      MemcachedServer writer, MemcachedServer reader, String key, byte[] value) throws Exception {
     for (int i = 0; i < 1_000; i++) {
       writer.revive();
       reader.revive();

@@ -54,7 +54,8 @@ class CertificateExpiryMonitorTest {
         .isEqualTo(Duration.ofDays(29).toSeconds());
 
     NodeConfig renewed = config();
-    Files.writeString(folder.resolve("node.pem"), Files.readString(folder.resolve("authority.pem")));
+    Files.writeString(
+        folder.resolve("node.pem"), Files.readString(folder.resolve("authority.pem")));
     watch.reload(renewed);
     assertThat(watch.warnings()).isEmpty();
     assertThat(registry.get("mesohub.certificate.left.seconds").gauges())

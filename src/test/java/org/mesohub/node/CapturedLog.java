@@ -16,10 +16,11 @@ public final class CapturedLog implements AutoCloseable {
   }
 
   public String text() {
- return written.toString(UTF_8);
-}
+    return written.toString(UTF_8);
+  }
 
-public List<String> lines() { return text().lines().toList();
+  public List<String> lines() {
+    return text().lines().toList();
   }
 
   @Override

@@ -1,99 +1,122 @@
 package org.mesohub.node;
 
-import org.junit.jupiter.api.AfterEach;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
-import java.util.stream.Collectors;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigFile;
-import java.time.Duration;
-import java.nio.file.Files;
-import org.mesohub.FreePorts;
-import io.vertx.core.Future;
-import java.io.IOException;
-import java.time.Instant;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.mesohub.config.NodeConfig;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.FreePorts;
+import org.mesohub.config.ConfigException;
+import org.mesohub.config.ConfigFile;
+import org.mesohub.config.NodeConfig;
 import org.mesohub.node.access.Client;
-import javax.net.ssl.SSLSocket;
+import org.mesohub.tls.Authority;
+import org.mesohub.tls.Certified;
 
 /** Replaces the authority and all certificates of a running cluster. */
 class CertificateRotationIT {
- @TempDir Path folder;
- private final Node[] nodes = new Node[2];
- private List<Integer> ports;
+  @TempDir Path folder;
+  private final Node[] nodes = new Node[2];
+  private List<Integer> ports;
 
- private static Authority authority(String name) {
- return Authority.create(name, Instant.now(), Duration.ofDays(90), new SecureRandom());
- }
+  private static Authority authority(String name) {
+    return Authority.create(name, Instant.now(), Duration.ofDays(90), new SecureRandom());
+  }
 
- private void issue(Authority signer, Authority... trusted) throws IOException {
- Certified node = signer.node("node", List.of("127.0.0.1"), Instant.now(), Duration.ofDays(60));
- Files.writeString(folder.resolve("node.pem"), node.certificatePem());
- Files.writeString(folder.resolve("key.pem"), node.keyPem());
- Files.writeString(folder.resolve("ca.pem"), Stream.of(trusted).map(one -> one.certified().certificatePem()).collect(Collectors.joining()));
- }
+  private void issue(Authority signer, Authority... trusted) throws IOException {
+    Certified node = signer.node("node", List.of("127.0.0.1"), Instant.now(), Duration.ofDays(60));
+    Files.writeString(folder.resolve("node.pem"), node.certificatePem());
+    Files.writeString(folder.resolve("key.pem"), node.keyPem());
+    Files.writeString(
+        folder.resolve("ca.pem"),
+        Stream.of(trusted)
+            .map(one -> one.certified().certificatePem())
+            .collect(Collectors.joining()));
+  }
 
- private NodeConfig config(int node) throws ConfigException {
- List<String> members = IntStream.range(0, nodes.length).mapToObj(n -> "{id: n%d, number: %d, host: 127.0.0.1, public: '127.0.0.1:%d', discoveryPort: %d, busPort: %d, internalPort: %d}".formatted(n, n, ports.get(4 * n), ports.get(4 * n + 1), ports.get(4 * n + 2), ports.get(4 * n + 3))).toList();
- return ConfigFile.parse("test", """
+  private NodeConfig config(int node) throws ConfigException {
+    List<String> members =
+        IntStream.range(0, nodes.length)
+            .mapToObj(
+                n ->
+                    "{id: n%d, number: %d, host: 127.0.0.1, public: '127.0.0.1:%d', discoveryPort: %d, busPort: %d, internalPort: %d}"
+                        .formatted(
+                            n,
+                            n,
+                            ports.get(4 * n),
+                            ports.get(4 * n + 1),
+                            ports.get(4 * n + 2),
+                            ports.get(4 * n + 3)))
+            .toList();
+    return ConfigFile.parse(
+        "test",
+        """
    node: {id: n%d, number: %d}
    data: %s
    listen: 127.0.0.1:%d
    cluster: {id: rotation, members: %s}
    tls: {certificate: node.pem, key: key.pem, authority: ca.pem, public: {certificate: node.pem, key: key.pem}}
    security: {tokens: [{principal: feed, token: feed-token, rights: [read, put], networks: [a]}]}
-   """.formatted(node, node, folder.resolve("n" + node), ports.get(4 * node), members), folder);
- }
+   """
+            .formatted(node, node, folder.resolve("n" + node), ports.get(4 * node), members),
+        folder);
+  }
 
- private void reloadAll() throws ConfigException {
- for (int node = 0; node < nodes.length; node++) {
- nodes[node].security().reload(config(node));
- }
- }
+  private void reloadAll() throws ConfigException {
+    for (int node = 0; node < nodes.length; node++) {
+      nodes[node].security().reload(config(node));
+    }
+  }
 
- /** One of the two is a follower, and both are needed for a commit. */
- private void putAtBoth(String station) {
- for (Node node : nodes) {
- var client = new Client(node.port(), "feed-token", List.of("--ca=" + folder.resolve("ca.pem")));
- String rows = "station,time,TMPF\n" + station + node.port() + ",2018-03-01T00:00:00Z,1\n";
- client.ok("put - --network=a", rows);
- assertThat(client.refused("put - --network=b", rows)).contains("limited to the networks [a]");
- }
- }
+  /** One of the two is a follower, and both are needed for a commit. */
+  private void putAtBoth(String station) {
+    for (Node node : nodes) {
+      var client =
+          new Client(node.port(), "feed-token", List.of("--ca=" + folder.resolve("ca.pem")));
+      String rows = "station,time,TMPF\n" + station + node.port() + ",2018-03-01T00:00:00Z,1\n";
+      client.ok("put - --network=a", rows);
+      assertThat(client.refused("put - --network=b", rows)).contains("limited to the networks [a]");
+    }
+  }
 
- @AfterEach
- void stop() {
- NodeFixture.await(Future.join(Stream.of(nodes).filter(Objects::nonNull).map(Node::close).toList()));
- }
+  @AfterEach
+  void stop() {
+    NodeFixture.await(
+        Future.join(Stream.of(nodes).filter(Objects::nonNull).map(Node::close).toList()));
+  }
 
- @Test
- void a_member_that_trusts_only_the_new_authority_rejoins_one_that_was_only_reloaded() throws Exception {
- ports = FreePorts.some(4 * nodes.length);
- Authority old = authority("old");
- Authority next = authority("next");
- issue(old, old);
- Future<Node> first = Node.start(config(0));
- nodes[1] = NodeFixture.await(Node.start(config(1)));
- nodes[0] = NodeFixture.await(first);
+  @Test
+  void a_member_that_trusts_only_the_new_authority_rejoins_one_that_was_only_reloaded()
+      throws Exception {
+    ports = FreePorts.some(4 * nodes.length);
+    Authority old = authority("old");
+    Authority next = authority("next");
+    issue(old, old);
+    Future<Node> first = Node.start(config(0));
+    nodes[1] = NodeFixture.await(Node.start(config(1)));
+    nodes[0] = NodeFixture.await(first);
 
- issue(next, old);
- assertThatThrownBy(this::reloadAll).hasMessageContaining("not valid under the authority");
- putAtBoth("before");
+    issue(next, old);
+    assertThatThrownBy(this::reloadAll).hasMessageContaining("not valid under the authority");
+    putAtBoth("before");
 
- issue(next, next);
- reloadAll();
- NodeFixture.await(nodes[1].close());
- nodes[1] = NodeFixture.await(Node.start(config(1)));
- putAtBoth("after");
- }
+    issue(next, next);
+    reloadAll();
+    NodeFixture.await(nodes[1].close());
+    nodes[1] = NodeFixture.await(Node.start(config(1)));
+    putAtBoth("after");
+  }
 }

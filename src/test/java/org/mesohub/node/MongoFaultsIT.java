@@ -92,11 +92,16 @@ class MongoFaultsIT {
           router.uri("utah"),
           () -> {
             shards.add(topology.addShard(router, "b"));
-            router.run("utah", "{'createIndexes': 'chunks', 'indexes': [{'key': {'_id': 'hashed'}, 'name': 'hashed'}]}");
+            router.run(
+                "utah",
+                "{'createIndexes': 'chunks', 'indexes': [{'key': {'_id': 'hashed'}, 'name': 'hashed'}]}");
             router.run("admin", "{'shardCollection': 'utah.chunks', 'key': {'_id': 'hashed'}}");
           },
           // What the balancer does once the shards differ by some hundred megabytes.
-          () -> router.run("admin", "{'moveRange': 'utah.chunks', 'min': {'_id': 4294967296}, 'toShard': 'b'}"),
+          () ->
+              router.run(
+                  "admin",
+                  "{'moveRange': 'utah.chunks', 'min': {'_id': 4294967296}, 'toShard': 'b'}"),
           () -> crash(shards.get(1)),
           () -> crash(router));
       for (Mongod shard : shards) {
@@ -107,13 +112,15 @@ class MongoFaultsIT {
 
   /** Puts resume after each fault, and each is stored whole or, if it failed, not at all. */
   private void survives(String uri, Fault... faults) throws Exception {
-    String yaml = "{data: '%s', listen: '127.0.0.1:0', mongo: '%s'}".formatted(folder.resolve("node"), uri);
+    String yaml =
+        "{data: '%s', listen: '127.0.0.1:0', mongo: '%s'}".formatted(folder.resolve("node"), uri);
     var done = new AtomicBoolean();
     try (var node = new NodeFixture(ConfigFile.parse("node", yaml, folder))) {
       List<CompletableFuture<Void>> clients = new ArrayList<>();
       try {
         for (int i = 0; i < WRITERS; i++) {
-          clients.add(CompletableFuture.runAsync(() -> load(node, done), work -> new Thread(work).start()));
+          clients.add(
+              CompletableFuture.runAsync(() -> load(node, done), work -> new Thread(work).start()));
         }
         awaitPuts();
         for (Fault fault : faults) {
@@ -154,7 +161,10 @@ class MongoFaultsIT {
     if (acknowledged.contains(put) || !stored.isEmpty()) {
       assertThat(stored.size()).as("rows of put %d", put).isEqualTo(ROWS);
       var random = new Random(put);
-      assertThat(IntStream.range(0, ROWS).filter(i -> !stored.get(i).endsWith("=" + value(random) + "}")).count())
+      assertThat(
+              IntStream.range(0, ROWS)
+                  .filter(i -> !stored.get(i).endsWith("=" + value(random) + "}"))
+                  .count())
           .as("wrong values of put %d, which starts with %s", put, stored.get(0))
           .isZero();
     }
@@ -164,7 +174,10 @@ class MongoFaultsIT {
     var random = new Random(put);
     long day = MIDNIGHT + TimeUnit.DAYS.toMicros(put);
     return IntStream.range(0, ROWS)
-        .mapToObj(i -> new Row(new Key("1", "S" + put, day + i * 60_000_000L), Map.of("TMPF", value(random))))
+        .mapToObj(
+            i ->
+                new Row(
+                    new Key("1", "S" + put, day + i * 60_000_000L), Map.of("TMPF", value(random))))
         .toList();
   }
 

@@ -37,7 +37,9 @@ class MajorityIT {
       onSecondaries(set, "{'fsync': 1, 'lock': true}");
       assertThat(failure(store.put(List.of(pending))).reason()).isEqualTo(Reason.UNAVAILABLE);
       assertThat(await(store.get(pending.id()))).as("on the primary").isEqualTo(pending.bytes());
-      assertThat(failure(store.put(List.of(pending))).reason()).as("as a duplicate").isEqualTo(Reason.UNAVAILABLE);
+      assertThat(failure(store.put(List.of(pending))).reason())
+          .as("as a duplicate")
+          .isEqualTo(Reason.UNAVAILABLE);
       assertThat(failure(store.present(List.of(pending.id())))).hasMessageContaining("majority");
       assertThat(await(store.present(List.of(safe.id(), absent)))).containsExactly(safe.id());
 

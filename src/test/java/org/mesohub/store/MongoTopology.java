@@ -40,7 +40,8 @@ public final class MongoTopology implements AutoCloseable {
   /** Starts a replica set and waits until all its members replicate. */
   public ReplicaSet replicaSet(String name, int size, String... options) throws Exception {
     List<String> all = new ArrayList<>(List.of(options));
-    all.addAll(List.of("--replSet=" + name, "--oplogSize=200", "--setParameter=enableTestCommands=1"));
+    all.addAll(
+        List.of("--replSet=" + name, "--oplogSize=200", "--setParameter=enableTestCommands=1"));
     List<Mongod> members = new ArrayList<>();
     var config = new JsonArray();
     for (int i = 0; i < size; i++) {
@@ -48,7 +49,9 @@ public final class MongoTopology implements AutoCloseable {
       members.add(member);
       config.add(new JsonObject().put("_id", i).put("host", member.address()));
     }
-    members.get(0).run("admin", "{'replSetInitiate': {'_id': '%s', 'members': %s}}".formatted(name, config));
+    members
+        .get(0)
+        .run("admin", "{'replSetInitiate': {'_id': '%s', 'members': %s}}".formatted(name, config));
     var set = new ReplicaSet(name, members);
     Mongod.runAt(
         set.uri("admin"),

@@ -39,7 +39,8 @@ class ShardedChunkStoreIT extends DatabaseContract {
 
   @Override
   MongoOptions open() throws Exception {
-    router.run("admin", "{'shardCollection': '%s.chunks', 'key': {'_id': 'hashed'}}".formatted(database));
+    router.run(
+        "admin", "{'shardCollection': '%s.chunks', 'key': {'_id': 'hashed'}}".formatted(database));
     return MongoOptions.of(router.uri(database));
   }
 
@@ -76,7 +77,9 @@ class ShardedChunkStoreIT extends DatabaseContract {
 
     JsonArray queries =
         shard
-            .run(database, "{'find': 'system.profile', 'filter': {'command.find': 'chunks'}, 'projection': {'docsExamined': 1}}")
+            .run(
+                database,
+                "{'find': 'system.profile', 'filter': {'command.find': 'chunks'}, 'projection': {'docsExamined': 1}}")
             .getJsonObject("cursor")
             .getJsonArray("firstBatch");
     assertThat(queries).containsOnly(new JsonObject().put("docsExamined", 0));

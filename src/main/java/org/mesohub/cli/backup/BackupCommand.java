@@ -126,11 +126,7 @@ public final class BackupCommand implements Callable<Integer> {
     Path target = folder;
     if (listing.isRequested()) {
       boolean writes =
-          verify
-              || prune
-              || replace
-              || skipDamaged
-              || keep != null || rate != null || to != null;
+          verify || prune || replace || skipDamaged || keep != null || rate != null || to != null;
       if (target == null || writes) {
         throw CliException.usage("--list takes no backup: specify only a folder and --format");
       }
@@ -252,7 +248,8 @@ public final class BackupCommand implements Callable<Integer> {
               .formatted(
                   target, before.commit(), before.cluster(), next.getCommit(), next.getCluster()));
     }
-    if (next.hasLeftOut() && !newest.generation().leftOut().equals(leftOut(next).lines().toList())) {
+    if (next.hasLeftOut()
+        && !newest.generation().leftOut().equals(leftOut(next).lines().toList())) {
       throw CliException.usage(
           "%s holds a backup that may contain the lost chunks, and this one would replace it: run 'mesohub repair --from %s' first, choose another folder, or pass --replace"
               .formatted(target, target));

@@ -34,7 +34,15 @@ final class GenerationListing {
   int print(Console console, Path folder) {
     var output =
         new ListOutput(
-            console, format, "generation", "taken", "cluster", "commit", "chunks", "bytes", "complete");
+            console,
+            format,
+            "generation",
+            "taken",
+            "cluster",
+            "commit",
+            "chunks",
+            "bytes",
+            "complete");
     int exitCode = ExitCode.OK;
     try {
       for (Generations.Entry entry : Generations.readExisting(folder).all()) {

@@ -63,7 +63,10 @@ public final class CommitsCommand implements Callable<Integer> {
   @Option(names = "--source", paramLabel = "NAME", description = "Only puts of this source.")
   String source = "";
 
-  @Option(names = "--principal", paramLabel = "NAME", description = "Only this principal's commits.")
+  @Option(
+      names = "--principal",
+      paramLabel = "NAME",
+      description = "Only this principal's commits.")
   String principal = "";
 
   @Option(names = "--network", paramLabel = "ID", description = "Only changes to this network.")
@@ -78,7 +81,8 @@ public final class CommitsCommand implements Callable<Integer> {
   @Option(
       names = {"--format", "-f"},
       paramLabel = "FORMAT",
-      description = "table (the default on a terminal), csv (the default elsewhere), json or ndjson.")
+      description =
+          "table (the default on a terminal), csv (the default elsewhere), json or ndjson.")
   @Nullable Format format;
 
   @Option(names = "--json", description = "The same as --format json.")
@@ -143,7 +147,9 @@ public final class CommitsCommand implements Callable<Integer> {
 
   private String render(List<CommitInfo> commits, Format chosen) {
     if (chosen == Format.json) {
-      return commits.stream().map(CommitsCommand::json).collect(Collectors.joining(",\n", "[", "]\n"));
+      return commits.stream()
+          .map(CommitsCommand::json)
+          .collect(Collectors.joining(",\n", "[", "]\n"));
     }
     if (chosen == Format.ndjson) {
       return commits.stream().map(one -> json(one) + "\n").collect(Collectors.joining());

@@ -66,7 +66,8 @@ public final class GetCommand implements Callable<Integer> {
 
   @Option(
       names = "--deletions",
-      description = "With --history: include deleted and reverted versions, with the commit that removed them.")
+      description =
+          "With --history: include deleted and reverted versions, with the commit that removed them.")
   boolean deletions;
 
   @Option(names = "--limit", paramLabel = "N", description = "Stop after N rows.")

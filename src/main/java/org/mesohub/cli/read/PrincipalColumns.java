@@ -23,7 +23,7 @@ final class PrincipalColumns {
 
   private final Map<Long, String> principals = new HashMap<>();
   private final boolean deletions;
-  
+
   /** Reads the list of commits, so the query must have its snapshot by now. */
   PrincipalColumns(NodeClient client, boolean deletions) {
     this.deletions = deletions;
@@ -55,7 +55,8 @@ final class PrincipalColumns {
     }
     columns.addAll(rows.columns());
     return new AnswerBatch(
-        new ObservationBatch(rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns),
+        new ObservationBatch(
+            rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns),
         batch.flags(),
         batch.origins(),
         origin);

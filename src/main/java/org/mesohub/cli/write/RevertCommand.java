@@ -77,8 +77,12 @@ public final class RevertCommand implements Callable<Integer> {
         return ExitCode.OK;
       }
       warn(preview);
- 
-      String plan = "reverting " + target() + " would " + counts("remove %s rows, restore %s and correct %s", preview);
+
+      String plan =
+          "reverting "
+              + target()
+              + " would "
+              + counts("remove %s rows, restore %s and correct %s", preview);
       if (dryRun) {
         console.line(plan);
       } else if (yes || ConfirmationPrompt.ask(console, plan + "; continue?")) {
@@ -114,9 +118,7 @@ public final class RevertCommand implements Callable<Integer> {
 
   private void warn(RevertResponse preview) {
     if (preview.getChangedLater() > 0) {
-      console.message(
-          Numbers.grouped(preview.getChangedLater())
-              + " rows keep later changes");
+      console.message(Numbers.grouped(preview.getChangedLater()) + " rows keep later changes");
     }
     if (preview.getDroppedDays() > 0) {
       console.message(
@@ -128,13 +130,17 @@ public final class RevertCommand implements Callable<Integer> {
           .filter(copy -> copy.getEffect() != CopyHolder.Effect.HAS_ORIGINALS)
           .forEach(copy -> console.message(DeleteCommand.describe(copy)));
     }
-  
- if (preview.getRemoved() + preview.getCorrected() > 0 && (commit == null || commit < preview.getBasis())) {
- console.message("values that a later file repeated unchanged go with " + target() + ": put such a file again");
- }
- }
 
- private void revert(NodeClient client, RevertRequest request) {
+    if (preview.getRemoved() + preview.getCorrected() > 0
+        && (commit == null || commit < preview.getBasis())) {
+      console.message(
+          "values that a later file repeated unchanged go with "
+              + target()
+              + ": put such a file again");
+    }
+  }
+
+  private void revert(NodeClient client, RevertRequest request) {
     RevertResponse done;
     try {
       done =
@@ -151,7 +157,9 @@ public final class RevertCommand implements Callable<Integer> {
             ? target() + " is already reverted"
             : "reverted %s: %s, commit %d"
                 .formatted(
-                    target(), counts("%s rows removed, %s restored, %s corrected", done), done.getCommit()));
+                    target(),
+                    counts("%s rows removed, %s restored, %s corrected", done),
+                    done.getCommit()));
   }
 
   private static String counts(String template, RevertResponse outcome) {

@@ -64,8 +64,8 @@ public final class DayListing implements FederatedListing<Entry<Day, DayEntry>, 
     var networks = new TreeSet<>(one.present());
     networks.addAll(other.present());
     // 0 stands for an unknown number; see without().
- long rows = one.rows() == 0 || other.rows() == 0 ? 0 : one.rows() + other.rows();
- return of(one.version(), rows, networks);
+    long rows = one.rows() == 0 || other.rows() == 0 ? 0 : one.rows() + other.rows();
+    return of(one.version(), rows, networks);
   }
 
   static DayEntry of(long version, long rows, SortedSet<String> networks) {

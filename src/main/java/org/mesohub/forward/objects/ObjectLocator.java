@@ -1,6 +1,5 @@
 package org.mesohub.forward.objects;
 
-import org.mesohub.api.Reach;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -17,6 +16,7 @@ import org.mesohub.api.ObjectApi.Item;
 import org.mesohub.api.ObjectApi.Listing;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PeerOutcome.State;
+import org.mesohub.api.Reach;
 import org.mesohub.api.RelayedObject;
 import org.mesohub.api.RelayedObjects;
 import org.mesohub.forward.FederationSettings;
@@ -98,7 +98,9 @@ public final class ObjectLocator {
   /** A client of this cluster, with a question of its own. */
   public Asker client(Reach reach) {
     return new Asker(
-        Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous()), settings.patience(), reach.deadlineNanos());
+        Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous()),
+        settings.patience(),
+        reach.deadlineNanos());
   }
 
   /** Those that may hold objects of these times, and may be asked. */

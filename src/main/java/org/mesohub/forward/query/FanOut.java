@@ -63,8 +63,7 @@ public final class FanOut {
       Reach reach) {
     /** The same for which somebody else is told what to let go of as well. */
     Ask untilGone(Consumer<Runnable> whenGone) {
-      var both =
-          reach.cancelledBy( reach.whenGone().andThen(whenGone));
+      var both = reach.cancelledBy(reach.whenGone().andThen(whenGone));
       return new Ask(local, query, order, scope, ticket, patience, both);
     }
 
@@ -119,7 +118,10 @@ public final class FanOut {
    * @param part what each cluster answers
    */
   private Future<PreparedRead> prepare(Ask ask, FanOutPlan asking, Query part) {
-    String name = "%s %s %d %b".formatted(ask.ticket().origin(), asking.name(), ask.query().limit(), ask.query().stamped());
+    String name =
+        "%s %s %d %b"
+            .formatted(
+                ask.ticket().origin(), asking.name(), ask.query().limit(), ask.query().stamped());
     // The merge needs key order.
     return ask.here(part.hinting(ScanHint.NONE))
         .map(

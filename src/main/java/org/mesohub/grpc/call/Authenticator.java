@@ -1,12 +1,12 @@
 package org.mesohub.grpc.call;
 
+import io.vertx.core.MultiMap;
+import io.vertx.core.http.HttpServerRequest;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.access.RefusalLog;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
-import io.vertx.core.http.HttpServerRequest;
 import org.mesohub.api.Refusal;
-import org.mesohub.access.RefusalLog;
-import io.vertx.core.MultiMap;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
 
@@ -18,19 +18,27 @@ public interface Authenticator {
    */
   Principal admit(MultiMap headers, @Nullable Right right);
 
-/** The client's address, given that of its connection to the cluster. */
- String address(String connection, MultiMap headers);
+  /** The client's address, given that of its connection to the cluster. */
+  String address(String connection, MultiMap headers);
 
- /** Begins a call of an admitted principal, once, at the node that serves it. Fails as OVERLOADED above the rate limit. */
- Caller enter(Principal principal, String address, long deadlineNanos);
+  /**
+   * Begins a call of an admitted principal, once, at the node that serves it. Fails as OVERLOADED
+   * above the rate limit.
+   */
+  Caller enter(Principal principal, String address, long deadlineNanos);
 
- /** The sender's name for the audit log, even if it is not admitted. */
- String claimedName(MultiMap headers);
+  /** The sender's name for the audit log, even if it is not admitted. */
+  String claimedName(MultiMap headers);
 
- RefusalLog refusals();
+  RefusalLog refusals();
 
- /** Audits a request to the public port that is refused before it becomes a call. */
- default void refused(HttpServerRequest request, ApiException failure) {
- refusals().record(String.valueOf(request.path()), claimedName(request.headers()), address(ProxyHeaders.host(request), request.headers()), Refusal.of(failure));
- }
+  /** Audits a request to the public port that is refused before it becomes a call. */
+  default void refused(HttpServerRequest request, ApiException failure) {
+    refusals()
+        .record(
+            String.valueOf(request.path()),
+            claimedName(request.headers()),
+            address(ProxyHeaders.host(request), request.headers()),
+            Refusal.of(failure));
+  }
 }

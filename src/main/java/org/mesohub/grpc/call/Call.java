@@ -6,7 +6,6 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
-import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.MessageSizeOverflowException;
 import io.vertx.grpc.server.GrpcServerRequest;
@@ -72,7 +71,7 @@ public final class Call {
   private final Principal principal;
   private final long startedNanos = System.nanoTime();
   private final Caller caller;
- private final CallAudit audit;
+  private final CallAudit audit;
   private final StallWatch stalls;
   private long deadlineTimer = -1;
   private boolean done;
@@ -100,7 +99,9 @@ public final class Call {
       GrpcServerRequest<Buffer, Buffer> request,
       GrpcMetrics metrics,
       String method,
-      Principal principal, Caller caller, CallAudit audit) {
+      Principal principal,
+      Caller caller,
+      CallAudit audit) {
     this.vertx = vertx;
     this.request = request;
     this.response = request.response();
@@ -109,7 +110,7 @@ public final class Call {
     this.method = method;
     this.principal = principal;
     this.caller = caller;
- this.audit = audit;
+    this.audit = audit;
     this.account = bytes.openAccount(caller.name());
     // Below the gRPC response, which would copy every message.
     this.outflow = new Outflow(bytes.response(), account);
@@ -197,10 +198,10 @@ public final class Call {
   }
 
   public CallAudit audit() {
-return audit;
-}
+    return audit;
+  }
 
-public Principal principal() {
+  public Principal principal() {
     return principal;
   }
 
@@ -343,7 +344,7 @@ public Principal principal() {
   }
 
   public void end(MessageLite message) {
- audit.succeeded(message);
+    audit.succeeded(message);
     end(Buffer.buffer(message.toByteArray()));
   }
 
@@ -357,10 +358,12 @@ public Principal principal() {
     if (done) {
       return;
     }
-    if ((failure instanceof CompletionException ? failure.getCause() : failure) instanceof ApiException e && e.isDenial()) {
- audit.refused(e);
- }
- StatusException status = status(failure);
+    if ((failure instanceof CompletionException ? failure.getCause() : failure)
+            instanceof ApiException e
+        && e.isDenial()) {
+      audit.refused(e);
+    }
+    StatusException status = status(failure);
     if (done(status.status())) {
       if (failure instanceof ApiException e && e.reason() == ApiException.Reason.OVERLOADED) {
         response.trailers().set(RETRY_AFTER, Long.toString(retryAfterMillis()));
@@ -432,7 +435,7 @@ public Principal principal() {
     }
     stalls.end();
     audit.ended(status);
-metrics.ended(method, status, System.nanoTime() - startedNanos);
+    metrics.ended(method, status, System.nanoTime() - startedNanos);
     request.messageHandler(null);
     request.endHandler(null);
     bytes.leave();

@@ -1,100 +1,123 @@
 package org.mesohub.grpc.call;
 
-import org.mesohub.api.ApiException;
-import org.mesohub.access.Audit;
 import com.google.protobuf.ByteString;
-import java.time.temporal.ChronoUnit;
-import java.util.stream.Collectors;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.MessageLite;
 import io.vertx.grpc.common.GrpcStatus;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import com.google.protobuf.MessageLite;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import org.mesohub.api.Refusal;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.access.Audit;
 import org.mesohub.access.RefusalLog;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Refusal;
 import org.mesohub.api.Right;
 import org.mesohub.proto.v1.ScrubRequest;
-import com.google.protobuf.Message;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 
-/** The audit records of one call: its refusal, or the outcome of a call that deletes or administers. A change may complete after its client has gone, which adds a second record. */
+/**
+ * The audit records of one call: its refusal, or the outcome of a call that deletes or administers.
+ * A change may complete after its client has gone, which adds a second record.
+ */
 public final class CallAudit {
- private static final int ITEMS_MAX = 100;
+  private static final int ITEMS_MAX = 100;
 
- private final RefusalLog refusals;
- private final String method;
- private final String principal;
- private final String address;
- private boolean audited;
- private boolean failed;
- private boolean succeeded;
- private @Nullable Object request;
+  private final RefusalLog refusals;
+  private final String method;
+  private final String principal;
+  private final String address;
+  private boolean audited;
+  private boolean failed;
+  private boolean succeeded;
+  private @Nullable Object request;
 
- CallAudit(RefusalLog refusals, String method, @Nullable Right right, String principal, String address) {
- this.refusals = refusals;
- this.method = method;
- this.principal = principal;
- this.address = address;
- this.audited = right == Right.DELETE || right == Right.ADMIN;
- }
+  CallAudit(
+      RefusalLog refusals, String method, @Nullable Right right, String principal, String address) {
+    this.refusals = refusals;
+    this.method = method;
+    this.principal = principal;
+    this.address = address;
+    this.audited = right == Right.DELETE || right == Right.ADMIN;
+  }
 
- /** Audits a call that its right alone does not select. */
- public void include(Message description) {
- audited = true;
- request = description;
- }
+  /** Audits a call that its right alone does not select. */
+  public void include(Message description) {
+    audited = true;
+    request = description;
+  }
 
- void requested(Object message) {
- request = message;
- // Without start it only polls the progress.
- audited &= !(message instanceof ScrubRequest scrub) || scrub.getStart();
- }
+  void requested(Object message) {
+    request = message;
+    // Without start it only polls the progress.
+    audited &= !(message instanceof ScrubRequest scrub) || scrub.getStart();
+  }
 
- void refused(ApiException failure) {
- if (!failed) {
- failed = true;
- refusals.record(action(), principal, address, Refusal.of(failure));
- }
- }
+  void refused(ApiException failure) {
+    if (!failed) {
+      failed = true;
+      refusals.record(action(), principal, address, Refusal.of(failure));
+    }
+  }
 
- void succeeded(@Nullable MessageLite response) {
- if (audited && !succeeded) {
- succeeded = true;
- Audit.record(action(), principal, address, "OK", Map.of("request", summary(request), "response", summary(response)));
- }
- }
+  void succeeded(@Nullable MessageLite response) {
+    if (audited && !succeeded) {
+      succeeded = true;
+      Audit.record(
+          action(),
+          principal,
+          address,
+          "OK",
+          Map.of("request", summary(request), "response", summary(response)));
+    }
+  }
 
- void ended(GrpcStatus status) {
- if (status == GrpcStatus.OK) {
- succeeded(null);
- } else if (audited && !failed && !succeeded) {
- failed = true;
- Audit.record(action(), principal, address, status.name(), Map.of("request", summary(request)));
- }
- }
+  void ended(GrpcStatus status) {
+    if (status == GrpcStatus.OK) {
+      succeeded(null);
+    } else if (audited && !failed && !succeeded) {
+      failed = true;
+      Audit.record(
+          action(), principal, address, status.name(), Map.of("request", summary(request)));
+    }
+  }
 
- private String action() {
- return "/" + method;
- }
+  private String action() {
+    return "/" + method;
+  }
 
- /** The fields that are set, without secrets and binary content. */
- static String summary(@Nullable Object value) {
- if (value instanceof Message message) {
- return message.getAllFields().entrySet().stream().map(field -> field(field.getKey(), field.getValue())).collect(Collectors.joining(" ", "{", "}"));
- }
- if (value instanceof List<?> list) {
- return list.stream().limit(ITEMS_MAX).map(CallAudit::summary).collect(Collectors.joining(", ", "[", list.size() > ITEMS_MAX ? " and " + (list.size() - ITEMS_MAX) + " more]" : "]"));
- }
- return value instanceof ByteString bytes ? "(" + bytes.size() + " bytes)" : Objects.toString(value, "");
- }
+  /** The fields that are set, without secrets and binary content. */
+  static String summary(@Nullable Object value) {
+    if (value instanceof Message message) {
+      return message.getAllFields().entrySet().stream()
+          .map(field -> field(field.getKey(), field.getValue()))
+          .collect(Collectors.joining(" ", "{", "}"));
+    }
+    if (value instanceof List<?> list) {
+      return list.stream()
+          .limit(ITEMS_MAX)
+          .map(CallAudit::summary)
+          .collect(
+              Collectors.joining(
+                  ", ",
+                  "[",
+                  list.size() > ITEMS_MAX ? " and " + (list.size() - ITEMS_MAX) + " more]" : "]"));
+    }
+    return value instanceof ByteString bytes
+        ? "(" + bytes.size() + " bytes)"
+        : Objects.toString(value, "");
+  }
 
- private static String field(FieldDescriptor field, Object value) {
- String name = field.getName();
- if (name.endsWith("_us") && value instanceof Long micros) {
- return name.substring(0, name.length() - "_us".length()) + ":" + Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
- }
- return name + ":" + (name.equals("token") ? "***" : summary(value));
- }
+  private static String field(FieldDescriptor field, Object value) {
+    String name = field.getName();
+    if (name.endsWith("_us") && value instanceof Long micros) {
+      return name.substring(0, name.length() - "_us".length())
+          + ":"
+          + Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+    }
+    return name + ":" + (name.equals("token") ? "***" : summary(value));
+  }
 }

@@ -1,53 +1,71 @@
 package org.mesohub.grpc.call;
 
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import java.util.EnumSet;
-import java.util.HashMap;
-import org.mesohub.api.NetworkScope;
-import org.mesohub.grpc.Principal;
-import org.mesohub.api.Right;
-import java.util.Set;
-import java.util.stream.Stream;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.net.URLDecoder;
 import java.net.URLEncoder;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.api.Right;
+import org.mesohub.grpc.Principal;
+
 /**
  * The value of {@link ProxyHeaders#RIGHTS}: {@code read,put}, or {@code scoped=read,networks=A;B}.
  *
- * <p>Release 0.1 ignores items that it does not know. So during a rolling upgrade an old leader refuses a scoped caller instead of giving it all networks. A second header would not do, because an old follower would pass on a client's forgery of it.
+ * <p>Release 0.1 ignores items that it does not know. So during a rolling upgrade an old leader
+ * refuses a scoped caller instead of giving it all networks. A second header would not do, because
+ * an old follower would pass on a client's forgery of it.
  */
 final class GrantHeader {
- private GrantHeader() {}
+  private GrantHeader() {}
 
- static String write(Principal principal) {
- NetworkScope scope = principal.scope();
- var items = new ArrayList<String>();
- principal.rights().forEach(right -> items.add((scope.isAll() ? "" : "scoped=") + right));
- if (scope.publicOnly()) {
- items.add("public=true");
- }
- if (!scope.networks().isEmpty()) {
- items.add("networks=" + scope.networks().stream().map(network -> URLEncoder.encode(network, UTF_8)).collect(Collectors.joining(";")));
- }
- if (!principal.credential().isEmpty()) {
- items.add("credential=" + principal.credential());
- }
- return String.join(",", items);
- }
+  static String write(Principal principal) {
+    NetworkScope scope = principal.scope();
+    var items = new ArrayList<String>();
+    principal.rights().forEach(right -> items.add((scope.isAll() ? "" : "scoped=") + right));
+    if (scope.publicOnly()) {
+      items.add("public=true");
+    }
+    if (!scope.networks().isEmpty()) {
+      items.add(
+          "networks="
+              + scope.networks().stream()
+                  .map(network -> URLEncoder.encode(network, UTF_8))
+                  .collect(Collectors.joining(";")));
+    }
+    if (!principal.credential().isEmpty()) {
+      items.add("credential=" + principal.credential());
+    }
+    return String.join(",", items);
+  }
 
- static Principal read(String name, String header) {
- var rights = EnumSet.noneOf(Right.class);
- var values = new HashMap<String, String>();
- for (String item : header.split(",", -1)) {
- String[] pair = item.strip().split("=", 2);
- if (pair.length == 1 || pair[0].equals("scoped")) {
- Stream.of(Right.values()).filter(right -> right.name().equalsIgnoreCase(pair[pair.length - 1])).forEach(rights::add);
- } else {
- values.put(pair[0], pair[1]);
- }
- }
- Set<String> networks = Stream.ofNullable(values.get("networks")).flatMap(list -> Stream.of(list.split(";", -1))).map(network -> URLDecoder.decode(network, UTF_8)).collect(Collectors.toSet());
- return new Principal(name, rights, new NetworkScope(networks, values.containsKey("public")), values.getOrDefault("credential", ""));
- }
+  static Principal read(String name, String header) {
+    var rights = EnumSet.noneOf(Right.class);
+    var values = new HashMap<String, String>();
+    for (String item : header.split(",", -1)) {
+      String[] pair = item.strip().split("=", 2);
+      if (pair.length == 1 || pair[0].equals("scoped")) {
+        Stream.of(Right.values())
+            .filter(right -> right.name().equalsIgnoreCase(pair[pair.length - 1]))
+            .forEach(rights::add);
+      } else {
+        values.put(pair[0], pair[1]);
+      }
+    }
+    Set<String> networks =
+        Stream.ofNullable(values.get("networks"))
+            .flatMap(list -> Stream.of(list.split(";", -1)))
+            .map(network -> URLDecoder.decode(network, UTF_8))
+            .collect(Collectors.toSet());
+    return new Principal(
+        name,
+        rights,
+        new NetworkScope(networks, values.containsKey("public")),
+        values.getOrDefault("credential", ""));
+  }
 }

@@ -30,7 +30,9 @@ public record LeaderMethod(Right right, boolean changes, int stalenessField) {
   static final Map<String, LeaderMethod> ALL =
       Map.ofEntries(
           observation("Put", Right.PUT, true),
-          observation("Delete", Right.DELETE, true), observation("Revert", Right.DELETE, true), observation("Commits", Right.READ, false),
+          observation("Delete", Right.DELETE, true),
+          observation("Revert", Right.DELETE, true),
+          observation("Commits", Right.READ, false),
           read("Query", QueryRequest.MAX_STALENESS_MS_FIELD_NUMBER),
           read("Latest", LatestRequest.MAX_STALENESS_MS_FIELD_NUMBER),
           read("Stats", StatsRequest.MAX_STALENESS_MS_FIELD_NUMBER),

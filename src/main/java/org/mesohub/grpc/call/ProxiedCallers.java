@@ -1,16 +1,17 @@
 package org.mesohub.grpc.call;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.MultiMap;
+import java.net.URLDecoder;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.access.RefusalLog;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
-import io.vertx.core.MultiMap;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
+import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Principals;
-import org.mesohub.access.RefusalLog;
-import org.mesohub.api.Right;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import java.net.URLDecoder;
 
 /**
  * The callers of the internal port, whom the member that proxies them has authenticated.
@@ -18,29 +19,43 @@ import java.net.URLDecoder;
  * @param local applies this node's rate limit, revocations and audit log to them
  */
 public record ProxiedCallers(Authenticator local) implements Authenticator {
- @Override
- public Principal admit(MultiMap headers, @Nullable Right right) {
- if (right == null) {
- return Principal.ANONYMOUS;
- }
- String rights = headers.get(ProxyHeaders.RIGHTS);
- if (rights == null || !headers.contains(ProxyHeaders.PRINCIPAL) || !headers.contains(ProxyHeaders.RELAYED)) {
- throw new ApiException(ApiException.Reason.UNAUTHENTICATED, "this port is internal to the cluster: use the public port");
- }
- Principal principal = GrantHeader.read(claimedName(headers), rights);
- Principals.demand(principal, right);
- return principal;
- }
+  @Override
+  public Principal admit(MultiMap headers, @Nullable Right right) {
+    if (right == null) {
+      return Principal.ANONYMOUS;
+    }
+    String rights = headers.get(ProxyHeaders.RIGHTS);
+    if (rights == null
+        || !headers.contains(ProxyHeaders.PRINCIPAL)
+        || !headers.contains(ProxyHeaders.RELAYED)) {
+      throw new ApiException(
+          ApiException.Reason.UNAUTHENTICATED,
+          "this port is internal to the cluster: use the public port");
+    }
+    Principal principal = GrantHeader.read(claimedName(headers), rights);
+    Principals.demand(principal, right);
+    return principal;
+  }
 
- @Override public String claimedName(MultiMap headers) {
- return URLDecoder.decode(Objects.requireNonNullElse(headers.get(ProxyHeaders.PRINCIPAL), ""), UTF_8);
- }
+  @Override
+  public String claimedName(MultiMap headers) {
+    return URLDecoder.decode(
+        Objects.requireNonNullElse(headers.get(ProxyHeaders.PRINCIPAL), ""), UTF_8);
+  }
 
- @Override public String address(String connection, MultiMap headers) {
- return local.address(Objects.requireNonNullElse(headers.get(ProxyHeaders.HOST), connection), headers);
- }
+  @Override
+  public String address(String connection, MultiMap headers) {
+    return local.address(
+        Objects.requireNonNullElse(headers.get(ProxyHeaders.HOST), connection), headers);
+  }
 
- @Override public Caller enter(Principal principal, String address, long deadlineNanos) { return local.enter(principal, address, deadlineNanos); }
+  @Override
+  public Caller enter(Principal principal, String address, long deadlineNanos) {
+    return local.enter(principal, address, deadlineNanos);
+  }
 
- @Override public RefusalLog refusals() { return local.refusals(); }
+  @Override
+  public RefusalLog refusals() {
+    return local.refusals();
+  }
 }

@@ -3,19 +3,13 @@ package org.mesohub.grpc.call;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
-import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.ApiException;
-import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
-import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.wire.GrpcTimeout;
 import org.mesohub.http.Web;
 
@@ -57,8 +51,6 @@ public final class ProxyHeaders {
 
   private static final List<String> INTERNAL = List.of(PRINCIPAL, RIGHTS, RELAYED, HOST, CERTIFIED);
 
-  
-
   private ProxyHeaders() {}
 
   /** The header that only nodes may send among these; null when there is none. */
@@ -79,8 +71,7 @@ public final class ProxyHeaders {
   public static void set(
       MultiMap headers, Principal principal, String nodeId, HttpServerRequest request) {
     headers.set(PRINCIPAL, URLEncoder.encode(principal.name(), StandardCharsets.UTF_8));
-    headers.set(
-        RIGHTS, GrantHeader.write(principal));
+    headers.set(RIGHTS, GrantHeader.write(principal));
     headers.set(RELAYED, nodeId);
     headers.set(HOST, host(request));
   }
@@ -104,5 +95,4 @@ public final class ProxyHeaders {
     SocketAddress from = request.remoteAddress();
     return from == null ? "" : String.valueOf(from.hostAddress());
   }
-
 }

@@ -1,14 +1,12 @@
 package org.mesohub.grpc.call;
 
-import org.mesohub.api.ApiException;
-import org.mesohub.api.Caller;
-import io.vertx.core.net.SocketAddress;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.common.GrpcMessageDecoder;
 import io.vertx.grpc.common.GrpcMessageEncoder;
 import io.vertx.grpc.common.GrpcStatus;
@@ -23,6 +21,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
@@ -74,11 +74,14 @@ public final class RawServiceBuilder {
     return stream(
         method,
         right,
-        call -> Inbound.one(call, bytes -> {
-T message = Messages.parse(parser, bytes);
-call.audit().requested(message);
-handler.accept(call, message);
-}));
+        call ->
+            Inbound.one(
+                call,
+                bytes -> {
+                  T message = Messages.parse(parser, bytes);
+                  call.audit().requested(message);
+                  handler.accept(call, message);
+                }));
   }
 
   /** The handler reads the request's messages and ends the call. */
@@ -97,12 +100,14 @@ handler.accept(call, message);
       Consumer<Call> handler) {
     Principal principal = Principal.STRANGER;
     SocketAddress from = request.connection().remoteAddress();
- String address = admission.address(from == null ? "" : String.valueOf(from.hostAddress()), request.headers());
- Caller caller = new Caller(address, Call.deadlineNanos(request.timeout()));
- RuntimeException refusal = null;
+    String address =
+        admission.address(
+            from == null ? "" : String.valueOf(from.hostAddress()), request.headers());
+    Caller caller = new Caller(address, Call.deadlineNanos(request.timeout()));
+    RuntimeException refusal = null;
     try {
       principal = admission.admit(request.headers(), right);
- caller = admission.enter(principal, address, caller.deadlineNanos());
+      caller = admission.enter(principal, address, caller.deadlineNanos());
     } catch (RuntimeException e) {
       refusal = e;
     }
@@ -113,11 +118,17 @@ handler.accept(call, message);
               "grpc-encoding " + request.encoding() + " is not supported: use identity or gzip");
     }
     String fullName = name.fullyQualifiedName() + "/" + method;
- var audit = new CallAudit(admission.refusals(), fullName, right, refusal == null ? principal.name() : admission.claimedName(request.headers()), address);
- if (refusal instanceof ApiException refused) {
- audit.refused(refused);
- }
- var call = new Call(vertx, request, metrics, fullName, principal, caller, audit);
+    var audit =
+        new CallAudit(
+            admission.refusals(),
+            fullName,
+            right,
+            refusal == null ? principal.name() : admission.claimedName(request.headers()),
+            address);
+    if (refusal instanceof ApiException refused) {
+      audit.refused(refused);
+    }
+    var call = new Call(vertx, request, metrics, fullName, principal, caller, audit);
     call.open();
     if (refusal != null) {
       call.fail(refusal);

@@ -95,7 +95,9 @@ final class LegacyGet {
     }
     boolean endUser = request.getFromSender().equals(END_USER);
     LegacyAccessPolicy.without(
-            trust.closed(call.principal(), request.getFromSender(), endUser), node.calledBy(call.caller()), selection)
+            trust.closed(call.principal(), request.getFromSender(), endUser),
+            node.calledBy(call.caller()),
+            selection)
         .onComplete(
             open -> {
               if (open == null) {
@@ -166,7 +168,8 @@ final class LegacyGet {
         call,
         0,
         () ->
-            node.calledBy(call.caller()).reaching(ReadCalls.reach(call, endUser ? Scope.SCOPE_AUTO : Scope.SCOPE_LOCAL))
+            node.calledBy(call.caller())
+                .reaching(ReadCalls.reach(call, endUser ? Scope.SCOPE_AUTO : Scope.SCOPE_LOCAL))
                 .objects()
                 .get(uuid, 0, 0),
         ObjectApi.Reading::close,

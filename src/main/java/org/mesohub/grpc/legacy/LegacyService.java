@@ -1,6 +1,5 @@
 package org.mesohub.grpc.legacy;
 
-import org.mesohub.grpc.Principal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
@@ -9,6 +8,7 @@ import org.mesohub.api.Right;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.ContractDays;
 import org.mesohub.grpc.GrpcMetrics;
+import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.ObjectReadLimiter;
 import org.mesohub.grpc.call.RawServiceBuilder;
@@ -44,7 +44,10 @@ public final class LegacyService {
             admission,
             metrics,
             ContractProto.getDescriptor().findServiceByName("CommunicationService"))
-        .stream("putHandler", Right.PUT, call -> LegacyPut.handle(node.calledBy(call.caller()), call))
+        .stream(
+                "putHandler",
+                Right.PUT,
+                call -> LegacyPut.handle(node.calledBy(call.caller()), call))
             .serverStream(
                 "getHandler",
                 Right.READ,
@@ -80,11 +83,15 @@ public final class LegacyService {
     return Future.succeededFuture(BoolResponse.newBuilder().setResult(true).build());
   }
 
-  private Future<ReplicationRequest> leader(Principal who) { return node.calledBy(who.caller()).status()
+  private Future<ReplicationRequest> leader(Principal who) {
+    return node.calledBy(who.caller())
+        .status()
         .map(status -> ReplicationRequest.newBuilder().setId(status.leaderNumber()).build());
   }
 
-  private Future<ClientResponse> self(Principal who) { return node.calledBy(who.caller()).status()
+  private Future<ClientResponse> self(Principal who) {
+    return node.calledBy(who.caller())
+        .status()
         .map(
             status ->
                 ClientResponse.newBuilder()

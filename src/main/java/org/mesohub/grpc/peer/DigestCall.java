@@ -1,10 +1,10 @@
 package org.mesohub.grpc.peer;
 
-import org.mesohub.api.Caller;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Reachable;
@@ -36,7 +36,7 @@ final class DigestCall {
   private static final long LATE_MS = 60_000;
 
   private final Call call;
- private final PeerScope scope;
+  private final PeerScope scope;
   private final FederationApi federation;
   private final int protocol;
   private final DigestBacklog backlog;
@@ -54,7 +54,7 @@ final class DigestCall {
   private DigestCall(
       Call call, FederationApi federation, int protocol, Map<Subject, Integer> known) {
     this.call = call;
- this.scope = new PeerScope(call);
+    this.scope = new PeerScope(call);
     this.federation = federation;
     this.protocol = protocol;
     this.backlog = new DigestBacklog(known);
@@ -76,10 +76,10 @@ final class DigestCall {
 
   private void tell(Told told) {
     if (call.caller().revoked().getAsBoolean()) {
- call.fail(Caller.revocation());
- return;
- }
- latest = told;
+      call.fail(Caller.revocation());
+      return;
+    }
+    latest = told;
     latestNanos = System.nanoTime();
     signDue = true;
     backlog.now(digests(told));

@@ -1,6 +1,5 @@
 package org.mesohub.grpc.peer;
 
-import org.mesohub.api.NodeApi;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -18,6 +17,7 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Overflowing;
 import org.mesohub.api.FederationApi.Passed;
 import org.mesohub.api.FederationApi.PeerState;
+import org.mesohub.api.NodeApi;
 import org.mesohub.api.Reach;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.api.Right;
@@ -64,8 +64,8 @@ public final class FederationService {
 
   private final NodeApi node;
 
- private FederationService(FederationApi federation, NodeApi node) {
-this.node = node;
+  private FederationService(FederationApi federation, NodeApi node) {
+    this.node = node;
     this.federation = federation;
   }
 
@@ -73,7 +73,8 @@ this.node = node;
       Vertx vertx,
       Authenticator admission,
       GrpcMetrics metrics,
-      NodeApi node, GrpcServices.Federated served,
+      NodeApi node,
+      GrpcServices.Federated served,
       ObjectReadLimiter turns) {
     FederationApi federation = served.api();
     String nodeId = served.nodeId();
@@ -187,10 +188,10 @@ this.node = node;
         passed.getDeletionsList().stream()
             .map(deletion -> VersionCodec.read(deletion, from))
             .toList();
- deletions.forEach(new PeerScope(call)::require);
- if (!deletions.isEmpty()) {
-call.audit().include(passed);
-}
+    deletions.forEach(new PeerScope(call)::require);
+    if (!deletions.isEmpty()) {
+      call.audit().include(passed);
+    }
     call.vertx()
         .executeBlocking(() -> federation.deletions().take(from, deletions), false)
         .map(accepted -> TakenDeletions.newBuilder().setAccepted(accepted).build())
@@ -204,7 +205,8 @@ call.audit().include(passed);
 
   private void query(Call call, RelayedQuery query) {
     federation
-        .answer(new PeerScope(call).query(query, node::canonical), name(call.principal()), reach(call))
+        .answer(
+            new PeerScope(call).query(query, node::canonical), name(call.principal()), reach(call))
         .onComplete(
             answer -> ForwardedQueryResponse.write(call, answer, !query.alone()), call::fail);
   }
@@ -212,13 +214,15 @@ call.audit().include(passed);
   private void stations(Call call, RelayedList ask) {
     federation
         .stations(FederationCodec.read(ask), name(call.principal()), reach(call))
-        .map(new PeerScope(call)::stations).onComplete(list -> ObservationReads.writeStations(call, list), call::fail);
+        .map(new PeerScope(call)::stations)
+        .onComplete(list -> ObservationReads.writeStations(call, list), call::fail);
   }
 
   private void days(Call call, RelayedList ask) {
     federation
         .days(FederationCodec.read(ask), name(call.principal()), reach(call))
-        .map(new PeerScope(call)::days).onComplete(list -> ObservationReads.writeDays(call, list), call::fail);
+        .map(new PeerScope(call)::days)
+        .onComplete(list -> ObservationReads.writeDays(call, list), call::fail);
   }
 
   private void take(Call call, PassedRows passed) {
@@ -266,7 +270,7 @@ call.audit().include(passed);
     var response = PeersResponse.newBuilder().setCluster(federation.cluster()).setNode(nodeId);
     federation.peers().forEach(peer -> response.addPeers(peer(peer)));
     // Notices may name networks.
- return response.addAllNotices(who.scope().isAll() ? federation.notices() : List.of()).build();
+    return response.addAllNotices(who.scope().isAll() ? federation.notices() : List.of()).build();
   }
 
   private static PassStatus passed(Passed passed) {

@@ -17,7 +17,7 @@ import org.mesohub.proto.v1.RelayedObjects;
 /** Serves other clusters' requests for objects and object lists. */
 record PeerObjectCalls(FederationApi federation, ObjectReadLimiter turns) {
   void object(Call call, RelayedObject ask) {
- new PeerScope(call).requireAll("objects");
+    new PeerScope(call).requireAll("objects");
     org.mesohub.api.RelayedObject meant = ObjectCodec.read(ask);
     Supplier<Future<FoundObject>> find =
         () ->
@@ -72,7 +72,7 @@ record PeerObjectCalls(FederationApi federation, ObjectReadLimiter turns) {
   }
 
   void objects(Call call, RelayedObjects ask) {
- new PeerScope(call).requireAll("objects");
+    new PeerScope(call).requireAll("objects");
     federation
         .objects(
             ObjectCodec.read(ask),

@@ -1,86 +1,107 @@
 package org.mesohub.grpc.peer;
 
-import org.mesohub.grpc.call.Call;
 import java.util.Collection;
-import org.mesohub.observation.Day;
-import org.mesohub.catalog.DayEntry;
-import org.mesohub.routing.Digest;
-import org.mesohub.api.Listed;
 import java.util.Map;
-import org.mesohub.api.NetworkScope;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
 import java.util.Set;
-import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.observation.StationSelector;
-import org.mesohub.segment.Tombstone;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
-import org.mesohub.segment.VersionBatch;
 import org.mesohub.access.NetworkView;
+import org.mesohub.api.Listed;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.RelayedQuery;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.grpc.call.Call;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+import org.mesohub.routing.Digest;
+import org.mesohub.segment.Tombstone;
+import org.mesohub.segment.VersionBatch;
 
-/** Applies the network list of a peer's token to its calls. Like a sharing policy, it leaves other networks out of reads without an error, because peers ask for whatever their clients want. */
+/**
+ * Applies the network list of a peer's token to its calls. Like a sharing policy, it leaves other
+ * networks out of reads without an error, because peers ask for whatever their clients want.
+ */
 final class PeerScope {
- private final NetworkScope scope;
- private final NetworkView view;
+  private final NetworkScope scope;
+  private final NetworkView view;
 
- PeerScope(Call call) {
- this.scope = call.principal().scope();
- this.view = NetworkView.of(scope, null);
- }
+  PeerScope(Call call) {
+    this.scope = call.principal().scope();
+    this.view = NetworkView.of(scope, null);
+  }
 
- /** @param canonical resolves the aliases of networks */
- RelayedQuery query(RelayedQuery asked, UnaryOperator<Selection> canonical) {
- if (scope.isAll()) {
- return asked;
- }
- Query query = asked.query();
- Selection selection = canonical.apply(query.selection());
- Set<String> networks = selection.networks().isEmpty() ? scope.networks() : selection.networks();
- return new RelayedQuery(asked.ticket(), query.of(view.select(selection, networks), query.limit()), asked.latest(), asked.parts(), asked.patienceMillis(), asked.alone());
- }
+  /**
+   * @param canonical resolves the aliases of networks
+   */
+  RelayedQuery query(RelayedQuery asked, UnaryOperator<Selection> canonical) {
+    if (scope.isAll()) {
+      return asked;
+    }
+    Query query = asked.query();
+    Selection selection = canonical.apply(query.selection());
+    Set<String> networks = selection.networks().isEmpty() ? scope.networks() : selection.networks();
+    return new RelayedQuery(
+        asked.ticket(),
+        query.of(view.select(selection, networks), query.limit()),
+        asked.latest(),
+        asked.parts(),
+        asked.patienceMillis(),
+        asked.alone());
+  }
 
- Listed<StationInfo> stations(Listed<StationInfo> all) {
- return new Listed<>(view.stations(all.items()), all.peers());
- }
+  Listed<StationInfo> stations(Listed<StationInfo> all) {
+    return new Listed<>(view.stations(all.items()), all.peers());
+  }
 
- Listed<Map.Entry<Day, DayEntry>> days(Listed<Map.Entry<Day, DayEntry>> all) {
- return scope.isAll() ? all : new Listed<>(all.items().stream().map(view::day).filter(day -> !day.getValue().networks().isEmpty()).toList(), all.peers());
- }
+  Listed<Map.Entry<Day, DayEntry>> days(Listed<Map.Entry<Day, DayEntry>> all) {
+    return scope.isAll()
+        ? all
+        : new Listed<>(
+            all.items().stream()
+                .map(view::day)
+                .filter(day -> !day.getValue().networks().isEmpty())
+                .toList(),
+            all.peers());
+  }
 
- Digest digest(Digest whole) {
- if (scope.isAll()) {
- return whole;
- }
- var hidden = new TreeSet<>(whole.networks());
- hidden.removeAll(scope.networks());
- hidden.add(Digest.OBJECTS);
- return whole.without(hidden);
- }
+  Digest digest(Digest whole) {
+    if (scope.isAll()) {
+      return whole;
+    }
+    var hidden = new TreeSet<>(whole.networks());
+    hidden.removeAll(scope.networks());
+    hidden.add(Digest.OBJECTS);
+    return whole.without(hidden);
+  }
 
- /** Fails as FORBIDDEN unless all networks are permitted; an empty list stands for all. */
- void requireNamed(Collection<String> networks) {
- if (networks.isEmpty()) {
- requireAll("all networks");
- }
- networks.forEach(scope::require);
- }
+  /** Fails as FORBIDDEN unless all networks are permitted; an empty list stands for all. */
+  void requireNamed(Collection<String> networks) {
+    if (networks.isEmpty()) {
+      requireAll("all networks");
+    }
+    networks.forEach(scope::require);
+  }
 
- void requireAll(String object) {
- if (!scope.isAll()) {
- throw scope.forbidden(object);
- }
- }
+  void requireAll(String object) {
+    if (!scope.isAll()) {
+      throw scope.forbidden(object);
+    }
+  }
 
- VersionBatch require(VersionBatch batch) {
- for (int row = 0; !scope.isAll() && row < batch.rows().rows(); row++) {
- scope.require(batch.rows().stationAt(row).network());
- }
- return batch;
- }
+  VersionBatch require(VersionBatch batch) {
+    for (int row = 0; !scope.isAll() && row < batch.rows().rows(); row++) {
+      scope.require(batch.rows().stationAt(row).network());
+    }
+    return batch;
+  }
 
- void require(Tombstone deletion) {
- requireNamed(deletion.networks().isEmpty() ? deletion.stations().stream().map(StationSelector::network).toList() : deletion.networks());
- }
+  void require(Tombstone deletion) {
+    requireNamed(
+        deletion.networks().isEmpty()
+            ? deletion.stations().stream().map(StationSelector::network).toList()
+            : deletion.networks());
+  }
 }

@@ -43,7 +43,7 @@ final class PullCall {
       throw invalid("networks, given: at most " + RequestCodec.LIST_MAX);
     }
     new PeerScope(call).requireNamed(ask.getNetworksList());
-var choice =
+    var choice =
         new Choice(
             new TreeSet<>(ask.getNetworksList()),
             new TreeSet<>(),

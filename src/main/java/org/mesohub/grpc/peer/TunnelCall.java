@@ -1,6 +1,5 @@
 package org.mesohub.grpc.peer;
 
-import org.mesohub.api.Caller;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -11,6 +10,7 @@ import io.vertx.core.http.HttpConnection;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.grpc.call.Call;
@@ -136,10 +136,10 @@ final class TunnelCall implements LinkEnd {
     vertx.setTimer(
         PING_MS,
         next -> {
- if (call.caller().revoked().getAsBoolean()) {
- call.fail(Caller.revocation());
-}
- if (call.isDone()) {
+          if (call.caller().revoked().getAsBoolean()) {
+            call.fail(Caller.revocation());
+          }
+          if (call.isDone()) {
             return;
           }
           HttpConnection over = call.request().connection();

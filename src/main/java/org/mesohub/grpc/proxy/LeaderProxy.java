@@ -105,9 +105,9 @@ public final class LeaderProxy {
           client.enter(request, ProxyHeaders.caller(request, principal));
       new ProxiedCall(this, request, call, principal, window).start();
     } catch (RuntimeException e) {
- if (e instanceof ApiException refused && refused.isDenial()) {
- admission.refused(request, refused);
-}
+      if (e instanceof ApiException refused && refused.isDenial()) {
+        admission.refused(request, refused);
+      }
       RawStatus.end(request, e);
     }
   }

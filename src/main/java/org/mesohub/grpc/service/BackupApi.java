@@ -40,9 +40,19 @@ public final class BackupApi {
       Vertx vertx, Authenticator admission, GrpcMetrics metrics, NodeApi node) {
     return new RawServiceBuilder(
             vertx, admission, metrics, BackupServiceGrpcService.SERVICE_DESCRIPTOR)
-        .stream("Backup", Right.ADMIN, call -> BackupCall.handle(node.calledBy(call.caller()), call)).stream(
-                "Restore", Right.ADMIN, call -> RestoreCall.handle(node.calledBy(call.caller()), call))
-            .unary("Repair", Right.ADMIN, RepairRequest.parser(), (who, ask) -> repair(node.calledBy(who.caller()), ask))
+        .stream(
+                "Backup",
+                Right.ADMIN,
+                call -> BackupCall.handle(node.calledBy(call.caller()), call))
+            .stream(
+                "Restore",
+                Right.ADMIN,
+                call -> RestoreCall.handle(node.calledBy(call.caller()), call))
+            .unary(
+                "Repair",
+                Right.ADMIN,
+                RepairRequest.parser(),
+                (who, ask) -> repair(node.calledBy(who.caller()), ask))
             .build();
   }
 

@@ -56,8 +56,8 @@ final class FollowCall {
                 0)
             .with(RequestCodec.quality(request.getQuality()));
     NodeApi reader = node.calledBy(call.caller());
- reader.checkAccess(query.selection());
-String caller = call.caller().name();
+    reader.checkAccess(query.selection());
+    String caller = call.caller().name();
     if (!followers.tryTake(caller, 1)) {
       throw new ApiException(
           ApiException.Reason.OVERLOADED,
@@ -67,8 +67,7 @@ String caller = call.caller().name();
     var follow =
         new FollowCall(
             call,
-            new NewRounds(
-                call.vertx(), reader, query, request.getAfterCommit(), call.caller()));
+            new NewRounds(call.vertx(), reader, query, request.getAfterCommit(), call.caller()));
     Outbound.pumpLater(call, follow::next);
     call.cleanup(
         () -> {

@@ -49,7 +49,11 @@ public final class ObjectCalls {
                 "Delete",
                 Right.DELETE,
                 DeleteObjectRequest.parser(),
-                (who, ask) -> node.calledBy(who.caller()).objects().delete(ask.getId()).map(ObjectResponses::info))
+                (who, ask) ->
+                    node.calledBy(who.caller())
+                        .objects()
+                        .delete(ask.getId())
+                        .map(ObjectResponses::info))
             .build();
   }
 
@@ -59,7 +63,8 @@ public final class ObjectCalls {
       throw invalid("max_staleness_ms: must not be negative; use 0 for a linearizable read");
     }
     return (maxStalenessMillis == 0 ? node : node.allowing(Duration.ofMillis(maxStalenessMillis)))
-        .calledBy(call.caller()).reaching(ReadCalls.reach(call, scope))
+        .calledBy(call.caller())
+        .reaching(ReadCalls.reach(call, scope))
         .objects();
   }
 

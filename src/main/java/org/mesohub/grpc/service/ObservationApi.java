@@ -97,7 +97,9 @@ public final class ObservationApi {
                 Right.READ,
                 StatusRequest.parser(),
                 (who, ask) ->
-                    node.calledBy(who.caller()).status().map(status -> ResponseCodec.status(status, results.counts())))
+                    node.calledBy(who.caller())
+                        .status()
+                        .map(status -> ResponseCodec.status(status, results.counts())))
             .unary(
                 "Compact",
                 Right.ADMIN,
@@ -107,7 +109,8 @@ public final class ObservationApi {
                 "Scrub",
                 Right.ADMIN,
                 ScrubRequest.parser(),
-                (who, ask) -> node.calledBy(who.caller()).scrub(ask.getStart()).map(ResponseCodec::scrub))
+                (who, ask) ->
+                    node.calledBy(who.caller()).scrub(ask.getStart()).map(ResponseCodec::scrub))
             .build();
   }
 
@@ -123,17 +126,24 @@ public final class ObservationApi {
     }
     PutOptions.@Nullable Token token =
         request.hasToken() ? RequestCodec.token("token", request.getToken()) : null;
-    return node.calledBy(who.caller()).delete(selection, token, request.getDryRun(), who.name())
+    return node.calledBy(who.caller())
+        .delete(selection, token, request.getDryRun(), who.name())
         .map(ResponseCodec::delete);
   }
 
   private Future<CommitsResponse> commits(Principal who, CommitsRequest request) {
-    return node.calledBy(who.caller()).commits().list(CommitCodec.filter(request)).map(CommitCodec::page);
+    return node.calledBy(who.caller())
+        .commits()
+        .list(CommitCodec.filter(request))
+        .map(CommitCodec::page);
   }
 
   private Future<RevertResponse> revert(Principal who, RevertRequest request) {
     Principals.demand(who, Right.PUT);
-    return node.calledBy(who.caller()).commits().revert(CommitCodec.revert(request, who.name())).map(CommitCodec::reverted);
+    return node.calledBy(who.caller())
+        .commits()
+        .revert(CommitCodec.revert(request, who.name()))
+        .map(CommitCodec::reverted);
   }
 
   private Future<RejectsResponse> rejects(Principal who, RejectsRequest request) {

@@ -102,7 +102,7 @@ final class ObservationPut {
     PutOptions options = RequestCodec.options(header, call.principal().name());
     if (header.getReplace()) {
       Principals.demand(call.principal(), Right.DELETE);
- call.audit().include(header.toBuilder().clearColumns().build());
+      call.audit().include(header.toBuilder().clearColumns().build());
     }
     columns = ColumnCodec.readPut(header.getColumnsList());
     dryRun = header.getDryRun();

@@ -218,7 +218,8 @@ public final class ObservationReads {
   void days(Call call, DaysRequest request) {
     if (request.getFingerprints()) {
       reading(request.getMaxStalenessMs())
-          .calledBy(call.caller()).fingerprints(RequestCodec.range(request.getFromUs(), request.getToUs()))
+          .calledBy(call.caller())
+          .fingerprints(RequestCodec.range(request.getFromUs(), request.getToUs()))
           .onComplete(snapshot -> writeFingerprints(call, snapshot), call::fail);
       return;
     }

@@ -1,6 +1,5 @@
 package org.mesohub.grpc.web;
 
-import org.mesohub.access.TrustedProxies;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
@@ -9,6 +8,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.access.TrustedProxies;
 import org.mesohub.grpc.call.HeaderOverrideRequest;
 
 /**
@@ -28,7 +28,10 @@ final class UploadRequest extends HeaderOverrideRequest {
       UploadBody body,
       HttpServerResponse response) {
     super(request, headers(token));
- request.headers().getAll(TrustedProxies.HEADER).forEach(hops -> headers().add(TrustedProxies.HEADER, hops));
+    request
+        .headers()
+        .getAll(TrustedProxies.HEADER)
+        .forEach(hops -> headers().add(TrustedProxies.HEADER, hops));
     this.body = body;
     this.response = response;
   }

@@ -64,9 +64,9 @@ public final class UploadTranscoder {
       try {
         put(request, reply);
       } catch (RuntimeException e) {
- if (e instanceof ApiException refused && refused.isDenial()) {
- principals.refused(request, refused);
-}
+        if (e instanceof ApiException refused && refused.isDenial()) {
+          principals.refused(request, refused);
+        }
         Refusal refusal = Refusal.of(e);
         reply.error(refusal.httpStatus(), refusal.text());
       }

@@ -39,7 +39,9 @@ public final class CommitCodec {
 
   public static CommitsResponse page(Commits.Page page) {
     var response =
-        CommitsResponse.newBuilder().setNextCommit(page.next()).setRecordedFrom(page.recordedFrom());
+        CommitsResponse.newBuilder()
+            .setNextCommit(page.next())
+            .setRecordedFrom(page.recordedFrom());
     for (Commits.Change change : page.changes()) {
       response
           .addCommitsBuilder()

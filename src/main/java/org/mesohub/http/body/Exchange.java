@@ -1,6 +1,5 @@
 package org.mesohub.http.body;
 
-import org.mesohub.access.NetworkView;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -22,6 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.access.NetworkView;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.WorkingMemory.Reservation;
 import org.mesohub.api.ApiException;
@@ -32,7 +32,6 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.Reach;
 import org.mesohub.api.Refusal;
-import org.mesohub.api.Right;
 import org.mesohub.cache.Pages;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.format.ByteBuilder;
@@ -72,8 +71,8 @@ public final class Exchange {
   private @Nullable Consumer<Throwable> onNotFound;
   private Completeness completeness;
   private Caller caller = Caller.ANYBODY;
- private @Nullable String token;
- private NetworkView view = NetworkView.ALL;
+  private @Nullable String token;
+  private NetworkView view = NetworkView.ALL;
   private @Nullable Reservation reservation;
 
   /** How an interface words its refusals. */
@@ -107,8 +106,8 @@ public final class Exchange {
     guarded(
         () -> {
           token = token(tokenOfUrl);
- caller = web.access().reader(token, host(), rc.request());
- view = NetworkView.of(caller.scope(), web.federation());
+          caller = web.access().reader(token, host(), rc.request());
+          view = NetworkView.of(caller.scope(), web.federation());
           node = web.node().calledBy(caller);
           completeness = completeness(PartialPolicy.allows(rc.request(), web.partialAllowed()));
           action.run();
@@ -205,11 +204,11 @@ public final class Exchange {
   }
 
   /** What the caller may see; part of the key of whatever is cached for it. */
- public NetworkView view() {
-return view;
-}
+  public NetworkView view() {
+    return view;
+  }
 
-/** Disk space for temporary files. */
+  /** Disk space for temporary files. */
   public Spool spool() {
     return web.guard().spool();
   }
@@ -461,9 +460,9 @@ return view;
       return;
     }
     int status = refusal.httpStatus();
- if (status == 401 || status == 403 || (status == 429 && caller.equals(Caller.ANYBODY))) {
- web.access().refused(token, host(), rc.request(), refusal);
-}
+    if (status == 401 || status == 403 || (status == 429 && caller.equals(Caller.ANYBODY))) {
+      web.access().refused(token, host(), rc.request(), refusal);
+    }
     Consumer<Throwable> handler = onNotFound;
     if (handler != null && status == 404) {
       onNotFound = null;

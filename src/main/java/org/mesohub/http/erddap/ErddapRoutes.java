@@ -1,6 +1,5 @@
 package org.mesohub.http.erddap;
 
-import org.mesohub.http.metadata.MetadataCaches;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
@@ -16,7 +15,7 @@ import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.mesonet.MesonetRoutes;
-import org.mesohub.http.metadata.ColumnCache;
+import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
@@ -198,7 +197,8 @@ public final class ErddapRoutes {
 
   private CategoryLookup categoryBook(Exchange exchange, StationCache.Known known) {
     Scope scope = listScope(exchange);
-    return new CategoryLookup(dataset -> caches.columns(exchange).confirmed(exchange, scope, known, dataset));
+    return new CategoryLookup(
+        dataset -> caches.columns(exchange).confirmed(exchange, scope, known, dataset));
   }
 
   /** rerddap takes every dataset that this list lacks for a grid. */
@@ -230,9 +230,7 @@ public final class ErddapRoutes {
                   + (ofDatasets ? "" : "?" + TableRequest.stations(query))
               : "/info/" + id + "/index.html";
       Future<?> exists =
-          ofDatasets
-              ? Future.succeededFuture()
-              : table(exchange, id, Scope.AUTO).cached();
+          ofDatasets ? Future.succeededFuture() : table(exchange, id, Scope.AUTO).cached();
       exchange.then(exists, found -> redirect(exchange, page));
       return;
     }
@@ -262,7 +260,9 @@ public final class ErddapRoutes {
     TableWriter writer = format.writer(AllDatasets.DATASET, request.written(), guard);
     String base = base(exchange);
     exchange.then(
-        caches.stations(exchange).confirmed(exchange, scope, Selection.ALL)
+        caches
+            .stations(exchange)
+            .confirmed(exchange, scope, Selection.ALL)
             .compose(
                 known -> {
                   known.readable().requireComplete(TimeRange.ALL);
@@ -286,7 +286,7 @@ public final class ErddapRoutes {
     return out;
   }
 
-private TableCall table(Exchange exchange, String id, Scope scope) {
- return new TableCall(exchange, caches.stations(exchange), caches.columns(exchange), id, scope);
-}
+  private TableCall table(Exchange exchange, String id, Scope scope) {
+    return new TableCall(exchange, caches.stations(exchange), caches.columns(exchange), id, scope);
+  }
 }

@@ -1,6 +1,5 @@
 package org.mesohub.http.events;
 
-import org.mesohub.http.metadata.MetadataCaches;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
@@ -17,7 +16,7 @@ import org.mesohub.http.Web;
 import org.mesohub.http.WebGuard;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.http.metadata.ColumnCache;
+import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.observation.Column;
 import org.mesohub.query.InvalidQueryException;
@@ -79,7 +78,7 @@ public final class EventRoutes {
                     + " remove them");
           }
           var rows = new NewRows(request);
- exchange.local().checkAccess(rows.query().selection());
+          exchange.local().checkAccess(rows.query().selection());
           Shares listeners = web.guard().listeners();
           String caller = exchange.caller().name();
           if (!listeners.tryTake(caller, 1)) {
@@ -92,11 +91,7 @@ public final class EventRoutes {
           exchange.stream(
               "text/event-stream",
               new BodyEncoder(false),
-              new EventStreamBody(
-                  exchange,
-                  rows,
-                  since,
-                  () -> listeners.give(caller, 1)));
+              new EventStreamBody(exchange, rows, since, () -> listeners.give(caller, 1)));
         });
   }
 

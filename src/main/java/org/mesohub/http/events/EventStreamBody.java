@@ -1,15 +1,13 @@
 package org.mesohub.http.events;
 
-import org.mesohub.http.body.Exchange;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NewRounds;
 import org.mesohub.api.NewRounds.Round;
-import org.mesohub.api.NodeApi;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodySource;
+import org.mesohub.http.body.Exchange;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.web.erddap.NewRows;
 
@@ -33,7 +31,8 @@ final class EventStreamBody implements BodySource {
    * @param since commit after which rows are new; below 0 for that of now
    */
   EventStreamBody(Exchange exchange, NewRows rows, long since, Runnable onClose) {
-    this.rounds = new NewRounds(exchange.vertx(), exchange.local(), rows.query(), since, exchange.caller());
+    this.rounds =
+        new NewRounds(exchange.vertx(), exchange.local(), rows.query(), since, exchange.caller());
     this.rows = rows;
     this.onClose = onClose;
   }

@@ -1,6 +1,5 @@
 package org.mesohub.http.mesonet;
 
-import org.mesohub.http.metadata.MetadataCaches;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -27,6 +26,7 @@ import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.TextHash;
+import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
@@ -121,10 +121,12 @@ public final class MesonetRoutes {
         exchange,
         request.output().mediaType,
         "",
-        caches.stations(exchange).confirmed(
-            exchange,
-            scope(params),
-            request.resolvesIn(List.of()) ? request.listing() : Selection.ALL),
+        caches
+            .stations(exchange)
+            .confirmed(
+                exchange,
+                scope(params),
+                request.resolvesIn(List.of()) ? request.listing() : Selection.ALL),
         known -> MesonetStations.requireReadable(known, request),
         sites -> METADATA_BYTES * request.stations(sites).size(),
         sites -> MesonetText.metadata(request, request.stations(sites), notes(exchange)));

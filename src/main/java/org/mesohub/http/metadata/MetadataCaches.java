@@ -2,39 +2,54 @@ package org.mesohub.http.metadata;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import org.mesohub.api.Caller;
-import java.time.Duration;
-import org.mesohub.http.body.Exchange;
-import org.mesohub.api.NodeApi;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import org.mesohub.access.NetworkView;
+import org.mesohub.api.Caller;
+import org.mesohub.api.NodeApi;
 import org.mesohub.http.Web;
-/** Station and column caches for each {@link NetworkView}. Each reads through a node that is limited to it, so it cannot hold what its callers may not see. Thread-safe. */
+import org.mesohub.http.body.Exchange;
+
+/**
+ * Station and column caches for each {@link NetworkView}. Each reads through a node that is limited
+ * to it, so it cannot hold what its callers may not see. Thread-safe.
+ */
 public final class MetadataCaches {
- private static final int VIEWS_MAX = 32;
- private static final Duration IDLE_MAX = Duration.ofMinutes(30);
+  private static final int VIEWS_MAX = 32;
+  private static final Duration IDLE_MAX = Duration.ofMinutes(30);
 
- private record Caches(StationCache stations, ColumnCache columns) {}
+  private record Caches(StationCache stations, ColumnCache columns) {}
 
- private final Vertx vertx;
- private final Web web;
- private final Caches unlimited;
- private final Cache<NetworkView, Caches> limited = Caffeine.newBuilder().maximumSize(VIEWS_MAX).expireAfterAccess(IDLE_MAX).executor(Runnable::run).build();
+  private final Vertx vertx;
+  private final Web web;
+  private final Caches unlimited;
+  private final Cache<NetworkView, Caches> limited =
+      Caffeine.newBuilder()
+          .maximumSize(VIEWS_MAX)
+          .expireAfterAccess(IDLE_MAX)
+          .executor(Runnable::run)
+          .build();
 
- public MetadataCaches(Vertx vertx, Web web) {
- this.vertx = vertx;
- this.web = web;
- this.unlimited = create(NetworkView.ALL);
- }
+  public MetadataCaches(Vertx vertx, Web web) {
+    this.vertx = vertx;
+    this.web = web;
+    this.unlimited = create(NetworkView.ALL);
+  }
 
- public StationCache stations(Exchange exchange) { return of(exchange.view()).stations; }
+  public StationCache stations(Exchange exchange) {
+    return of(exchange.view()).stations;
+  }
 
- public ColumnCache columns(Exchange exchange) { return of(exchange.view()).columns; }
+  public ColumnCache columns(Exchange exchange) {
+    return of(exchange.view()).columns;
+  }
 
- private Caches of(NetworkView view) { return view.scope().isAll() ? unlimited : limited.get(view, this::create); }
+  private Caches of(NetworkView view) {
+    return view.scope().isAll() ? unlimited : limited.get(view, this::create);
+  }
 
- private Caches create(NetworkView view) {
- NodeApi node = web.node().calledBy(Caller.ANYBODY.within(view.scope()));
- return new Caches(new StationCache(vertx, node, web.alone()), new ColumnCache(node));
- }
+  private Caches create(NetworkView view) {
+    NodeApi node = web.node().calledBy(Caller.ANYBODY.within(view.scope()));
+    return new Caches(new StationCache(vertx, node, web.alone()), new ColumnCache(node));
+  }
 }

@@ -1,6 +1,5 @@
 package org.mesohub.http.pages;
 
-import org.mesohub.http.metadata.MetadataCaches;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -28,6 +27,7 @@ import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.body.TextHash;
 import org.mesohub.http.mesonet.MesonetRoutes;
+import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
@@ -69,7 +69,10 @@ public final class PageRoutes {
     path(router, "/pages/series", this::series);
     path(router, "/pages/stations", this::stations);
     path(router, "/plot.png", plot::handle);
-    path(router, "/pages/cluster", (e, p) -> e.then(status.cluster(e.local()), json -> reply(e, json)));
+    path(
+        router,
+        "/pages/cluster",
+        (e, p) -> e.then(status.cluster(e.local()), json -> reply(e, json)));
     path(router, "/pages/holdings", this::holdings);
     file(router, "/pages/:file", rc -> files.serve(rc, "", rc.pathParam("file")));
     file(
@@ -155,14 +158,17 @@ public final class PageRoutes {
         sites(
                 exchange,
                 scope,
-                caches.stations(exchange).known(exchange, scope, Selection.ALL, known -> !known.sites().isEmpty()))
+                caches
+                    .stations(exchange)
+                    .known(exchange, scope, Selection.ALL, known -> !known.sites().isEmpty()))
             .compose(sites -> vertx.executeBlocking(() -> search.json(sites), false)),
         json -> reply(exchange, json));
   }
 
   private void holdings(Exchange exchange, Params params) {
     Scope scope = MesonetRoutes.scope(params);
-    Future<StationCache.Known> known = caches.stations(exchange).known(exchange, scope, Selection.ALL, any -> true);
+    Future<StationCache.Known> known =
+        caches.stations(exchange).known(exchange, scope, Selection.ALL, any -> true);
     // Without the station book, sites() falls back to a list that is complete or fails.
     Future<String> warning = known.map(all -> StationCache.warning(all.readable())).otherwise("");
     exchange.then(
@@ -185,7 +191,9 @@ public final class PageRoutes {
         sites(
             exchange,
             scope,
-            caches.stations(exchange).known(exchange, scope, selection, known -> !known.sites().isEmpty())),
+            caches
+                .stations(exchange)
+                .known(exchange, scope, selection, known -> !known.sites().isEmpty())),
         sites -> exchange.then(told(sites), told -> field(exchange, params, sites, told)));
   }
 

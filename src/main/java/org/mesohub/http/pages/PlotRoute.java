@@ -1,6 +1,5 @@
 package org.mesohub.http.pages;
 
-import org.mesohub.http.metadata.MetadataCaches;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
@@ -21,6 +20,7 @@ import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.mesonet.MesonetRoutes;
+import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerSources.Source;
@@ -66,7 +66,9 @@ final class PlotRoute {
         new Selection(
             TimeRange.ALL, request.query(false).selection().stations(), Set.of(), null, List.of());
     Future<StationCache.Known> known =
-        caches.stations(exchange).local()
+        caches
+            .stations(exchange)
+            .local()
             .compose(
                 own ->
                     site(exchange, own.sites(), request).isPresent()

@@ -1,6 +1,5 @@
 package org.mesohub.http.pages;
 
-import org.mesohub.api.Listed;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -14,6 +13,7 @@ import org.mesohub.api.ClusterApi.MemberStatus;
 import org.mesohub.api.Damage;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.PeerState;
+import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.NodeStatus;
 import org.mesohub.catalog.DayEntry;
@@ -167,8 +167,11 @@ final class StatusPageData {
             .compose(answer -> BatchDrain.of(answer, reporting::latest))
             .recover(unknown -> Future.succeededFuture());
 
-    Future<List<Rejected>> rejects = exchange.caller().scope().isAll() ? node.rejects(null, REJECTS_MAX) : Future.succeededFuture(List.of());
- return Future.all(node.listDays(TimeRange.ALL).map(Listed::items), rejects, delays, warning)
+    Future<List<Rejected>> rejects =
+        exchange.caller().scope().isAll()
+            ? node.rejects(null, REJECTS_MAX)
+            : Future.succeededFuture(List.of());
+    return Future.all(node.listDays(TimeRange.ALL).map(Listed::items), rejects, delays, warning)
         .map(
             all -> {
               long time = FieldRequest.latest(sites, web.clockMicros().getAsLong());

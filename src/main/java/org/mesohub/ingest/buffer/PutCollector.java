@@ -1,6 +1,5 @@
 package org.mesohub.ingest.buffer;
 
-import org.mesohub.api.NetworkScope;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.StationDescription;
@@ -86,7 +86,7 @@ public final class PutCollector implements RowSink {
   private int moveCount;
   private @Nullable WholeReports reports;
   private boolean replacesSource;
- private NetworkScope scope = NetworkScope.ALL;
+  private NetworkScope scope = NetworkScope.ALL;
   private List<ObservationBatch> batches = new ArrayList<>();
   private boolean staysInMemory;
   private boolean spilled;
@@ -131,7 +131,7 @@ public final class PutCollector implements RowSink {
         networks.canonical(
             read.stations().size() > read.rows() ? Batches.withOwnStations(read) : read);
     requireInScope(batch);
-noteColumns(batch);
+    noteColumns(batch);
     noteDays(batch);
     withoutPosition += withoutPosition(batch);
     rows += batch.rows();
@@ -151,24 +151,27 @@ noteColumns(batch);
   }
 
   /** Fails the put at the first row or station of a network outside the scope. */
- public void limitTo(NetworkScope permitted) {
- scope = permitted;
- }
+  public void limitTo(NetworkScope permitted) {
+    scope = permitted;
+  }
 
- private void requireInScope(ObservationBatch batch) {
- // By row: a pooled dictionary may hold the stations of earlier puts.
- for (int row = 0; !scope.isAll() && row < batch.rows(); row++) {
- requireInScope(batch.stationAt(row).network());
- }
- }
+  private void requireInScope(ObservationBatch batch) {
+    // By row: a pooled dictionary may hold the stations of earlier puts.
+    for (int row = 0; !scope.isAll() && row < batch.rows(); row++) {
+      requireInScope(batch.stationAt(row).network());
+    }
+  }
 
- private void requireInScope(String network) {
- if (!scope.permits(network)) {
- throw new ApiException(ApiException.Reason.FORBIDDEN, "nothing was stored: the input has network '%s', and this token is limited to the networks %s; remove those rows, or give --network if the input names none".formatted(network, scope.networks()));
- }
- }
+  private void requireInScope(String network) {
+    if (!scope.permits(network)) {
+      throw new ApiException(
+          ApiException.Reason.FORBIDDEN,
+          "nothing was stored: the input has network '%s', and this token is limited to the networks %s; remove those rows, or give --network if the input names none"
+              .formatted(network, scope.networks()));
+    }
+  }
 
- /** Returns what all puts hold in memory with these rows. */
+  /** Returns what all puts hold in memory with these rows. */
   private long buffer(ObservationBatch batch) {
     batches.add(batch);
     size.add(batch);
@@ -282,7 +285,7 @@ noteColumns(batch);
     }
     for (StationRecord record : read) {
       StationKey key = record.key();
- requireInScope(networks.network(key.network()));
+      requireInScope(networks.network(key.network()));
       described.add(
           new StationDescription(
               new StationKey(networks.network(key.network()), key.station()),

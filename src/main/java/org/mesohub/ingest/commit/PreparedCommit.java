@@ -51,7 +51,8 @@ public record PreparedCommit(
 
   /** The same when it was found untrue: the committer is not to compare its rows once more. */
   public PreparedCommit outdated() {
-    return new PreparedCommit(basis, body, days, networks, tallies, keys, stations, null, upload, shares);
+    return new PreparedCommit(
+        basis, body, days, networks, tallies, keys, stations, null, upload, shares);
   }
 
   /** The same cells, some of which count otherwise: rows that were new have become corrections. */

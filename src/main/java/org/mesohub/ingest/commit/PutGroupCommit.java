@@ -70,8 +70,8 @@ public final class PutGroupCommit {
   }
 
   /**
-   * Whether a put can share the commit of another: small, of the same origin and principal, with the same
-   * withdrawals, and not the same put again.
+   * Whether a put can share the commit of another: small, of the same origin and principal, with
+   * the same withdrawals, and not the same put again.
    */
   public static boolean canJoin(PutJob first, PutJob other) {
     PutOptions a = first.info().options();

@@ -143,12 +143,13 @@ public final class SourceCleanup {
       @Nullable Set<Day> only,
       @Nullable RunUpload upload) {
     String source = put.source();
-var stored = new StoredVersions(engine, state);
+    var stored = new StoredVersions(engine, state);
     var ranges = new DeletionRanges(TOMBSTONES_MAX, SELECTORS_MAX);
     var corrected = new DayTally();
     Set<Day> days = new HashSet<>();
     try (VersionCursor windows = input.windows(Origin.local(source, ""))) {
-      var removal = new SourceRemoval(source, lastCommit, windows, stored.rank(), put.scope()::permits);
+      var removal =
+          new SourceRemoval(source, lastCommit, windows, stored.rank(), put.scope()::permits);
       for (Map.Entry<Day, DayEntry> entry : state.days().entrySet()) {
         Day day = entry.getKey();
         if (only == null ? !stored.mayHave(day, removal::isReplaced) : !only.contains(day)) {

@@ -231,7 +231,11 @@ public final class StationPut {
   }
 
   private @Nullable PutOutcome propose(
-      CatalogueState state, PutInfo info, List<StationDescription> list, PutTally tally, @Nullable List<ChunkId> pages) {
+      CatalogueState state,
+      PutInfo info,
+      List<StationDescription> list,
+      PutTally tally,
+      @Nullable List<ChunkId> pages) {
     var command =
         CommitRows.newBuilder()
             .addPuts(PutOutcomes.put(info, tally))
@@ -242,11 +246,13 @@ public final class StationPut {
               .addAllBasis(hashes(state.stationPages()))
               .addAllPages(hashes(pages)));
     }
-    List<String> networks = list.stream().map(one -> one.key().network()).distinct().sorted().toList();
+    List<String> networks =
+        list.stream().map(one -> one.key().network()).distinct().sorted().toList();
     CommitRecord.Builder record =
         PutOutcomes.record(info)
             .addAllNetworks(networks.size() <= RECORDED_NETWORKS_MAX ? networks : List.of());
-    Applied applied = catalogue.propose(Entry.newBuilder().setCommitRows(command).setRecord(record));
+    Applied applied =
+        catalogue.propose(Entry.newBuilder().setCommitRows(command).setRecord(record));
     return switch (applied.getResultCase()) {
       case DONE -> PutOutcomes.of(info, tally, pages == null ? 0 : applied.getDone().getCommit());
       case CONFLICT, REPLAYED -> null;

@@ -114,15 +114,15 @@ public final class ReplacingPut {
                   ("the rows were stored, but earlier rows of source %s may remain (%s); put the"
                           + " file again with --replace")
                       .formatted(
-                          info.options().source(), cause == null ? "repeated write conflicts" : cause.getMessage()),
+                          info.options().source(),
+                          cause == null ? "repeated write conflicts" : cause.getMessage()),
                   cause);
             });
   }
 
   private Optional<Long> attempt(
       int attempts, PutInfo info, long lastCommit, PutRows rows, Survey survey) {
-    return Optimistic.retry(
-        attempts, number -> cleanup.tryRemove(info, lastCommit, rows, survey));
+    return Optimistic.retry(attempts, number -> cleanup.tryRemove(info, lastCommit, rows, survey));
   }
 
   private static PutOutcome reported(

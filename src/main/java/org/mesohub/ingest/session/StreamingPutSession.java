@@ -80,7 +80,7 @@ public final class StreamingPutSession implements PutSession {
     this.options = options;
     this.putId = putId;
     this.collector = collector;
- collector.limitTo(options.scope());
+    collector.limitTo(options.scope());
     if (replaces()) {
       collector.replaceSource();
     }

@@ -63,7 +63,8 @@ final class CommitListing {
     return puts;
   }
 
-  private static Commits.Change change(CommitRecord record, RecordedPut put, List<Reversal> active) {
+  private static Commits.Change change(
+      CommitRecord record, RecordedPut put, List<Reversal> active) {
     String rowSource = record.getKind() == CommitRecord.Kind.PUT ? record.getSource() : "";
     return new Commits.Change(
         record.getCommit(),

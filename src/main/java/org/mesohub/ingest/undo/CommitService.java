@@ -18,7 +18,11 @@ import org.mesohub.retrieval.ApiErrors;
  * @param featureLevel what every voter can read of the catalogue
  */
 public record CommitService(
-    Vertx vertx, Reverter reverter, Executor reverts, NetworkRules networks, IntSupplier featureLevel)
+    Vertx vertx,
+    Reverter reverter,
+    Executor reverts,
+    NetworkRules networks,
+    IntSupplier featureLevel)
     implements Commits {
   @Override
   public Future<Commits.Page> list(Filter filter) {

@@ -65,11 +65,13 @@ final class RevertSurvey {
             stored.rank());
     List<Long> commits = target.versions().commits();
     this.deletions = all.stream().filter(t -> target.versions().has(t.commit(), "")).toList();
-    this.settled = earlier.logicalView(all.stream().filter(t -> t.commit() <= state.floor()).toList());
+    this.settled =
+        earlier.logicalView(all.stream().filter(t -> t.commit() <= state.floor()).toList());
     this.oldest = commits.isEmpty() ? Long.MAX_VALUE : commits.get(0);
     this.pending =
         !target.onlyPuts()
-            && earlier.active().stream().noneMatch(r -> Reversals.undoes(r, commits.get(0), "", ""));
+            && earlier.active().stream()
+                .noneMatch(r -> Reversals.undoes(r, commits.get(0), "", ""));
   }
 
   /**
@@ -158,7 +160,8 @@ final class RevertSurvey {
     if (tombstones.isEmpty() || !obsoleteReverts.isEmpty()) {
       tombstones.add(
           retraction()
-              .within(obsolete.range(), obsolete.networks(), obsolete.stations(), state.timeMicros()));
+              .within(
+                  obsolete.range(), obsolete.networks(), obsolete.stations(), state.timeMicros()));
     }
     return tombstones;
   }
@@ -176,7 +179,12 @@ final class RevertSurvey {
       return List.of();
     }
     return new RevertTarget(
-            Retraction.of(obsoleteReverts), List.of(), obsolete.range(), obsolete.networks(), true, 0)
+            Retraction.of(obsoleteReverts),
+            List.of(),
+            obsolete.range(),
+            obsolete.networks(),
+            true,
+            0)
         .search(stored);
   }
 }

@@ -42,7 +42,8 @@ record RevertTarget(
     return stored.at().daysBetween(range.firstDay(), range.lastDay()).stream()
         .map(Map.Entry::getKey)
         .filter(
-            day -> !onlyPuts || stored.mayHaveWithDeleted(day, networks, after, versions::hasStored))
+            day ->
+                !onlyPuts || stored.mayHaveWithDeleted(day, networks, after, versions::hasStored))
         .toList();
   }
 }

@@ -72,7 +72,8 @@ public record Reverter(
             0, basis, true, RevertDiff.Counts.NONE, 0, survey.rows(), List.of());
       }
       var draft =
-          new RevertDraft(stored, survey, request.dryRun() ? rows -> {} : rows -> write(upload, rows));
+          new RevertDraft(
+              stored, survey, request.dryRun() ? rows -> {} : rows -> write(upload, rows));
       var all = new TreeSet<>(days);
       all.addAll(survey.daysOfEarlierReverts());
       all.forEach(draft::add);

@@ -73,7 +73,8 @@ final class TargetResolver {
 
   private RevertTarget ofPut(String id) {
     List<CommitRecord> records = journal.ofPut(id);
-    if (records.stream().noneMatch(r -> request.commit() == 0 || r.getCommit() == request.commit())) {
+    if (records.stream()
+        .noneMatch(r -> request.commit() == 0 || r.getCommit() == request.commit())) {
       throw refuse.because(
           Reason.NOT_FOUND,
           (request.commit() == 0
@@ -139,7 +140,8 @@ final class TargetResolver {
     return new RevertTarget(
         Retraction.of(List.of(put.getCommit())),
         List.of(),
-        new TimeRange(new Day(put.getFirstDay()).startMicros(), new Day(put.getLastDay()).endMicros()),
+        new TimeRange(
+            new Day(put.getFirstDay()).startMicros(), new Day(put.getLastDay()).endMicros()),
         Set.copyOf(put.getNetworksList()),
         true,
         put.getDays());

@@ -1,8 +1,8 @@
 package org.mesohub.query.scan;
 
-import java.util.Collections;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.plan.BlockRows;
@@ -69,8 +69,7 @@ public record VisibilityFilter(long asOfCommit, List<Tombstone> tombstones) {
   boolean mayUncover(ChunkSlice slice) {
     ChunkSummary chunk = slice.part().summary();
     for (Tombstone tombstone : tombstones) {
-      if (tombstone.retracts()
-          && mayCover(tombstone, chunk)) {
+      if (tombstone.retracts() && mayCover(tombstone, chunk)) {
         return true;
       }
     }
@@ -78,10 +77,12 @@ public record VisibilityFilter(long asOfCommit, List<Tombstone> tombstones) {
   }
 
   private static boolean mayCover(Tombstone tombstone, ChunkSummary chunk) {
- return tombstone.range().overlapsClosed(chunk.timeMinMicros(), chunk.timeMaxMicros()) && (tombstone.networks().isEmpty() || !Collections.disjoint(tombstone.networks(), chunk.networks()));
- }
+    return tombstone.range().overlapsClosed(chunk.timeMinMicros(), chunk.timeMaxMicros())
+        && (tombstone.networks().isEmpty()
+            || !Collections.disjoint(tombstone.networks(), chunk.networks()));
+  }
 
- private static void delete(
+  private static void delete(
       Tombstone tombstone, BlockRows rows, List<Origin> origins, List<StationKey> stations) {
     var covered = new BitSet(stations.size());
     for (int i = 0; i < stations.size(); i++) {

@@ -16,7 +16,8 @@ import javax.net.ssl.SSLException;
 
 /** Explains an exception of the MongoDB driver, which keeps passwords out of its messages. */
 public final class DriverFailure {
-  static final String CHECK_SERVER = "Check that the database of this node runs and can be reached.";
+  static final String CHECK_SERVER =
+      "Check that the database of this node runs and can be reached.";
   static final String CHECK_PRIMARY =
       "Check that the replica set has a primary and a majority, and that the URI sets replicaSet.";
 

@@ -24,7 +24,7 @@ public final class MongoConnector {
   private static final Logger LOG = LoggerFactory.getLogger(MongoConnector.class);
 
   private static final long CLOSE_TIMEOUT_MS = 2_000;
- private static final long IDLE_MS = 60_000;
+  private static final long IDLE_MS = 60_000;
 
   private MongoConnector() {}
 
@@ -53,11 +53,11 @@ public final class MongoConnector {
   }
 
   /** Throws IllegalArgumentException for a malformed URI or an unsupported option; no I/O. */
- public static void checkSyntax(String uri) {
- var unused = new MongoUri(uri);
- }
+  public static void checkSyntax(String uri) {
+    var unused = new MongoUri(uri);
+  }
 
- static MongoClientSettings settings(Vertx vertx, MongoOptions options) {
+  static MongoClientSettings settings(Vertx vertx, MongoOptions options) {
     try {
       var uri = new MongoUri(options.connectionString());
       var parsed = new ConnectionString(uri.forDriver());
@@ -88,7 +88,10 @@ public final class MongoConnector {
             .applyToClusterSettings(
                 cluster -> cluster.serverSelectionTimeout(deadline, MILLISECONDS))
             .applyToConnectionPoolSettings(
-                pool -> pool.maxSize(options.inFlightMax()).maxWaitTime(deadline, MILLISECONDS).maxConnectionIdleTime(IDLE_MS, MILLISECONDS))
+                pool ->
+                    pool.maxSize(options.inFlightMax())
+                        .maxWaitTime(deadline, MILLISECONDS)
+                        .maxConnectionIdleTime(IDLE_MS, MILLISECONDS))
             .applyToSocketSettings(
                 socket ->
                     socket

@@ -150,7 +150,8 @@ final class MongoUri {
               "option %s is not supported. Remove it; certificates are set by %s and %s."
                   .formatted(name, CA_FILE, KEY_FILE));
         }
-        warnings.add("option " + name + " is not supported and has no effect. Correct or remove it.");
+        warnings.add(
+            "option " + name + " is not supported and has no effect. Correct or remove it.");
       }
     }
   }

@@ -33,7 +33,9 @@ public final class StartupRetry {
               }
               LOG.warn("waiting for MongoDB, retrying in {} ms: {}", pauseMs, failure.getMessage());
               long nextMs = Math.min(2 * pauseMs, PAUSE_MAX_MS);
-              return vertx.timer(pauseMs).compose(due -> run(vertx, deadlineNanos, nextMs, attempt));
+              return vertx
+                  .timer(pauseMs)
+                  .compose(due -> run(vertx, deadlineNanos, nextMs, attempt));
             });
   }
 

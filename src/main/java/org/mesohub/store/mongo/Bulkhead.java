@@ -47,8 +47,7 @@ public final class Bulkhead {
     Promise<T> promise = Promise.promise();
     long timer =
         vertx.setTimer(
-            options.deadlineMs(),
-            id -> on(caller, () -> promise.tryFail(timedOut(what))));
+            options.deadlineMs(), id -> on(caller, () -> promise.tryFail(timedOut(what))));
     promise.future().onComplete(ended -> vertx.cancelTimer(timer));
     Consumer<AsyncSemaphore.Permit> start =
         permit -> {

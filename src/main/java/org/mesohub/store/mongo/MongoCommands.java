@@ -62,16 +62,17 @@ public final class MongoCommands {
   Future<List<Integer>> insertAbsentFinding(String collection, List<JsonObject> documents) {
     List<BulkOperation> inserts = documents.stream().map(BulkOperation::createInsert).toList();
     return gate.run(
-        "a write of " + documents.size() + " documents to " + collection,
-        () ->
-            client
-                .bulkWriteWithOptions(collection, inserts, new BulkWriteOptions().setOrdered(false))
-                .map(List.<Integer>of())
-                .recover(
-                    cause ->
-                        MongoErrors.isOnlyDuplicates(cause)
-                            ? Future.succeededFuture(duplicates(cause, documents.size()))
-                            : Future.failedFuture(cause)))
+            "a write of " + documents.size() + " documents to " + collection,
+            () ->
+                client
+                    .bulkWriteWithOptions(
+                        collection, inserts, new BulkWriteOptions().setOrdered(false))
+                    .map(List.<Integer>of())
+                    .recover(
+                        cause ->
+                            MongoErrors.isOnlyDuplicates(cause)
+                                ? Future.succeededFuture(duplicates(cause, documents.size()))
+                                : Future.failedFuture(cause)))
         // A duplicate may stem from a write that never reached a majority, and mongos omits the
         // write concern error of a batch in which every insert was a duplicate.
         .compose(
@@ -119,8 +120,9 @@ public final class MongoCommands {
             majority != null
                 ? majority.present(collection, ids)
                 : client
-                .findWithOptions(collection, in(ids), new FindOptions().setFields(ONLY_ID.copy()))
-                .map(MongoCommands::ids));
+                    .findWithOptions(
+                        collection, in(ids), new FindOptions().setFields(ONLY_ID.copy()))
+                    .map(MongoCommands::ids));
   }
 
   /** Ids in ascending or descending order, between two bounds, both excluded. */

@@ -30,9 +30,7 @@ final class MongoErrors {
           cause);
     }
     return new StoreException(
-        Reason.UNAVAILABLE,
-        what + " failed: " + DriverFailure.explain(cause),
-        cause);
+        Reason.UNAVAILABLE, what + " failed: " + DriverFailure.explain(cause), cause);
   }
 
   /** Whether all that went wrong with a batch of inserts is that documents were there already. */

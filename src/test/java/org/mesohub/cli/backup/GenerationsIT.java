@@ -102,7 +102,9 @@ class GenerationsIT {
     assertFails(run("backup", "--list"), 2, "holds no complete backup");
     assertFails(run("restore", "--list", "--check"), 2, "cannot be combined");
     assertFails(
-        RecoveryRig.run(node, "backup", "--keep=2", "--to=127.0.0.1:" + node.port()), 2, "require a folder");
+        RecoveryRig.run(node, "backup", "--keep=2", "--to=127.0.0.1:" + node.port()),
+        2,
+        "require a folder");
     assertThat(backup()).doesNotExist();
   }
 

@@ -255,7 +255,15 @@ class GenerationsTest {
       }
       var label =
           new BackupLabel(
-              1, "west", commit, Instant.EPOCH, ChunkId.of(catalogue), catalogue.length, files.writeList(sizes), sizes.size(), 0);
+              1,
+              "west",
+              commit,
+              Instant.EPOCH,
+              ChunkId.of(catalogue),
+              catalogue.length,
+              files.writeList(sizes),
+              sizes.size(),
+              0);
       files.finish(label, Instant.EPOCH, leftOut(commit));
       new BackupCleanup(folder, disk, line -> {}).run(keep, true);
     }

@@ -1,28 +1,36 @@
 package org.mesohub.grpc.call;
 
-import org.mesohub.proto.v1.AddPeerRequest;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
-import org.mesohub.api.NetworkScope;
-import org.mesohub.grpc.Principal;
-import org.mesohub.api.Right;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-class GrantHeaderTest {
- @Test
- void a_principal_survives_the_proxy_and_a_scoped_one_has_no_right_at_an_old_leader() {
- var scoped = new Principal("feed", Set.of(Right.READ, Right.PUT), NetworkScope.of(Set.of("a,admin", "b;c=ü +")), "12ab");
- for (Principal principal : List.of(scoped, Principal.PUBLIC, Principal.ANONYMOUS)) {
- String header = GrantHeader.write(principal);
- assertThat(GrantHeader.read(principal.name(), header)).isEqualTo(principal);
- assertThat(header.split(",")).allMatch(item -> item.contains("=") != principal.scope().isAll());
- }
- }
+import org.mesohub.api.NetworkScope;
+import org.mesohub.api.Right;
+import org.mesohub.grpc.Principal;
+import org.mesohub.proto.v1.AddPeerRequest;
 
- @Test
- void an_audited_request_does_not_show_a_token() {
- var request = AddPeerRequest.newBuilder();
- request.getPeerBuilder().setCluster("idaho").setToken("hunter22");
- assertThat(CallAudit.summary(request.build())).isEqualTo("{peer:{cluster:idaho token:***}}");
- }
+class GrantHeaderTest {
+  @Test
+  void a_principal_survives_the_proxy_and_a_scoped_one_has_no_right_at_an_old_leader() {
+    var scoped =
+        new Principal(
+            "feed",
+            Set.of(Right.READ, Right.PUT),
+            NetworkScope.of(Set.of("a,admin", "b;c=ü +")),
+            "12ab");
+    for (Principal principal : List.of(scoped, Principal.PUBLIC, Principal.ANONYMOUS)) {
+      String header = GrantHeader.write(principal);
+      assertThat(GrantHeader.read(principal.name(), header)).isEqualTo(principal);
+      assertThat(header.split(","))
+          .allMatch(item -> item.contains("=") != principal.scope().isAll());
+    }
+  }
+
+  @Test
+  void an_audited_request_does_not_show_a_token() {
+    var request = AddPeerRequest.newBuilder();
+    request.getPeerBuilder().setCluster("idaho").setToken("hunter22");
+    assertThat(CallAudit.summary(request.build())).isEqualTo("{peer:{cluster:idaho token:***}}");
+  }
 }

@@ -1,6 +1,5 @@
 package org.mesohub.http.mesonet;
 
-import org.mesohub.http.metadata.MetadataCaches;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
@@ -27,7 +26,7 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.http.Web;
 import org.mesohub.http.WebGuard;
-import org.mesohub.http.metadata.StationCache;
+import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;

@@ -88,7 +88,9 @@ class RevertSimulationTest {
       assertThat(cluster.rows(0)).isEqualTo(expected);
       assertThat(cluster.state().rows()).isEqualTo(expected.size());
       for (RowKey key : expected.keySet()) {
-        assertThat(Objects.requireNonNull(cluster.state().days().get(Day.of(key.timeMicros()))).present())
+        assertThat(
+                Objects.requireNonNull(cluster.state().days().get(Day.of(key.timeMicros())))
+                    .present())
             .contains(key.station().network());
       }
     }
@@ -116,7 +118,8 @@ class RevertSimulationTest {
       for (int puts = 1 + random.nextInt(3); puts > 0; puts--) {
         Map<RowKey, Map<Column, String>> rows = new TreeMap<>();
         for (int count = 1 + random.nextInt(9); count > 0 || rows.isEmpty(); count--) {
-          var key = new RowKey(new StationKey("n" + random.nextInt(2), "S" + random.nextInt(2)), time());
+          var key =
+              new RowKey(new StationKey("n" + random.nextInt(2), "S" + random.nextInt(2)), time());
           if (used.add(key)) {
             rows.put(key, cells());
           }
@@ -141,7 +144,8 @@ class RevertSimulationTest {
         cells.put(UndoOracle.FLAGS, "f" + value++);
       }
       if (random.nextBoolean()) {
-        cells.put(UndoOracle.HUMIDITY, List.of("1", "2", UndoOracle.MISSING).get(random.nextInt(3)));
+        cells.put(
+            UndoOracle.HUMIDITY, List.of("1", "2", UndoOracle.MISSING).get(random.nextInt(3)));
       }
       return cells;
     }
@@ -152,7 +156,9 @@ class RevertSimulationTest {
       String network = "n" + random.nextInt(2);
       long commit = origin.delete(range, network);
       if (commit > 0) {
-        oracle.delete(commit, key -> range.contains(key.timeMicros()) && key.station().network().equals(network));
+        oracle.delete(
+            commit,
+            key -> range.contains(key.timeMicros()) && key.station().network().equals(network));
       }
     }
 
@@ -173,11 +179,14 @@ class RevertSimulationTest {
       try {
         planned = origin.revert(new Commits.Revert(commit, put, source, 0, true, "ops"));
       } catch (ApiException e) {
-        assertThat(oracle.events).as(e.toString()).anyMatch(which.and(old -> old.commit() <= floor));
+        assertThat(oracle.events)
+            .as(e.toString())
+            .anyMatch(which.and(old -> old.commit() <= floor));
         return;
       }
       assertThat(origin.state().commit()).isEqualTo(basis);
-      Commits.Reverted done = origin.revert(new Commits.Revert(commit, put, source, 0, false, "ops"));
+      Commits.Reverted done =
+          origin.revert(new Commits.Revert(commit, put, source, 0, false, "ops"));
       assertThat(done.counts()).isEqualTo(planned.counts());
       assertThat(done.alreadyReverted())
           .isEqualTo(oracle.inEffect().stream().noneMatch(which.and(e -> e.commit() > floor)));

@@ -66,15 +66,20 @@ class ReverterTest {
     at.put("s", List.of(row("1", 0, 1), row("2", 0, 2)));
     at.delete(TimeRange.ALL, "2");
     at.revert(commit(2));
-    assertThat(list(9, 9, "1"::equals).changes()).extracting(Commits.Change::putId).containsExactly("P1");
-    for (Commits.Revert other : List.of(commit(1), commit(2), commit(3), named("P2", ""), named("", "s"))) {
+    assertThat(list(9, 9, "1"::equals).changes())
+        .extracting(Commits.Change::putId)
+        .containsExactly("P1");
+    for (Commits.Revert other :
+        List.of(commit(1), commit(2), commit(3), named("P2", ""), named("", "s"))) {
       assertRefused(other.withNetworks("1"::equals), Reason.FORBIDDEN, "network");
     }
     at.revert(named("P1", "").withNetworks("1"::equals));
     assertThat(at.rows(0)).isEqualTo(row("2", 0, 2));
     assertThat(at.state().days().values()).allMatch(day -> day.present().equals(Set.of("2")));
     assertThat(list(9, 3, any -> true).next()).isOne();
-    assertThat(list(1, 1, any -> true).changes()).extracting(Commits.Change::revertedBy).containsExactly(4L, 0L);
+    assertThat(list(1, 1, any -> true).changes())
+        .extracting(Commits.Change::revertedBy)
+        .containsExactly(4L, 0L);
   }
 
   @Test

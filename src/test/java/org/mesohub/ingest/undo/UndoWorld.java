@@ -70,7 +70,8 @@ final class UndoWorld implements AutoCloseable {
           meanwhile.run();
           return world.shortage;
         };
-    return new Reverter(world.catalogue, world.engine, world.pins, this::upload, world.committer, space)
+    return new Reverter(
+            world.catalogue, world.engine, world.pins, this::upload, world.committer, space)
         .revert(request);
   }
 
@@ -80,7 +81,9 @@ final class UndoWorld implements AutoCloseable {
     CompletableFuture<Boolean> held = world.committer.exclusively(queued::join);
     List<CompletableFuture<PutOutcome>> outcomes =
         group.stream()
-            .map(rows -> world.committer.put(info(source, "test"), new PutRows.Few(batch(rows)), null))
+            .map(
+                rows ->
+                    world.committer.put(info(source, "test"), new PutRows.Few(batch(rows)), null))
             .toList();
     queued.complete(true);
     held.join();
@@ -89,7 +92,8 @@ final class UndoWorld implements AutoCloseable {
 
   private PutInfo info(String source, String format) {
     var options = new PutOptions(null, source, "", "", "", false, "feed");
-    return new PutInfo("P" + ++puts, options, null, format, 0, List.of(), 0, 1, 1, null, PutFindings.NONE);
+    return new PutInfo(
+        "P" + ++puts, options, null, format, 0, List.of(), 0, 1, 1, null, PutFindings.NONE);
   }
 
   private static ObservationBatch batch(Map<RowKey, Map<Column, String>> rows) {
@@ -118,7 +122,8 @@ final class UndoWorld implements AutoCloseable {
   }
 
   void raiseFloor(long commit) {
-    world.catalogue.propose(Entry.newBuilder().setRaiseFloor(RaiseFloor.newBuilder().setCommit(commit)));
+    world.catalogue.propose(
+        Entry.newBuilder().setRaiseFloor(RaiseFloor.newBuilder().setCommit(commit)));
   }
 
   void compact() {
@@ -148,7 +153,12 @@ final class UndoWorld implements AutoCloseable {
     if (output != null) {
       command.setOutput(RunBodies.toProto(output));
     }
-    assertThat(world.catalogue.propose(Entry.newBuilder().setReplaceRuns(command.addDays(inputs))).hasDone()).isTrue();
+    assertThat(
+            world
+                .catalogue
+                .propose(Entry.newBuilder().setReplaceRuns(command.addDays(inputs)))
+                .hasDone())
+        .isTrue();
   }
 
   void copyDeletions(UndoWorld from) {
@@ -163,7 +173,9 @@ final class UndoWorld implements AutoCloseable {
         for (AnswerBatch batch = rows.next(); batch != null; batch = rows.next()) {
           var versions =
               new VersionBatch(
-                  Sorter.concat(List.of(batch.rows())), batch.origins(), Objects.requireNonNull(batch.origin()));
+                  Sorter.concat(List.of(batch.rows())),
+                  batch.origins(),
+                  Objects.requireNonNull(batch.origin()));
           world.committer.put(info("", "stamped"), new PutRows.Stamped(versions), null).join();
         }
       }
@@ -177,7 +189,8 @@ final class UndoWorld implements AutoCloseable {
     assertThat(restarted.retention()).isEqualTo(state().retention());
     Map<RowKey, Map<Column, String>> all = new TreeMap<>();
     try (Answer answer =
-        world.engine.open(restarted, new Query(Selection.ALL, List.of(), "source", asOf, false, 0))) {
+        world.engine.open(
+            restarted, new Query(Selection.ALL, List.of(), "source", asOf, false, 0))) {
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         for (int row = 0; row < batch.rows().rows(); row++) {
           all.put(RowKey.of(batch.rows(), row), cells(batch.rows(), row));

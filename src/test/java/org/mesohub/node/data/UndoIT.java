@@ -25,11 +25,16 @@ class UndoIT {
 
   private NodeFixture start(String name) throws IOException {
     List<String> tokens = new ArrayList<>();
-    for (var who : Map.of("ops", "read, put, delete, admin", "feed", "put", "eraser", "read, delete").entrySet()) {
+    for (var who :
+        Map.of("ops", "read, put, delete, admin", "feed", "put", "eraser", "read, delete")
+            .entrySet()) {
       Path file = Files.writeString(folder.resolve(who.getKey()), secret(who.getKey()));
-      tokens.add("{principal: %s, tokenFile: %s, rights: [%s]}".formatted(who.getKey(), file, who.getValue()));
+      tokens.add(
+          "{principal: %s, tokenFile: %s, rights: [%s]}"
+              .formatted(who.getKey(), file, who.getValue()));
     }
-    return RecoveryRig.start(RecoveryRig.configure(folder.resolve(name), "security: {tokens: " + tokens + "}"));
+    return RecoveryRig.start(
+        RecoveryRig.configure(folder.resolve(name), "security: {tokens: " + tokens + "}"));
   }
 
   private static RecoveryRig.Ran run(NodeFixture node, String principal, String command) {
@@ -80,14 +85,16 @@ class UndoIT {
           .contains("good.csv,,feed,eraser,3,52.0", "bad.csv,,feed,,,99");
 
       assertThat(ops(node, "revert --commit 3 -y")).contains("3 restored", "commit 4");
-      assertThat(ops(node, "revert --source bad.csv --dry-run")).contains("remove 2 rows, restore 0 and correct 1");
+      assertThat(ops(node, "revert --source bad.csv --dry-run"))
+          .contains("remove 2 rows, restore 0 and correct 1");
       assertThat(reads(node)).isEqualTo(wrong);
       ops(node, "revert --source bad.csv -y");
       assertThat(reads(node)).isEqualTo(good);
       assertThat(ops(node, "revert --commit 2 -y")).contains("already reverted");
 
       commits = ops(node, "commits");
-      assertThat(commits).contains(",revert,ops,,0,1,0,0,2,,source bad.csv,", ",delete,eraser,,0,0,0,0,3,,,4");
+      assertThat(commits)
+          .contains(",revert,ops,,0,1,0,0,2,,source bad.csv,", ",delete,eraser,,0,0,0,0,3,,,4");
       assertThat(ops(node, "commits --principal feed --from now-1h --network 1 --limit 1 --json"))
           .contains("\"source\":\"bad.csv\"", "\"stored\":2", "\"revertedBy\":5")
           .doesNotContain("good.csv");

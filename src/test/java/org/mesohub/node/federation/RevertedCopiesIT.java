@@ -18,7 +18,8 @@ import org.mesohub.proto.v1.Scope;
 /** Reverts reach push and pull copies as corrections and deletions do. */
 class RevertedCopiesIT {
   private static final String ACCEPTS = "federation: {acceptDeletionsFrom: [a]}";
-  private static final QueryRequest LOCAL = QueryRequest.newBuilder().setScope(Scope.SCOPE_LOCAL).build();
+  private static final QueryRequest LOCAL =
+      QueryRequest.newBuilder().setScope(Scope.SCOPE_LOCAL).build();
 
   @TempDir Path folder;
 
@@ -42,7 +43,9 @@ class RevertedCopiesIT {
   @Test
   void copies_follow_a_revert_and_its_revert() throws Exception {
     try (var clusters = new Federation(folder, List.of("a", "pushed", "pulling", "keeping"))) {
-      NodeFixture a = clusters.start("a", "", clusters.peer("pushed", "push: {}"), clusters.peer("keeping", "push: {}"));
+      NodeFixture a =
+          clusters.start(
+              "a", "", clusters.peer("pushed", "push: {}"), clusters.peer("keeping", "push: {}"));
       a.putFrom("good", file("10 50", "12 52", "13 53"));
       List<String> good = a.rows(LOCAL);
       a.putFrom("bad", file("11 99", "12 99", "14 99"));

@@ -106,7 +106,12 @@ class MonitoringIT {
   private static String yaml(Member m) {
     return "{id: %s, number: %d, host: 127.0.0.1, discoveryPort: %d, busPort: %d, internalPort: %d, public: '%s'}"
         .formatted(
-            m.id(), m.number(), m.discoveryPort(), m.busPort(), m.internalPort(), m.publicAddress());
+            m.id(),
+            m.number(),
+            m.discoveryPort(),
+            m.busPort(),
+            m.internalPort(),
+            m.publicAddress());
   }
 
   @AfterAll

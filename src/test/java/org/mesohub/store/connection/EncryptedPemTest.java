@@ -45,15 +45,18 @@ class EncryptedPemTest {
     assertThat(EncryptedPem.isEncrypted(pem)).isTrue();
     assertThat(EncryptedPem.decrypt(pem.replace("\n", "\r\n"), PASSWORD))
         .isEqualToIgnoringWhitespace(openssl.read(original + ".key") + certificate);
-    assertThatThrownBy(() -> EncryptedPem.decrypt(pem, "wrong")).isInstanceOf(GeneralSecurityException.class);
+    assertThatThrownBy(() -> EncryptedPem.decrypt(pem, "wrong"))
+        .isInstanceOf(GeneralSecurityException.class);
     String truncated = pem.replaceFirst("\n.*\n-----END", "\n-----END");
-    assertThatThrownBy(() -> EncryptedPem.decrypt(truncated, PASSWORD)).isInstanceOf(GeneralSecurityException.class);
+    assertThatThrownBy(() -> EncryptedPem.decrypt(truncated, PASSWORD))
+        .isInstanceOf(GeneralSecurityException.class);
   }
 
   @Test
   void distinguishesAnUnsupportedSchemeFromAWrongPassword() throws Exception {
     String pem = encrypt("pkcs8 -topk8 -scrypt");
-    assertThatThrownBy(() -> EncryptedPem.decrypt(pem, PASSWORD)).isInstanceOf(NoSuchAlgorithmException.class);
+    assertThatThrownBy(() -> EncryptedPem.decrypt(pem, PASSWORD))
+        .isInstanceOf(NoSuchAlgorithmException.class);
   }
 
   private String encrypt(String command) throws Exception {

@@ -44,11 +44,13 @@ class MongoConnectorTest {
     assertThat(settings.getClusterSettings().getHosts()).hasSize(2);
     assertThat(settings.getClusterSettings().getRequiredReplicaSetName()).isEqualTo("rs");
     assertThat(settings.getConnectionPoolSettings().getMaxSize()).isEqualTo(3);
-    assertThat(settings.getServerSettings().getHeartbeatFrequency(TimeUnit.MILLISECONDS)).isEqualTo(700);
+    assertThat(settings.getServerSettings().getHeartbeatFrequency(TimeUnit.MILLISECONDS))
+        .isEqualTo(700);
     assertThat(settings.getCompressorList()).hasSize(1);
     assertThat(settings.getSslSettings().isEnabled()).isFalse();
     assertThat(settings.getWriteConcern())
-        .isEqualTo(WriteConcern.MAJORITY.withJournal(true).withWTimeout(900, TimeUnit.MILLISECONDS));
+        .isEqualTo(
+            WriteConcern.MAJORITY.withJournal(true).withWTimeout(900, TimeUnit.MILLISECONDS));
   }
 
   @Test
@@ -59,9 +61,14 @@ class MongoConnectorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "w=0, w=0", "w=1, w=1", "journal=false, journal", "readPreference=secondary, primary",
-    "readConcernLevel=available, readConcernLevel", "replicaSett=rs, replicaSett",
-    "compressors=snappy, snappy", "tlsInsecure=true, not verified"
+    "w=0, w=0",
+    "w=1, w=1",
+    "journal=false, journal",
+    "readPreference=secondary, primary",
+    "readConcernLevel=available, readConcernLevel",
+    "replicaSett=rs, replicaSett",
+    "compressors=snappy, snappy",
+    "tlsInsecure=true, not verified"
   })
   void warnsOfAnOptionThatIsIneffectiveOrUnsafeAndStaysDurable(String option, String warning) {
     MongoClientSettings settings = settings(BASE + option);
@@ -75,10 +82,15 @@ class MongoConnectorTest {
 
   @ParameterizedTest
   @CsvSource({
-    "tls=ture, true or false", "tls=true&ssl=false, contradict", "tls=false&tlsCAFile=a, contradicts",
-    "tlsCRLFile=a, tlsCRLFile is not supported", "proxyHost=127.0.0.1, proxyHost",
-    "tlsCertificateKeyFilePassword=a, without", "tlsCAFile=%2Fno+such, /no+such",
-    "tlsCAFile=pom.xml, tlsCAFile pom.xml must hold", "tlsCertificateKeyFile=pom.xml, must hold",
+    "tls=ture, true or false",
+    "tls=true&ssl=false, contradict",
+    "tls=false&tlsCAFile=a, contradicts",
+    "tlsCRLFile=a, tlsCRLFile is not supported",
+    "proxyHost=127.0.0.1, proxyHost",
+    "tlsCertificateKeyFilePassword=a, without",
+    "tlsCAFile=%2Fno+such, /no+such",
+    "tlsCAFile=pom.xml, tlsCAFile pom.xml must hold",
+    "tlsCertificateKeyFile=pom.xml, must hold",
     "maxPoolSize=many, maxpoolsize"
   })
   void refusesWhatItCannotHonour(String options, String message) {
@@ -92,7 +104,11 @@ class MongoConnectorTest {
     String[] pieces = {"@", ":", "/", "?", "&", "=", "%", ",", "#", ";", "QQ", "QQ", "77"};
     for (int seed = 0; seed < 3_000; seed++) {
       var random = new Random(seed);
-      String password = random.ints(1 + seed % 7, 0, pieces.length).mapToObj(i -> pieces[i]).collect(Collectors.joining());
+      String password =
+          random
+              .ints(1 + seed % 7, 0, pieces.length)
+              .mapToObj(i -> pieces[i])
+              .collect(Collectors.joining());
       String uri = "mongodb://me:" + password + "@127.0.0.1/db?appName=x";
       String shown;
       try {

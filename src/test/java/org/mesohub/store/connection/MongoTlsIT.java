@@ -41,7 +41,10 @@ class MongoTlsIT {
     String signed = " -CA ca.crt -CAkey ca.key -addext basicConstraints=CA:FALSE";
     openssl.certificate("ca", OpenSsl.EC, "-subj /CN=ca");
     openssl.certificate("stranger", OpenSsl.EC, "-subj /CN=stranger");
-    openssl.certificate("server", OpenSsl.EC, "-subj /O=servers/CN=db -addext subjectAltName=IP:127.0.0.1" + signed);
+    openssl.certificate(
+        "server",
+        OpenSsl.EC,
+        "-subj /O=servers/CN=db -addext subjectAltName=IP:127.0.0.1" + signed);
     openssl.certificate("ec", OpenSsl.EC, "-subj /CN=node1" + signed);
     openssl.certificate("rsa", "rsa:2048", "-subj /CN=node1" + signed);
     openssl.run("rsa -in rsa.key -traditional -out pkcs1.key");
@@ -62,7 +65,8 @@ class MongoTlsIT {
     String roles = "'roles': [{'role': 'readWrite', 'db': 'utah'}]";
     Mongod.runAt(uri("", "admin", tls), "{'createUser': 'root', 'pwd': 'root', 'roles': ['root']}");
     tls += "&authSource=admin";
-    Mongod.runAt(uri("root:root@", "utah", tls), "{'createUser': 'feed', 'pwd': 'hunter@2', " + roles + "}");
+    Mongod.runAt(
+        uri("root:root@", "utah", tls), "{'createUser': 'feed', 'pwd': 'hunter@2', " + roles + "}");
     Mongod.runAt(uri("root:root@", "$external", tls), "{'createUser': 'CN=node1', " + roles + "}");
   }
 
@@ -80,7 +84,12 @@ class MongoTlsIT {
 
   /** CA= and KEY= abbreviate the options that name files of the folder. */
   private static String uri(String login, String database, String options) {
-    return "mongodb://" + login + server.address() + "/" + database + "?"
+    return "mongodb://"
+        + login
+        + server.address()
+        + "/"
+        + database
+        + "?"
         + options
             .replace("CA=", "tlsCAFile=" + folder + "/")
             .replace("KEY=", "tlsCertificateKeyFile=" + folder + "/");
@@ -96,7 +105,9 @@ class MongoTlsIT {
         "tlsAllowInvalidCertificates=true&KEY=rsa.pem&timeoutMS=20000" + X509
       })
   void storesChunksWithTheReadWriteRole(String options) throws Exception {
-    var verticle = new MongoVerticle(MongoOptions.of(uri(options.contains(X509) ? "" : LOGIN, "utah", options)));
+    var verticle =
+        new MongoVerticle(
+            MongoOptions.of(uri(options.contains(X509) ? "" : LOGIN, "utah", options)));
     await(vertx.deployVerticle(verticle));
     var bytes = new byte[200_000];
     new Random(options.hashCode()).nextBytes(bytes);
@@ -137,8 +148,10 @@ class MongoTlsIT {
     assertThat(failure(deployWithRetries(uri("", "ohio", tls + X509))))
         .hasMessageContainingAll("not authorized", "readWrite");
     String encrypted = uri("", "utah", "KEY=encrypted.pem");
-    assertThatThrownBy(() -> await(deployWithRetries(encrypted))).hasMessageContaining("is encrypted");
-    assertThatThrownBy(() -> await(deployWithRetries(encrypted + "&tlsCertificateKeyFilePassword=hunter4")))
+    assertThatThrownBy(() -> await(deployWithRetries(encrypted)))
+        .hasMessageContaining("is encrypted");
+    assertThatThrownBy(
+            () -> await(deployWithRetries(encrypted + "&tlsCertificateKeyFilePassword=hunter4")))
         .hasMessageContaining("cannot be decrypted")
         .hasMessageNotContaining("hunter");
   }

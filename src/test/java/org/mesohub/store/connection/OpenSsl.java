@@ -30,7 +30,9 @@ record OpenSsl(Path folder) {
 
   /** Writes NAME.crt, NAME.key and NAME.pem with both. */
   void certificate(String name, String key, String options) throws Exception {
-    run("req -x509 -nodes -days 90 -newkey %s -keyout %s.key -out %s.crt %s".formatted(key, name, name, options));
+    run(
+        "req -x509 -nodes -days 90 -newkey %s -keyout %s.key -out %s.crt %s"
+            .formatted(key, name, name, options));
     concatenate(name + ".pem", name + ".crt", name + ".key");
   }
 

@@ -10,8 +10,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.mesohub.store.StoreException.Reason;
 import org.mesohub.store.StoreException;
+import org.mesohub.store.StoreException.Reason;
 
 class StartupRetryTest {
   private final Vertx vertx = Vertx.vertx();
