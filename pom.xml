@@ -853,7 +853,8 @@
             <!-- ITs that start real processes start this jar. -->
             <mesohub.jar>${fat.jar}</mesohub.jar>
             <cyclonedx.skip>${cyclonedx.skip}</cyclonedx.skip>
-            <maven.offline>${settings.offline}</maven.offline>
+            <!-- With a prefix, because Failsafe fails on a value that Maven evaluates to a Boolean. -->
+            <maven.mode>offline=${settings.offline}</maven.mode>
           </systemPropertyVariables>
         </configuration>
         <executions>

@@ -41,6 +41,8 @@ class HouseRulesTest {
   void onlyTheCommandLineWritesToTheStandardStreams() throws IOException {
     assertThat(linesWith(Pattern.compile("System\\.(out|err)\\b|printStackTrace\\(\\)")))
         .filteredOn(line -> !line.startsWith("org/mesohub/cli/"))
+        // The log itself goes to standard error.
+        .filteredOn(line -> !line.startsWith("org/mesohub/node/log/StandardError.java:"))
         .isEmpty();
   }
 

@@ -110,7 +110,8 @@ class LicensesIT {
   @Test
   void theSbomListsEveryLibrary() throws Exception {
     assumeFalse(
-        Boolean.getBoolean("cyclonedx.skip") || Boolean.getBoolean("maven.offline"),
+        Boolean.getBoolean("cyclonedx.skip")
+            || "offline=true".equals(System.getProperty("maven.mode")),
         "fast and offline builds have no SBOM");
     var sbom = new JsonObject(text("META-INF/sbom/mesohub.cdx.json"));
     assertThat(sbom.getJsonObject("metadata").getJsonObject("component").getString("version"))

@@ -84,7 +84,7 @@ class ResultFingerprintTest {
   /** Whoever adds something to a query adds it to the name of its answer, and here. */
   @Test
   void everythingOfAQueryIsInTheName() {
-    assertThat(Query.class.getRecordComponents()).hasSize(10);
+    assertThat(Query.class.getRecordComponents()).hasSize(11);
     assertThat(Selection.class.getRecordComponents()).hasSize(5);
     assertThat(Condition.class.getRecordComponents()).hasSize(4);
     var world = new World(5, 5, 60, HOUR);
@@ -95,6 +95,9 @@ class ResultFingerprintTest {
                 name(world, all.asVersions(VersionRead.UNFILTERED), false),
                 name(world, all.asVersions(new VersionRead(List.of())), false)))
         .doesNotHaveDuplicates();
+    var history = new Query(Selection.ALL, List.of(), "source", 0, true, 0);
+    assertThat(name(world, history.withDeletions(true), false))
+        .isNotEqualTo(name(world, history, false));
     for (Quality quality : Quality.values()) {
       assertThat(name(world, all.with(quality), false).equals(name(world, all, false)))
           .as("%s", quality)
