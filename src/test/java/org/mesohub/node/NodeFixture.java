@@ -342,6 +342,7 @@ public final class NodeFixture implements AutoCloseable {
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + path)).build();
     return HttpClient.newHttpClient()
         .sendAsync(ask, HttpResponse.BodyHandlers.ofString())
+        .orTimeout(2, TimeUnit.MINUTES)
         .join()
         .body();
   }

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Declines {@code Upgrade: h2c} for uploads, which are then served over HTTP/1.1 (RFC 9110, section
  * 7.8). {@code curl --http2} and Java's client offer it by default. Vert.x would switch before the
  * body has arrived, so that curl never sends the rest, and would read the body without
- * back-pressure.
+ * back-pressure. Other upgrades get a {@link PrefaceGate}.
  *
  * <p>Vert.x has no hook before the upgrade, so this relies on its private fields and on the name of
  * its handler; {@code UploadIT} fails if they change.
@@ -103,8 +103,12 @@ public final class UpgradeFilter extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-      if (message instanceof HttpRequest request && declined.test(request.uri())) {
-        request.headers().remove(HttpHeaderNames.UPGRADE);
+      if (message instanceof HttpRequest request) {
+        if (declined.test(request.uri())) {
+          request.headers().remove(HttpHeaderNames.UPGRADE);
+        } else if (request.headers().contains(HttpHeaderNames.UPGRADE, "h2c", true)) {
+          context.pipeline().addFirst(new PrefaceGate());
+        }
       }
       context.pipeline().remove(this);
       context.fireChannelRead(message);
