@@ -84,6 +84,9 @@ test_service() {
   start_node
   printf 'station,time,air_temperature (degC)\nROOF,2024-01-01T12:00Z,21.5\n' >roof.csv
   as_service mesohub put roof.csv
+  echo 'no-such-key: 1' >>/etc/mesohub/node.yaml
+  ! (exec_unit mesohub ExecReload) || fail "the reload of an invalid file succeeded"
+  sed -i '$d' /etc/mesohub/node.yaml
   (exec_unit mesohub ExecReload)
   expect_row mesohub
   (exec_unit mesohub-backup ExecStart)

@@ -1,5 +1,5 @@
 # Configuration of the Mesohub service. /usr/share/doc/mesohub/conf/node.yaml describes every key.
-# Check it with:  mesohub serve --config /etc/mesohub/node.yaml --check
+# Check it with:  (set -a; . /etc/mesohub/environment; mesohub serve --config /etc/mesohub/node.yaml --check)
 
 # For a folder outside /var/lib/mesohub, also add ReadWritePaths= to the unit:  systemctl edit mesohub
 data: /var/lib/mesohub/data
