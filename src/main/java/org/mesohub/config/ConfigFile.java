@@ -120,7 +120,8 @@ public final class ConfigFile {
       problems.add(new ConfigProblem(0, "", "not valid YAML: " + e.getMessage()));
     }
     if (!problems.isEmpty()) {
-      throw new ConfigException(source, problems);
+      // A line may refer to an unset variable twice.
+      throw new ConfigException(source, problems.stream().distinct().toList());
     }
     T config = read.apply(new Section("", root, problems));
     if (!problems.isEmpty()) {

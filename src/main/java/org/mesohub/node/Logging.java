@@ -95,6 +95,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger("io.netty.handler.codec.http2.DefaultHttp2Connection").setLevel(Level.OFF);
     // A member that leaves: Hazelcast tells of every operation under way, its members list once.
     context.getLogger("com.hazelcast.spi.impl.operationservice").setLevel(Level.ERROR);
+    // Hazelcast warns of DNS spoofing for every host name; members are authenticated on the bus.
+    context.getLogger("com.hazelcast.instance.AddressPicker").setLevel(Level.ERROR);
     // A memcached that is down: the client tells at every try to connect, its user once.
     context.getLogger("net.rubyeye.xmemcached").setLevel(Level.OFF);
     context.getLogger("com.google.code.yanf4j").setLevel(Level.OFF);

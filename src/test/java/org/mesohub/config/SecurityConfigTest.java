@@ -39,6 +39,9 @@ class SecurityConfigTest {
     assertThat(config.tokens().get(0).secret()).isEqualTo("a\"b,#}'${PORT}\\$1");
     assertThatThrownBy(() -> parse("data: ${UNSET}\nmongo: ${EMPTY}"))
         .hasMessageContainingAll("UNSET is unset", "EMPTY is unset");
+    assertThatThrownBy(() -> parse("node: {id: n${UNSET}, number: ${UNSET}}"))
+        .message()
+        .containsOnlyOnce("UNSET is unset");
   }
 
   @ParameterizedTest

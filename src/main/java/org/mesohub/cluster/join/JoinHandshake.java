@@ -390,16 +390,21 @@ public final class JoinHandshake {
               } else if (own.standing() == Standing.NEW && told.isWelcome(config)) {
                 open(Standing.MEMBER, told);
               } else {
-                notice(
-                    told.any(Verdict.UNLIKE)
-                        ? "is waiting because its cluster.members differs from that of other"
-                            + " nodes"
-                        : "is new and is waiting for the join handshake with enough members",
-                    told);
+                notice(reasonToWait(told), told);
                 later(PAUSE_MS, this::round);
               }
             })
         .onFailure(this::again);
+  }
+
+  private String reasonToWait(JoinTally responses) {
+    if (responses.any(Verdict.UNLIKE)) {
+      return "is waiting because its cluster.members differs from that of other nodes";
+    }
+    return "is new and is waiting for the join handshake with enough members"
+        + (config.voters().size() == 2 && responses.any(Verdict.WELCOME)
+            ? " (two nodes cannot create a cluster: list at least three in cluster.members)"
+            : "");
   }
 
   private boolean isQuorumLost(JoinTally responses) {
