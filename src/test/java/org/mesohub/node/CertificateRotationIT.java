@@ -28,6 +28,9 @@ import org.mesohub.tls.Certified;
 
 /** Replaces the authority and all certificates of a running cluster. */
 class CertificateRotationIT {
+  /** A new cluster needs three. The third then stops, so that a commit needs both others. */
+  private static final int MEMBERS = 3;
+
   @TempDir Path folder;
   private final Node[] nodes = new Node[2];
   private List<Integer> ports;
@@ -49,7 +52,7 @@ class CertificateRotationIT {
 
   private NodeConfig config(int node) throws ConfigException {
     List<String> members =
-        IntStream.range(0, nodes.length)
+        IntStream.range(0, MEMBERS)
             .mapToObj(
                 n ->
                     "{id: n%d, number: %d, host: 127.0.0.1, public: '127.0.0.1:%d', discoveryPort: %d, busPort: %d, internalPort: %d}"
@@ -101,13 +104,15 @@ class CertificateRotationIT {
   @Test
   void a_member_that_trusts_only_the_new_authority_rejoins_one_that_was_only_reloaded()
       throws Exception {
-    ports = FreePorts.some(4 * nodes.length);
+    ports = FreePorts.some(4 * MEMBERS);
     Authority old = authority("old");
     Authority next = authority("next");
     issue(old, old);
     Future<Node> first = Node.start(config(0));
+    Future<Node> third = Node.start(config(2));
     nodes[1] = NodeFixture.await(Node.start(config(1)));
     nodes[0] = NodeFixture.await(first);
+    NodeFixture.await(third.compose(Node::close));
 
     issue(next, old);
     assertThatThrownBy(this::reloadAll).hasMessageContaining("not valid under the authority");

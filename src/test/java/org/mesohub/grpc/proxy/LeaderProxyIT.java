@@ -178,8 +178,10 @@ class LeaderProxyIT {
     assertThat(headers.get(0).contains("authorization")).isFalse();
     assertThat(headers.get(0).get("x-trace")).isEqualTo("7");
     assertThat(headers.get(0).get(ProxyHeaders.PRINCIPAL)).isEqualTo("root");
-    assertThat(headers.get(0).get(ProxyHeaders.RIGHTS).split(","))
-        .containsExactlyInAnyOrder("read", "put", "delete", "peer", "admin");
+    assertThat(headers.get(0).toString()).doesNotContain("a-secret");
+    String grant = headers.get(0).get(ProxyHeaders.RIGHTS);
+    assertThat(grant.replaceFirst("credential=[0-9a-f]{16}$", "credential").split(","))
+        .containsExactlyInAnyOrder("read", "put", "delete", "peer", "admin", "credential");
     assertThat(headers.get(0).get(ProxyHeaders.RELAYED)).isEqualTo("n2");
   }
 

@@ -509,7 +509,8 @@ public class FederationIT {
           "lists of all",
           () -> {
             assertThat(stations(at("a"), scope)).containsExactly("12/s1 0..1 2", "13/s3 1..1 1");
-            assertThat(days(at("a"), scope)).containsExactly("0 [12] 1", "1 [12, 13] 1");
+            // c withholds a network of day 1 and with it its count, so the total is unknown.
+            assertThat(days(at("a"), scope)).containsExactly("0 [12] 1", "1 [12, 13] 0");
             assertThat(stations(at("h"), scope))
                 .containsExactly("11/s2 1..2 2", "12/s1 0..1 2", "13/s3 1..1 1");
             assertThat(days(at("h"), scope))
