@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Installs what is missing: a JDK (17 or newer), Maven (3.8 or newer), curl, memcached, h2load, nginx, Chromium and the linters (shellcheck,
-# yamllint, flake8, ESLint, TypeScript); with micromamba also MongoDB, erddapy, grpcurl and Prometheus. Then runs deploy/lint.sh,
+# Installs what is missing: a JDK (17 or newer), Maven (3.8 or newer), curl, memcached, h2load, nginx, Chromium, Prometheus and the linters
+# (shellcheck, yamllint, flake8, ESLint, TypeScript); with micromamba also MongoDB, erddapy and grpcurl. Then runs deploy/lint.sh,
 # builds the jar and the packages and runs the tests, except those tagged slow (deploy/slow.sh).
 # Arguments go to Maven:  deploy/test.sh -Pslow
 set -euo pipefail
@@ -18,7 +18,7 @@ install_program nginx-light nginx /usr/sbin/nginx
 install_mongod
 install_erddapy
 install_forged grpcurl bin/grpcurl MESOHUB_GRPCURL grpcurl=1.9
-install_forged prometheus bin/promtool MESOHUB_PROMETHEUS prometheus
+install_prometheus
 deploy/lint.sh --install
 mvn -B -ntp verify -Pall,release "$@"
 deploy/test-package.sh

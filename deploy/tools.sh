@@ -118,6 +118,21 @@ install_mongod() {
   [ -x /usr/bin/mongod ] || install_forged mongodb bin/mongod MESOHUB_MONGOD mongodb=8.0
 }
 
+# From Debian, because conda-forge's build lacks promtool. It is only unpacked: installing it would start a service.
+install_prometheus() {
+  local home="$PWD/target/tools/prometheus"
+  if [ -x "$home/bin/promtool" ] || [ -n "${MESOHUB_PROMETHEUS:-}" ]; then
+    return 0
+  fi
+  echo "$(basename "$0"): unpacking prometheus in target/tools" >&2
+  rm -rf "$home"
+  mkdir -p "$home"
+  (cd "$home" && as_root apt-get update -q && apt-get download -q prometheus &&
+    { ! apt-cache show promtool >/dev/null 2>&1 || apt-get download -q promtool; } &&
+    find . -maxdepth 1 -name '*.deb' -exec dpkg -x {} . \; -delete && ln -s usr/bin bin) >&2 ||
+    echo "$(basename "$0"): could not unpack prometheus; tests that need it are skipped unless MESOHUB_PROMETHEUS is set to its path" >&2
+}
+
 # What meteorologists read data with: erddapy, pandas, xarray and MetPy; SynopticPy where the channel has it. And a client made of openapi.json.
 install_erddapy() {
   local home="$PWD/target/tools/erddapy"
