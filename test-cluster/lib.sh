@@ -95,8 +95,11 @@ java_tool() {
   build_tools
   local options=("-XX:TieredStopAtLevel=${tool_tier:-1}" -XX:+UseSerialGC "-Xmx${tool_heap:-256m}")
   [ ! -f "$run/mesohub.jsa" ] || options+=(-Xshare:auto -XX:SharedArchiveFile="$run/mesohub.jsa")
-  inside java "${options[@]}" -cp "$run/mesohub.jar:$run/classes" "$@"
+  inside java "${options[@]}" -cp "$(tools_jar):$run/classes" "$@"
 }
+
+# The tools are this checkout's source, and need its jar even while the nodes run an older release.
+tools_jar() { echo "${MESOHUB_TOOLS_JAR:-$run/mesohub.jar}"; }
 
 build_tools() {
   local sources=("$root/src/test/java/org/mesohub/cli/NodeConnection.java") file
@@ -105,8 +108,8 @@ build_tools() {
   done
   mkdir -p "$run/classes"
   take_jar
-  if [ ! -f "$run/classes/.built" ] || [ -n "$(find "${sources[@]}" "$run/mesohub.jar" -newer "$run/classes/.built" -print -quit)" ]; then
-    javac -nowarn -proc:none -cp "$run/mesohub.jar" -d "$run/classes" "${sources[@]}"
+  if [ ! -f "$run/classes/.built" ] || [ -n "$(find "${sources[@]}" "$(tools_jar)" -newer "$run/classes/.built" -print -quit)" ]; then
+    javac -nowarn -proc:none -cp "$(tools_jar)" -d "$run/classes" "${sources[@]}"
     touch "$run/classes/.built"
   fi
 }

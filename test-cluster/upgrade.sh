@@ -8,7 +8,7 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 old=${1:?upgrade.sh wants the jar of the older release}
 shift
-minutes=3 seed=1
+minutes=4 seed=1
 while [ $# -gt 0 ]; do
   case "$1" in
     --minutes) minutes=${2:?--minutes wants a number} ;;
@@ -21,6 +21,8 @@ new=${MESOHUB_JAR:-$root/target/mesohub.jar}
 [ -f "$old" ] && [ -f "$new" ] || fail "there is no $old or no $new"
 [ ! -f "$run/cluster.env" ] || fail "a cluster is there already; down.sh --delete first"
 
+MESOHUB_TOOLS_JAR=$(readlink -f "$new")
+export MESOHUB_TOOLS_JAR
 MESOHUB_JAR=$old "$here/up.sh" 3
 load_cluster
 "$here/load.sh" "$minutes" --seed "$seed" &
@@ -42,6 +44,7 @@ for number in $(nodes_of all | grep -vx "$lead") "$lead"; do
   sleep 10
 done
 code=0
+kill -0 "$load" 2>/dev/null || { echo "upgrade.sh: the load ended before the last node was upgraded; give more --minutes" >&2; code=1; }
 wait "$load" || code=$?
 for number in $(nodes_of all); do
   members=$run/node$number/data/raft/members
