@@ -32,8 +32,8 @@ import org.mesohub.store.Mongod;
 class MongoFaultsIT {
   private static final long MIDNIGHT = 1_521_158_400_000_000L;
 
-  /** Too many to be inlined in the Raft log. */
-  private static final int ROWS = 20_000;
+  /** At 13 random bits each, too many for the 64 KiB that are inlined in the Raft log. */
+  private static final int ROWS = 48_000;
 
   private static final int WRITERS = 2;
 
