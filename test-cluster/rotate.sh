@@ -2,6 +2,10 @@
 # Runs the three nodes of docs/operations/public-server.md on loopback, and replaces the feed's token and all certificates under load.
 # Clients do not retry. Exits with 0 if no request failed, every put is stored and a subscription stayed open.
 set -euo pipefail
+# Discovery needs each node's address on an interface, so they get a network namespace.
+[ "${1:-}" = --inside ] || exec unshare --map-root-user --net "${BASH_SOURCE[0]}" --inside
+ip link set lo up
+for n in 1 2 3; do ip address add "127.0.77.$n/32" dev lo; done
 # shellcheck source=test-cluster/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 jar=$(readlink -f "${MESOHUB_JAR:-$root/target/mesohub.jar}")
