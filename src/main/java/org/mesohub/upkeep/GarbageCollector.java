@@ -2,23 +2,20 @@ package org.mesohub.upkeep;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Optimistic;
 import org.mesohub.ingest.Committer;
 import org.mesohub.ingest.Leases;
-import org.mesohub.proto.internal.v1.Collected;
 import org.mesohub.proto.internal.v1.Condemn;
 import org.mesohub.proto.internal.v1.Entry;
-import org.mesohub.proto.internal.v1.Probe;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.segment.ChunkId;
@@ -33,8 +30,8 @@ import org.mesohub.store.ChunkStore;
  *   <li>Readers of older states, which may refer to them, are waited for, however long that takes.
  *   <li>A log entry condemns those that nobody has taken since; younger states cannot refer to
  *       them. Only this step takes the committer's turn.
- *   <li>They are removed at once, and a second entry says so. Commits that need a condemned chunk
- *       wait just for that, and store it anew.
+ *   <li>The {@link Sweeper} deletes them. A commit that needs a condemned chunk waits for that, and
+ *       stores it again.
  * </ol>
  *
  * <p>Blocks; for one background thread.
@@ -45,12 +42,6 @@ final class GarbageCollector {
 
   /** Chunks condemned by one entry. */
   private static final int CONDEMNED_MAX = 16_384;
-
-  /**
-   * Chunks removed before the catalogue is told: large ones take the store seconds, and its
-   * deadlines for so few are over before {@link #STORE_TIMEOUT_MS} is.
-   */
-  private static final int REMOVED_MAX = 128;
 
   private static final long STORE_TIMEOUT_MS = 60_000;
   private static final long LOG_TIMEOUT_MS = 30_000;
@@ -67,7 +58,7 @@ final class GarbageCollector {
   private final Leases leases;
   private final ClusterView cluster;
   private final Committer committer;
-  private final Rests rests;
+  private final Sweeper sweeper;
 
   /**
    * Chunks that nothing refers to, not condemned yet.
@@ -89,19 +80,27 @@ final class GarbageCollector {
       Leases leases,
       ClusterView cluster,
       Committer committer,
-      Rests rests) {
+      Sweeper sweeper) {
     this.catalogue = catalogue;
     this.chunks = chunks;
     this.store = store;
     this.leases = leases;
     this.cluster = cluster;
     this.committer = committer;
-    this.rests = rests;
+    this.sweeper = sweeper;
   }
 
-  /** Removes what can be removed now; gives how many chunks went. */
-  int collect() {
-    int removed = resume();
+  /**
+   * Looks for garbage and starts its sweep, unless an earlier sweep is still running.
+   *
+   * @param waits whether to keep waiting for a sweep
+   * @return the chunks deleted by sweeps that have ended
+   */
+  int collect(BooleanSupplier waits) {
+    int removed = resume(waits);
+    if (isSweeping()) {
+      return removed;
+    }
     Garbage before = noted;
     Garbage garbage = before == null ? note() : before;
     noted = garbage;
@@ -109,15 +108,19 @@ final class GarbageCollector {
     while (cluster.readBefore(garbage.epoch) && System.nanoTime() < deadline) {
       Blocking.pause(50);
     }
-    return removed + removeNoted();
+    return removed + removeNoted(waits);
   }
 
   /**
-   * Goes on with what an earlier collection began, unless a reader is still in its way. Must come
-   * before other background work: a commit that wants a condemned chunk waits for its removal.
+   * Continues an earlier collection, unless a reader still blocks it. Must come before other
+   * background work: a commit that needs a condemned chunk waits for its deletion.
    */
-  int resume() {
-    return removeCondemned() + removeNoted();
+  int resume(BooleanSupplier waits) {
+    return sweeper.sweep(waits) + removeNoted(waits);
+  }
+
+  boolean isSweeping() {
+    return sweeper.isRunning();
   }
 
   /** Bytes of the chunks that were referred to when garbage was looked for last. */
@@ -125,7 +128,7 @@ final class GarbageCollector {
     return keptBytes;
   }
 
-  private int removeNoted() {
+  private int removeNoted(BooleanSupplier waits) {
     Garbage garbage = noted;
     if (garbage == null) {
       return 0;
@@ -135,7 +138,7 @@ final class GarbageCollector {
       return 0;
     }
     noted = null;
-    return leads && condemn(garbage) ? removeCondemned() : 0;
+    return leads && condemn(garbage) ? sweeper.sweep(waits) : 0;
   }
 
   /** Notes what is garbage, and from which state on it is. */
@@ -211,38 +214,5 @@ final class GarbageCollector {
       leases.condemned(ids, epoch);
     }
     return true;
-  }
-
-  /** Nobody reads what is condemned, here or, after a restart, anywhere. */
-  private int removeCondemned() {
-    if (catalogue.state().condemned().isEmpty()) {
-      return 0;
-    }
-    // An entry of before that was given up may still be applied, and chunks be stored again: not
-    // after this one.
-    catalogue.propose(Entry.newBuilder().setProbe(Probe.getDefaultInstance()));
-    Set<ChunkId> condemned = new LinkedHashSet<>(catalogue.state().condemned());
-    int all = condemned.size();
-    while (!condemned.isEmpty()) {
-      long start = System.nanoTime();
-      List<ChunkId> part = next(condemned);
-      Blocking.await(store.delete(part), STORE_TIMEOUT_MS, "the store");
-      var command = Collected.newBuilder();
-      part.forEach(id -> command.addChunks(ByteString.copyFrom(id.hash())));
-      catalogue.propose(Entry.newBuilder().setCollected(command));
-      part.forEach(condemned::remove);
-      if (!condemned.isEmpty()) {
-        rests.after(System.nanoTime() - start);
-      }
-    }
-    return all;
-  }
-
-  /** Those first that a put waits for, to store them anew. */
-  private List<ChunkId> next(Set<ChunkId> condemned) {
-    return Stream.concat(leases.held().stream().filter(condemned::contains), condemned.stream())
-        .distinct()
-        .limit(REMOVED_MAX)
-        .toList();
   }
 }

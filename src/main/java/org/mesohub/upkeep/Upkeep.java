@@ -54,10 +54,13 @@ public final class Upkeep implements AutoCloseable {
   /** Pause between two searches for days to coalesce while no run changes. */
   private static final long COALESCING_PAUSE_NANOS = TimeUnit.HOURS.toNanos(1);
 
+  private static final BooleanSupplier ALWAYS = () -> true;
+
   private final CatalogueLog catalogue;
   private final ChunkSource chunks;
   private final ChunkStore store;
   private final Compaction compaction;
+  private final Sweeper sweeper;
   private final GarbageCollector collection;
   private final CompactionPolicy policy;
   private final CoalescingCandidates candidates;
@@ -89,6 +92,9 @@ public final class Upkeep implements AutoCloseable {
 
   /** Whether chunks were removed since the data file was shrunk. */
   private boolean freed;
+
+  /** Stays set while the sweep of an earlier collection runs. */
+  private boolean collectionDue;
 
   private final GarbageCollectionSchedule schedule =
       new GarbageCollectionSchedule(System.nanoTime());
@@ -131,8 +137,9 @@ public final class Upkeep implements AutoCloseable {
     this.store = store;
     this.candidates = new CoalescingCandidates(chunks);
     this.compaction = new Compaction(catalogue, engine, chunks, store, leases, pins, rests);
+    this.sweeper = new Sweeper(catalogue, store, leases, rests);
     this.collection =
-        new GarbageCollector(catalogue, chunks, store, leases, cluster, committer, rests);
+        new GarbageCollector(catalogue, chunks, store, leases, cluster, committer, sweeper);
     this.history = new HistoryExpirer(catalogue, settings.history, clockMicros);
     this.oldDays =
         new RetentionEnforcer(
@@ -193,7 +200,7 @@ public final class Upkeep implements AutoCloseable {
     return CompletableFuture.runAsync(
         () -> {
           damaged.forget();
-          attempt(this::collect);
+          attempt(() -> collect(ALWAYS));
         },
         thread);
   }
@@ -210,7 +217,7 @@ public final class Upkeep implements AutoCloseable {
           "this node is no longer the leader; try again at the leader");
     }
     damaged.forget();
-    collected(collection.resume());
+    collected(collection.resume(ALWAYS));
     dropOld();
     history.raiseFloor();
     Inventory before = Inventory.readableRows(catalogue.state(), chunks);
@@ -223,9 +230,9 @@ public final class Upkeep implements AutoCloseable {
       // What was put meanwhile is no reason to write everything once more.
       isCut = CompactionPlan.isCut(state, tasks);
     }
-    days.addAll(coalesce(catalogue.rows(), CoalescingPlan.Thresholds.ON_DEMAND, () -> true));
+    days.addAll(coalesce(catalogue.rows(), CoalescingPlan.Thresholds.ON_DEMAND, ALWAYS));
     history.dropTombstones();
-    collect();
+    collect(ALWAYS);
     Blocking.await(store.compact(), STORE_TIMEOUT_MS, "the store");
     Inventory after = Inventory.readableRows(catalogue.state(), chunks);
     return new CompactOutcome(
@@ -241,13 +248,22 @@ public final class Upkeep implements AutoCloseable {
     return attempt(objects) | attempt(() -> oldDays.drop(counters.dropped()));
   }
 
-  /** Looks for garbage and removes it; gives whether there was any. */
-  private boolean collect() {
+  /**
+   * Looks for garbage; returns whether chunks were deleted.
+   *
+   * @param waits whether to keep waiting for the sweep, which otherwise continues in the background
+   */
+  private boolean collect(BooleanSupplier waits) {
     try {
-      return collected(collection.collect());
+      return collected(collection.collect(waits));
     } finally {
       schedule.looked(System.nanoTime(), compaction.bytes(), collection.keptBytes());
     }
+  }
+
+  /** Whether nothing was committed since compaction was last planned. */
+  private boolean isQuiet() {
+    return catalogue.state().commit() == commitSeen;
   }
 
   /** Counts chunks that were removed; gives whether there were any. */
@@ -264,7 +280,7 @@ public final class Upkeep implements AutoCloseable {
 
   /** Does all that is due. What frees space may be all that helps the rest. */
   void look() {
-    attempt(() -> collected(collection.resume()));
+    attempt(() -> collected(collection.resume(this::isQuiet)));
     boolean dropped = dropOld();
     attempt(
         () -> {
@@ -314,8 +330,12 @@ public final class Upkeep implements AutoCloseable {
       compacted |= attempt(() -> coalesceIfDue(now, quietNanos));
     }
     Load load = full ? Load.FULL : idle ? Load.IDLE : Load.BUSY;
-    boolean isDue = dropped || schedule.isDue(load, now, compaction.bytes(), compacted);
-    boolean removed = isDue && collect();
+    collectionDue |= dropped || schedule.isDue(load, now, compaction.bytes(), compacted);
+    boolean removed = false;
+    if (collectionDue && !collection.isSweeping()) {
+      collectionDue = false;
+      removed = collect(this::isQuiet);
+    }
     if (freed && idle) {
       freed = false;
       Blocking.await(store.compact(), STORE_TIMEOUT_MS, "the store");
@@ -335,13 +355,13 @@ public final class Upkeep implements AutoCloseable {
   /** Coalesces days until the next commit arrives; gives whether any were. */
   private boolean coalesceIfDue(long nowNanos, long quietNanos) {
     CatalogueState state = catalogue.rows();
-    BooleanSupplier idle = () -> catalogue.state().commit() == commitSeen;
     boolean unchanged =
         state.runsEpoch() == coalescedEpoch && nowNanos - coalescedNanos < COALESCING_PAUSE_NANOS;
-    if (unchanged || !idle.getAsBoolean()) {
+    if (unchanged || !isQuiet()) {
       return false;
     }
-    Set<Day> days = coalesce(state, CompactionPolicy.idleCoalescing(state, quietNanos), idle);
+    Set<Day> days =
+        coalesce(state, CompactionPolicy.idleCoalescing(state, quietNanos), this::isQuiet);
     coalescedEpoch = state.runsEpoch();
     coalescedNanos = nowNanos;
     return !days.isEmpty();
@@ -380,14 +400,15 @@ public final class Upkeep implements AutoCloseable {
         break;
       }
       if (!catalogue.state().condemned().isEmpty()) {
-        attempt(() -> collected(collection.resume())); // puts of the same wait until they are gone
+        // An upload of one of them waits for the sweep, so one must be running.
+        attempt(() -> collected(collection.resume(() -> false)));
       }
       try {
         if (compaction.compact(task, () -> attempt(minor::runIfDue))) {
           days.addAll(task.inputs().keySet());
           counters.compacted().add(task.inputs().size());
           if (schedule.hasUsedReserve(compaction.bytes()) && cluster.isFull()) {
-            collect();
+            collect(ALWAYS);
           }
         }
       } catch (RuntimeException e) {
@@ -401,7 +422,11 @@ public final class Upkeep implements AutoCloseable {
         if (StoreException.isDamage(e)) {
           damaged.add(task.inputs().keySet());
         }
-        LOG.warn("{} could not be compacted and will be retried later", task, e);
+        LOG.warn(
+            "the days from {} to {} could not be compacted and will be retried later",
+            task.inputs().firstKey(),
+            task.inputs().lastKey(),
+            e);
       }
     }
     return days;
@@ -418,6 +443,7 @@ public final class Upkeep implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+    sweeper.close();
     asked.forEach(done -> done.completeExceptionally(shuttingDown()));
   }
 }

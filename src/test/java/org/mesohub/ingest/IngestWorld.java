@@ -68,6 +68,9 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
   /** Is asked whenever chunks are stored, and tells when that is over. */
   public volatile Supplier<Future<Void>> storing = Future::succeededFuture;
 
+  /** The same for deletions. */
+  public volatile Supplier<Future<Void>> deleting = Future::succeededFuture;
+
   /** Why there is no room; empty while there is. */
   public volatile Optional<String> shortage = Optional.empty();
 
@@ -122,6 +125,7 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
     var command =
         CommitRows.newBuilder()
             .setBody(RunBodies.toProto(Objects.requireNonNull(draft.body())))
+            .setCondemnEpoch(state().condemnEpoch())
             .addAllDays(draft.days())
             .addAllNetworks(draft.networks());
     catalogue.propose(Entry.newBuilder().setCommitRows(command));
@@ -176,8 +180,7 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
 
   @Override
   public Future<Void> delete(Collection<ChunkId> ids) {
-    stored.keySet().removeAll(ids);
-    return Future.succeededFuture();
+    return deleting.get().map(allowed -> stored.keySet().removeAll(ids)).mapEmpty();
   }
 
   @Override

@@ -2,6 +2,8 @@ package org.mesohub.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -267,15 +269,74 @@ class UpkeepTest {
             });
     try (world;
         var upkeep = upkeep(world, () -> false, rests)) {
-      for (int i = 0; i < GARBAGE; i++) {
-        byte[] bytes = {(byte) i, (byte) (i >> 8)};
-        world.stored.put(ChunkId.of(bytes), bytes);
-      }
+      storeGarbage(world);
 
       upkeep.compactNow().get(1, TimeUnit.MINUTES);
 
       assertThat(left).containsExactly(GARBAGE - 128, GARBAGE - 256);
       assertThat(world.stored).isEmpty();
+    }
+  }
+
+  private static void storeGarbage(IngestWorld world) {
+    for (int i = 0; i < GARBAGE; i++) {
+      byte[] bytes = {(byte) i, (byte) (i >> 8)};
+      world.stored.put(ChunkId.of(bytes), bytes);
+    }
+  }
+
+  @Test
+  void a_slow_sweep_does_not_delay_compaction_of_new_puts() throws Exception {
+    try (var world = new IngestWorld();
+        var upkeep = upkeep(world, () -> false)) {
+      world.put(new Row("A", 0, 1));
+      world.put(new Row("A", 1, 1));
+      Day day = world.catalogue.state().days().firstKey();
+      storeGarbage(world);
+      Promise<Void> slowDelete = Promise.promise();
+      world.deleting =
+          () -> {
+            world.deleting = Future::succeededFuture;
+            world.commitElsewhere(new Row("A", 2, 1));
+            return slowDelete.future();
+          };
+
+      upkeep.look();
+      assertThat(runs(world, day)).hasSize(2);
+      upkeep.look();
+
+      assertThat(runs(world, day)).hasSize(1);
+      assertThat(world.catalogue.state().condemned()).hasSize(GARBAGE);
+
+      slowDelete.complete();
+      upkeep.look();
+
+      Inventory named = Inventory.of(world.catalogue.state(), world.chunks);
+      assertThat(world.stored.keySet()).isNotEmpty().allMatch(named::refersTo);
+      assertThat(world.catalogue.state().condemned()).isEmpty();
+      assertThat(upkeep.counters().collected().sum()).isGreaterThan(GARBAGE);
+      assertThat(upkeep.counters().failures().sum()).isZero();
+    }
+  }
+
+  @Test
+  void a_failed_sweep_is_counted_and_retried() throws Exception {
+    try (var world = new IngestWorld();
+        var upkeep = upkeep(world, () -> false)) {
+      world.put(new Row("A", 0, 1));
+      storeGarbage(world);
+      world.deleting = () -> Future.failedFuture(new IllegalStateException("the store is down"));
+
+      upkeep.look();
+
+      assertThat(upkeep.counters().failures().sum()).isOne();
+      assertThat(world.catalogue.state().condemned()).hasSize(GARBAGE);
+
+      world.deleting = Future::succeededFuture;
+      upkeep.look();
+
+      assertThat(world.catalogue.state().condemned()).isEmpty();
+      assertThat(upkeep.counters().collected().sum()).isEqualTo(GARBAGE);
     }
   }
 
