@@ -4,12 +4,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.Condition;
@@ -31,6 +35,9 @@ final class Restriction {
 
   /** What that is a share of at least: 0.0 degrees may be 273.15 K in single precision. */
   private static final double SHARED_MIN = 500;
+
+  /** The greatest rounding error of a converted value, which has at least two decimals. */
+  private static final double CONVERTED = 0.005;
 
   private final Dataset dataset;
   private final List<Constraint> rest = new ArrayList<>();
@@ -119,19 +126,23 @@ final class Restriction {
     rest.add(constraint);
     Column quantity = constraint.column().quantity();
     double number = constraint.number();
+    String unit = quantity == null ? null : conditionUnit(quantity);
     if (quantity == null
+        || unit == null
         || constraint.column().type() != TableColumn.Type.NUMBER
-        || Double.isNaN(number)
-        || !isInUnitOfDictionary(quantity)) {
+        || Double.isNaN(number)) {
       return;
     }
     double slack = Math.max(SHARED_MIN, Math.abs(number)) * ROUNDED;
-    double less = number - slack;
-    double more = number + slack;
     if (Places.has(constraint.column())) {
-      place(constraint, less, more);
+      place(constraint, number - slack, number + slack);
       return;
     }
+    // The table and the condition each convert a stored value, and may round it differently.
+    Units.Conversion conversion = Units.conversion(quantity.unit(), unit);
+    double second = conversion.isIdentity() ? 0 : CONVERTED;
+    double less = conversion.apply(number - slack - CONVERTED) - second;
+    double more = conversion.apply(number + slack + CONVERTED) + second;
     switch (constraint.op()) {
       case GE, GT -> add(quantity, Condition.Op.GE, less);
       case LE, LT -> add(quantity, Condition.Op.LE, more);
@@ -160,14 +171,18 @@ final class Restriction {
     nothing |= box[side] > box[side + 2];
   }
 
-  /** As conditions are read, which know no other variables either. */
-  private static boolean isInUnitOfDictionary(Column quantity) {
+  /** The unit in which conditions on a quantity are read; null if none can test it. */
+  private static @Nullable String conditionUnit(Column quantity) {
     return VariableDictionary.variable(quantity.variable())
-        .filter(variable -> variable.unit().equals(quantity.unit()))
-        .isPresent();
+        .map(Variable::unit)
+        .filter(unit -> Units.convertible(quantity.unit(), unit))
+        .orElse(null);
   }
 
   private void add(Column quantity, Condition.Op op, double bound) {
+    if (!Double.isFinite(bound)) {
+      return;
+    }
     String text = new java.math.BigDecimal(bound, new java.math.MathContext(15)).toPlainString();
     if (text.length() <= 40) {
       name(quantity).ifPresent(name -> where.add(new Condition(name, op, List.of(text), "")));
@@ -183,8 +198,8 @@ final class Restriction {
     if (plain == null || !plain.variable().equals(quantity.variable())) {
       return Optional.of(quantity.variable());
     }
-    Column wanted =
-        Column.decimal(quantity.variable(), quantity.intervalSeconds(), quantity.unit());
+    String unit = Objects.requireNonNull(conditionUnit(quantity));
+    Column wanted = Column.decimal(quantity.variable(), quantity.intervalSeconds(), unit);
     return VariableDictionary.names("synoptic").entrySet().stream()
         .filter(named -> named.getValue().column().equals(wanted))
         .map(Map.Entry::getKey)
