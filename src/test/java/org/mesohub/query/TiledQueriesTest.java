@@ -23,6 +23,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
+import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionRank;
 
 /** Queries answered from tiles, against the row-by-row oracle and against the scan of chunks. */
@@ -244,6 +245,37 @@ class TiledQueriesTest {
     World.DAYS.forEach(day -> world.put(new RowKey(World.STATIONS.get(0), day * Day.MICROS)));
 
     assertThat(tiles.build(world.state())).containsOnly(TileStore.Outcome.OBSOLETE);
+  }
+
+  private static CatalogueState withDays(CatalogueState state, CatalogueState other) {
+    return new CatalogueState(
+        state.clusterId(),
+        state.commit(),
+        state.timeMicros(),
+        other.days(),
+        state.tombstones(),
+        state.tokens(),
+        state.condemned(),
+        state.condemnEpoch(),
+        state.runsEpoch());
+  }
+
+  @Test
+  void periodsFollowTheDeletionsAndTheDateOfStatesThatShareTheirDays() {
+    World world = temperatures(4);
+    QueryEngine engine = tiled(world);
+    CatalogueState before = world.state();
+    Set<String> periods = engine.tilePeriods(before);
+
+    world.tombstones.add(new Tombstone(1, TimeRange.ALL, Set.of("8"), List.of()));
+    assertThat(engine.tilePeriods(withDays(world.state(), before)))
+        .hasSameSizeAs(periods)
+        .doesNotContainAnyElementsOf(periods);
+
+    world.nowMicros = 0;
+    world.tombstones.clear();
+    assertThat(engine.tilePeriods(withDays(world.state(), before))).isNotEqualTo(periods);
+    assertThat(engine.tilePeriods(before)).isEqualTo(periods);
   }
 
   @Test

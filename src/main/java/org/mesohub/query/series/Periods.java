@@ -14,6 +14,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.TileSettings;
 import org.mesohub.query.tile.TileWriter;
+import org.mesohub.segment.Tombstone;
 
 /**
  * Partitions the settled days of a catalogue into periods. An aligned window of 512 days is halved
@@ -26,8 +27,16 @@ final class Periods {
   private final TileSettings settings;
   private final BiFunction<CatalogueState, TimeRange, String> fingerprint;
 
-  /** The periods of each window, by the identity of the state. */
-  private final Cache<CatalogueState, Map<Integer, List<Period>>> cache =
+  /** What periods depend on beside the days. */
+  private record Basis(String cluster, List<Tombstone> tombstones, int today) {}
+
+  /** The periods by the first day of their window. */
+  private record Windows(Basis basis, Map<Integer, List<Period>> periods) {}
+
+  /**
+   * By the identity of the days: each query has a state of its own, but states share their days.
+   */
+  private final Cache<Object, Windows> cache =
       Caffeine.newBuilder().weakKeys().maximumSize(16).executor(Runnable::run).build();
 
   Periods(TileSettings settings, BiFunction<CatalogueState, TimeRange, String> fingerprint) {
@@ -37,7 +46,7 @@ final class Periods {
 
   /** The periods that overlap a range, ascending. */
   List<Period> of(CatalogueState at, TimeRange range) {
-    Map<Integer, List<Period>> windows = cache.get(at, state -> new ConcurrentHashMap<>());
+    Map<Integer, List<Period>> windows = windows(at);
     var periods = new ArrayList<Period>();
     Day day = at.days().ceilingKey(range.firstDay());
     while (day != null && day.startMicros() < range.toMicros()) {
@@ -47,6 +56,16 @@ final class Periods {
     }
     periods.removeIf(period -> period.range().intersect(range).isEmpty());
     return periods;
+  }
+
+  private Map<Integer, List<Period>> windows(CatalogueState at) {
+    var basis = new Basis(at.clusterId(), at.tombstones(), Day.epochDayOf(at.timeMicros()));
+    Windows windows = cache.getIfPresent(at.days());
+    if (windows == null || !windows.basis.equals(basis)) {
+      windows = new Windows(basis, new ConcurrentHashMap<>());
+      cache.put(at.days(), windows);
+    }
+    return windows.periods;
   }
 
   private List<Period> split(CatalogueState at, int first, int length) {
