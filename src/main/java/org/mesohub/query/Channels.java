@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -121,6 +122,14 @@ public final class Channels {
   private static Column plainOrSelf(Column column) {
     Column plain = PlainNames.plain(column);
     return plain == null ? column : plain;
+  }
+
+  /**
+   * The position in the answer of the only column that supplies a target; -1 for none or several.
+   */
+  @Internal
+  public int onlySource(int target) {
+    return sources[target].length == 1 && !isMixed(target) ? sources[target][0] : -1;
   }
 
   /** Whether a target takes values of substitutes. */

@@ -41,6 +41,7 @@ import org.mesohub.query.plan.ResultFingerprint;
 import org.mesohub.query.plan.SortedKeys;
 import org.mesohub.query.plan.StationMatcher;
 import org.mesohub.query.result.ColumnList;
+import org.mesohub.query.result.PartialSums;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.scan.JoinedTasks;
@@ -198,7 +199,7 @@ public final class QueryEngine {
                 .returning(query);
     // Rows within a limit must not wait for later chunks, or fail because one is lost.
     List<ScanTask> tasks = query.limit() > 0 ? ScanTask.of(plan, scan) : JoinedTasks.of(plan, scan);
-    return new ScanResultCursor(shape.header(commit), answer(tasks, projection), query.limit());
+    return result(query, shape.header(commit), tasks, projection);
   }
 
   /**
@@ -216,8 +217,19 @@ public final class QueryEngine {
           return JoinedTasks.of(
               plan, scan.withScope(part).keeping(keeps(plan, part, returned.size())));
         };
-    List<ScanTask> tasks = tiles.tasks(at, query, scan, returned, fromChunks);
-    return new ScanResultCursor(shape.header(at.commit()), answer(tasks, shape.projection), 0);
+    List<ScanTask> tasks = tiles.tasks(at, query, scan, shape.projection, fromChunks);
+    return result(query, shape.header(at.commit()), tasks, shape.projection);
+  }
+
+  private Answer result(
+      Query query, AnswerHeader header, List<ScanTask> tasks, Projection projection) {
+    PartialSums sums = PartialSums.of(query, projection);
+    return sums == null
+        ? new ScanResultCursor(header, answer(tasks, projection), query.limit())
+        : new ScanResultCursor(
+            new AnswerHeader(header.commit(), sums.hint().columns()),
+            new ScanPipeline<>(tasks, chunks, sums::apply, workers, lookAhead),
+            0);
   }
 
   /** Which rows and columns of a plan a query returns. */

@@ -1,6 +1,10 @@
 package org.mesohub.query;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
 import org.mesohub.observation.Column;
+import org.mesohub.query.aggregate.TimeKey;
 
 /**
  * The freedom that the consumer of a result gives to the scan. A scan may ignore it, and it is
@@ -25,4 +29,31 @@ public sealed interface ScanHint {
    * @param quantity the compared column, in the unit in which it is compared
    */
   record Extreme(Column quantity, boolean minimum, boolean maximum) implements ScanHint {}
+
+  /**
+   * Only sums and counts by station and time bucket are needed, in any order. A scan that uses this
+   * has {@link #columns} as its header. Each of its rows stands for consecutive rows of one
+   * station, bucket and set of sources, and has the time of the first.
+   *
+   * @param quantities decimal columns, in the units in which they are summed
+   * @param interval identifies the buckets in cache keys
+   * @param buckets returns a new key on each call
+   */
+  record Sums(List<Column> quantities, String interval, Supplier<TimeKey> buckets)
+      implements ScanHint {
+    /** For each quantity its sum, then the number of its values. No stored column has a space. */
+    public List<Column> columns() {
+      var columns = new ArrayList<Column>();
+      for (int i = 0; i < quantities.size(); i++) {
+        columns.add(Column.decimal("sum " + i, 0, quantities.get(i).unit()));
+        columns.add(Column.decimal("count " + i, 0, ""));
+      }
+      return columns;
+    }
+
+    @Override
+    public String toString() {
+      return "Sums" + quantities + " by " + interval;
+    }
+  }
 }

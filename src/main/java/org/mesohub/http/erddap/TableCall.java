@@ -255,7 +255,7 @@ final class TableCall {
   private void stream(
       Schema schema, TableRequest request, long nowMicros, FileType format, FormulaGuard guard) {
     boolean named = TableRequest.namesColumns(query);
-    Query rows = named ? request.query() : request.queryOfAllVariables();
+    Query rows = named ? request.tableQuery() : request.queryOfAllVariables();
     Dataset dataset = schema.dataset;
     // "All columns" includes those that only the read itself reveals.
     Function<List<Column>, TableRequest> requests =

@@ -18,9 +18,20 @@ public final class Sums {
   private static final int CARRY_BYTES = 160;
 
   private final Map<Integer, BigDecimal> carries = new HashMap<>();
-  private long[] counts = {};
-  private long[] sums = {};
-  private byte[] scales = {};
+  private long[] counts;
+  private long[] sums;
+  private byte[] scales;
+
+  public Sums() {
+    this(0);
+  }
+
+  /** With room for some groups. */
+  public Sums(int groups) {
+    counts = new long[groups];
+    sums = new long[groups];
+    scales = new byte[groups];
+  }
 
   /**
    * Adds the values of rows {@code from} to {@code to - 1}.
@@ -29,12 +40,29 @@ public final class Sums {
    */
   public void add(int group, byte[] states, long[] unscaled, int from, int to) {
     reserve(group);
+    if (counts[group] == 0 && from < to && states[from] >= 0) {
+      scales[group] = (byte) Math.max(scales[group], CellState.scale(states[from]));
+    }
     int row = from;
     while ((row = addAtScale(group, states, unscaled, row, to)) < to) {
       counts[group]++;
       add(group, unscaled[row], CellState.scale(states[row]));
       row++;
     }
+  }
+
+  /**
+   * The same for rows that are partial sums.
+   *
+   * @param values per row, how many values it is the sum of
+   */
+  public void add(int group, byte[] states, long[] unscaled, long[] values, int from, int to) {
+    long count = count(group);
+    for (int row = from; row < to; row++) {
+      count += values[row];
+    }
+    add(group, states, unscaled, from, to);
+    counts[group] = count;
   }
 
   /** Adds values up to the first that has another scale or overflows, and returns its row. */

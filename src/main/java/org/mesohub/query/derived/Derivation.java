@@ -113,7 +113,7 @@ public final class Derivation {
             false,
             query.limit())
         .with(query.quality())
-        .hinting(query.hint() instanceof ScanHint.Extreme ? ScanHint.BY_STATION : query.hint());
+        .hinting(query.hint() instanceof ScanHint.Order ? query.hint() : ScanHint.BY_STATION);
   }
 
   /**

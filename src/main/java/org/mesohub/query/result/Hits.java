@@ -26,6 +26,11 @@ public interface Hits extends ColumnarRows {
     return false;
   }
 
+  /** Whether the rows are {@link PartialSums} already. */
+  default boolean isSummed() {
+    return false;
+  }
+
   /** Per row, matched or not: index into {@link #stations()}. */
   int[] station();
 

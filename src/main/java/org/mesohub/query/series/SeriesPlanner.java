@@ -3,6 +3,7 @@ package org.mesohub.query.series;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -20,6 +21,8 @@ import org.mesohub.query.Selection;
 import org.mesohub.query.TileSettings;
 import org.mesohub.query.TileStore;
 import org.mesohub.query.plan.KeyScope;
+import org.mesohub.query.result.PartialSums;
+import org.mesohub.query.result.Projection;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.scan.ScanTask;
 import org.mesohub.query.tile.TileIndex;
@@ -102,7 +105,7 @@ public final class SeriesPlanner {
       CatalogueState at,
       Query query,
       ScanContext scan,
-      Set<Column> returned,
+      Projection projection,
       Function<KeyScope, List<ScanTask>> fromChunks) {
     List<List<PeriodRead>> parts = new ArrayList<>();
     List<PeriodRead> reads = new ArrayList<>();
@@ -127,9 +130,10 @@ public final class SeriesPlanner {
     }
     var shared =
         new SeriesScan.Shared(
-            returned.stream().mapToInt(scan.columns()::indexOf).toArray(),
+            positions(projection.stored(), scan),
             byStation,
             ExtremeFilter.of(query, scan, reads),
+            sums(PartialSums.of(query, projection), scan),
             settings,
             fromChunks);
     var tasks = new ArrayList<ScanTask>();
@@ -146,6 +150,18 @@ public final class SeriesPlanner {
     tasks.addAll(
         fromChunks.apply(scan.scope().within(new TimeRange(done, TimeRange.TIME_END_MICROS))));
     return tasks;
+  }
+
+  private static int[] positions(Collection<Column> columns, ScanContext scan) {
+    return columns.stream().mapToInt(scan.columns()::indexOf).toArray();
+  }
+
+  /** Null unless blocks can be summed as they are stored. */
+  private static SeriesSums.@Nullable Plan sums(@Nullable PartialSums sums, ScanContext scan) {
+    List<Column> stored = sums == null ? null : sums.storedColumns();
+    return sums == null || stored == null || !scan.predicate().isTrue()
+        ? null
+        : new SeriesSums.Plan(sums.hint(), positions(stored, scan));
   }
 
   private static ScanContext within(ScanContext scan, TimeRange range) {

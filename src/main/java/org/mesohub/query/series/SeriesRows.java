@@ -2,21 +2,14 @@ package org.mesohub.query.series;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.RowSources;
 import org.mesohub.query.result.Hits;
 import org.mesohub.query.tile.TileBlock;
 import org.mesohub.query.tile.TileIndex;
@@ -25,14 +18,11 @@ import org.mesohub.query.tile.TileIndex;
 final class SeriesRows {
   private static final int CAPACITY_MIN = 256;
 
-  /** The rows of one station start here, and end where the next one's start. */
-  private record Series(StationKey station, int start) {}
-
   private final List<Column> columns;
   private final TileIndex[] indexes;
   private final int[] returned;
   private final SeriesSources sources;
-  private final List<Series> series = new ArrayList<>();
+  private final StationRuns stations = new StationRuns();
   private final byte[][] states;
   private final long[][] numbers;
   private long[] times = {};
@@ -64,9 +54,7 @@ final class SeriesRows {
     if (end > times.length) {
       resize(Math.max(end, 2 * rows));
     }
-    if (series.isEmpty() || !series.get(series.size() - 1).station.equals(block.station())) {
-      series.add(new Series(block.station(), rows));
-    }
+    stations.add(block.station(), rows, end);
     System.arraycopy(block.timeMicros(), from, times, rows, to - from);
     if (block.keys().hasFlags()) {
       flags = flags == null ? new byte[times.length] : flags;
@@ -97,7 +85,7 @@ final class SeriesRows {
 
   /** The rows as they were added. */
   Hits asAdded() {
-    return hits(byStationKey());
+    return hits();
   }
 
   /** The rows in key order: a counting sort by day, of the series in the order of their keys. */
@@ -110,14 +98,13 @@ final class SeriesRows {
     for (int day = 1; day < next.length; day++) {
       next[day] += next[day - 1];
     }
-    List<Integer> sorted = byStationKey();
     var order = new int[rows];
-    for (int one : sorted) {
-      for (int row = series.get(one).start, end = end(one); row < end; row++) {
+    for (StationRuns.Run run : stations.sorted()) {
+      for (int row = run.from; row < run.to; row++) {
         order[next[Day.epochDayOf(times[row]) - firstDay]++] = row;
       }
     }
-    SeriesHits all = hits(sorted);
+    SeriesHits all = hits();
     var batches = new ArrayList<Hits>();
     for (int from = 0; from < rows; from += batchRows) {
       batches.add(all.picking(Arrays.copyOfRange(order, from, Math.min(rows, from + batchRows))));
@@ -125,24 +112,7 @@ final class SeriesRows {
     return batches;
   }
 
-  private int end(int one) {
-    return one + 1 < series.size() ? series.get(one + 1).start : rows;
-  }
-
-  private List<Integer> byStationKey() {
-    return IntStream.range(0, series.size())
-        .boxed()
-        .sorted(Comparator.comparing(one -> series.get(one).station))
-        .toList();
-  }
-
-  private SeriesHits hits(List<Integer> sorted) {
-    var stations = new ArrayList<StationKey>(sorted.size());
-    var station = new int[rows];
-    for (int one : sorted) {
-      Arrays.fill(station, series.get(one).start, end(one), stations.size());
-      stations.add(series.get(one).station);
-    }
+  private SeriesHits hits() {
     var vectors = new HashMap<Column, ColumnVector>();
     for (int i = 0; i < returned.length; i++) {
       Column column = columns.get(returned[i]);
@@ -150,37 +120,15 @@ final class SeriesRows {
           column,
           SeriesBlock.vector(column, rows, states[i], numbers[i], indexes[returned[i]].texts()));
     }
-    return new SeriesHits(rows, null, stations, station, times, flags, vectors, sources.of(source));
-  }
-
-  @SuppressWarnings("ArrayRecordComponent")
-  private record SeriesHits(
-      int count,
-      int @Nullable [] picks,
-      List<StationKey> stations,
-      int[] station,
-      long[] timeMicros,
-      byte @Nullable [] flags,
-      Map<Column, ColumnVector> vectors,
-      RowSources all)
-      implements Hits {
-    SeriesHits picking(int[] rows) {
-      return new SeriesHits(rows.length, rows, stations, station, timeMicros, flags, vectors, all);
-    }
-
-    @Override
-    public @Nullable ColumnVector column(Column column) {
-      return vectors.get(column);
-    }
-
-    @Override
-    public boolean hasOwnStations() {
-      return picks == null;
-    }
-
-    @Override
-    public RowSources sources(Supplier<Set<Column>> returned) {
-      return all.gather(picks);
-    }
+    return new SeriesHits(
+        rows,
+        null,
+        stations.stations(),
+        stations.codes(rows),
+        times,
+        flags,
+        vectors,
+        sources.of(source),
+        false);
   }
 }

@@ -42,6 +42,7 @@ final class SeriesScan implements HitCursor {
       int[] returned,
       boolean byStation,
       @Nullable ExtremeFilter extremes,
+      SeriesSums.@Nullable Plan sums,
       TileSettings settings,
       Function<KeyScope, List<ScanTask>> fromChunks) {
     /** Most rows that one scan holds. */
@@ -88,6 +89,11 @@ final class SeriesScan implements HitCursor {
 
   private HitCursor fromTiles() throws IOException {
     OpenTile first = read.open(read.tiles().get(0));
+    SeriesSums.Plan sums = shared.sums;
+    if (sums != null) { // a task has one tile, and sums need no order
+      TimeRange range = take(rest.toMicros());
+      return () -> nextSums(first, sums, range);
+    }
     if (read.tiles().size() == 1 && isInOrder(first.keys)) {
       TimeRange range = take(rest.toMicros());
       return () -> nextAsStored(first, range);
@@ -141,6 +147,33 @@ final class SeriesScan implements HitCursor {
     return rows == null || rows.rows() == 0 ? null : rows.asAdded();
   }
 
+  /** Partial sums, or the rows of a block that cannot be summed here. */
+  private @Nullable Hits nextSums(OpenTile tile, SeriesSums.Plan plan, TimeRange range) {
+    if (nextBlock == tile.keys.blocks()) {
+      return null;
+    }
+    int full = Math.max(0, batchRows - shared.settings.blockRows());
+    var sums = new SeriesSums(tile, plan, shared.returned);
+    for (; nextBlock < tile.keys.blocks() && sums.rows() <= full; nextBlock++) {
+      if (!read.selects(tile.keys, nextBlock, range)) {
+        continue;
+      }
+      var block = new SeriesBlock(tile, nextBlock);
+      int from = block.rowAt(range.fromMicros());
+      int to = block.rowAt(range.toMicros());
+      if (from < to && !sums.add(block, from, to)) {
+        if (sums.rows() > 0) {
+          break;
+        }
+        var rows = new SeriesRows(tile, shared.returned, to - from);
+        rows.add(block, from, to);
+        nextBlock++;
+        return rows.asAdded();
+      }
+    }
+    return sums.rows() == 0 ? null : sums.hits();
+  }
+
   /** Returns false if the window has too many matches. */
   private boolean collect(TimeRange window, SeriesRows rows) throws IOException {
     int rowsMax = shared.rowsMax();
@@ -179,14 +212,19 @@ final class SeriesScan implements HitCursor {
       extremes.mark(block, keep);
     }
     predicate.narrow(block, keep.length, keep);
-    for (int row = from; row < to; row++) {
-      int start = row;
-      while (row < to && keep[row]) {
-        row++;
-      }
-      if (row > start) {
-        into.add(block, start, row);
-      }
+    for (int row = next(keep, true, from, to); row < to; ) {
+      int end = next(keep, false, row, to);
+      into.add(block, row, end);
+      row = next(keep, true, end, to);
     }
+  }
+
+  /** The first row with a value, or {@code to}; the search is vectorised. */
+  private static int next(boolean[] keep, boolean value, int from, int to) {
+    if (from == to || keep[from] == value) {
+      return from;
+    }
+    int change = Arrays.mismatch(keep, from, to - 1, keep, from + 1, to);
+    return change < 0 ? to : from + change + 1;
   }
 }

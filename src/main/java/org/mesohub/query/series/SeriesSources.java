@@ -44,7 +44,8 @@ final class SeriesSources {
     }
   }
 
-  private int position(int source) {
+  /** The position of the set that has only one source of rows. */
+  int position(int source) {
     if (single[source] == 0) {
       single[source] = 1 + add(List.of(ofRows.get(source)));
     }

@@ -69,6 +69,28 @@ public final class TileBlock {
     return found < 0 ? -found - 1 : found + 1;
   }
 
+  /** The run of equal tags that has a row, searched from an earlier run on. */
+  public int runAt(int row, int firstRun) {
+    int run = firstRun;
+    while (ends[run] <= row) {
+      run++;
+    }
+    return run;
+  }
+
+  /** The row after a run. */
+  public int runEnd(int run) {
+    return (int) ends[run];
+  }
+
+  public byte runState(int run) {
+    return (byte) tags[run];
+  }
+
+  public int runSource(int run) {
+    return (int) (tags[run] >> Byte.SIZE);
+  }
+
   /** One per row; 0 where a cell has no value. */
   public long[] values() {
     return values;
@@ -94,11 +116,11 @@ public final class TileBlock {
   }
 
   public byte state(int row) {
-    return (byte) tags[runOf(row)];
+    return runState(runOf(row));
   }
 
   public int source(int row) {
-    return (int) (tags[runOf(row)] >> Byte.SIZE);
+    return runSource(runOf(row));
   }
 
   /** Whether some row of a key block has flags. */

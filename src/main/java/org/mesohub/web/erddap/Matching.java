@@ -7,6 +7,7 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.query.ScanHint;
 import org.mesohub.web.pattern.MatchBudget;
 import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.Credit;
@@ -23,7 +24,9 @@ final class Matching {
   private final int[] tested;
   private final Places places;
   private final List<CalmFilter> calms;
+  private final ScanHint.@Nullable Sums sums;
   private @Nullable RowReader reader;
+  private boolean summed;
 
   /** Which rows to look at. */
   interface Choice {
@@ -37,6 +40,7 @@ final class Matching {
     this.filters = rest.stream().map(constraint -> constraint.filter(budget)).toList();
     this.calms = CalmFilter.of(request);
     this.places = request.places();
+    this.sums = ScanHints.partialSums(request);
     this.tested = rest.stream().mapToInt(constraint -> index(constraint.column())).toArray();
   }
 
@@ -52,6 +56,7 @@ final class Matching {
   /** An answer begins, with the columns of its header. */
   void begin(List<Column> columns) {
     reader = new RowReader(needed, columns);
+    summed = sums != null && columns.equals(sums.columns());
   }
 
   private Rows named(Rows rows) {
@@ -75,6 +80,9 @@ final class Matching {
     RowReader from = reader;
     if (from == null) {
       throw new IllegalStateException("no response has begun");
+    }
+    if (summed) {
+      return new Rows(batch.rows(), RowReader.partialSums(needed, batch).cells(), credits);
     }
     Rows rows =
         new Rows(

@@ -2,8 +2,10 @@ package org.mesohub.web.erddap;
 
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.query.ScanHint;
+import org.mesohub.web.table.RowFunctions;
 import org.mesohub.web.table.TableColumn;
 
 /** Derives from a request's first function how much freedom the scan has. */
@@ -14,6 +16,21 @@ final class ScanHints {
   private static final Set<String> EXTREMES = Set.of("orderByMax", "orderByMin", "orderByMinMax");
 
   private ScanHints() {}
+
+  /** Null if the table must see single rows: to filter, fill in or derive their values. */
+  static ScanHint.@Nullable Sums partialSums(TableRequest request) {
+    if (request.calls().isEmpty()
+        || request.derives()
+        || request.needsPlaces()
+        || !request.rest().isEmpty()
+        || !CalmFilter.of(request).isEmpty()) {
+      return null;
+    }
+    Functions.Call call = request.calls().get(0);
+    return AGGREGATES.contains(call.name())
+        ? RowFunctions.partialSums(call.name(), request.columns(), call.arguments())
+        : null;
+  }
 
   static ScanHint of(TableRequest request) {
     if (request.calls().isEmpty() || request.isLatest()) {

@@ -13,6 +13,7 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
+import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.web.erddap.Functions.Call;
@@ -231,6 +232,12 @@ public record TableRequest(
     return new Query(selection, asked(variables), "source", 0, false, 0)
         .with(quality)
         .hinting(ScanHints.of(this));
+  }
+
+  /** As {@link #query}, for a {@link TableAnswer}: the result may consist of partial sums. */
+  public Query tableQuery() {
+    ScanHint sums = ScanHints.partialSums(this);
+    return sums == null ? query() : query().hinting(sums);
   }
 
   /** The variables to derive. */

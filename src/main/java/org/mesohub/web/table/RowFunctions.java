@@ -2,8 +2,12 @@ package org.mesohub.web.table;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.ScanHint;
+import org.mesohub.query.aggregate.TimeKey;
 import org.mesohub.web.table.Grouping.Key;
 import org.mesohub.web.table.TableColumn.Source;
 
@@ -89,6 +93,37 @@ public final class RowFunctions {
       }
       default -> throw new InvalidQueryException(name + ": no such function");
     }
+  }
+
+  /**
+   * The partial sums that a function takes in place of rows, through {@link RowReader#partialSums};
+   * null if it needs the rows.
+   *
+   * @param name as for {@link #of}
+   */
+  public static ScanHint.@Nullable Sums partialSums(
+      String name, List<TableColumn> columns, List<String> arguments) {
+    if (!(of(name, columns, arguments) instanceof RunAggregate function)) {
+      return null;
+    }
+    List<Column> quantities =
+        columns.stream().map(TableColumn::quantity).filter(Objects::nonNull).toList();
+    // A count makes a column of values of the time, which is none here.
+    long values =
+        after(name, columns, arguments).stream().filter(c -> c.quantity() != null).count();
+    if (quantities.isEmpty() || values != quantities.size() || !function.takesPartialSums()) {
+      return null;
+    }
+    for (int i = 0; i < arguments.size(); i++) {
+      Key key = function.keys().get(i);
+      if (columns.get(key.index()).type() == TableColumn.Type.TIME) {
+        return key.rounding() == null
+            ? null
+            : new ScanHint.Sums(
+                quantities, arguments.get(i), () -> RunGrouping.timeKey(key.rounding()));
+      }
+    }
+    return new ScanHint.Sums(quantities, "", () -> new TimeKey(any -> 0, any -> Long.MAX_VALUE));
   }
 
   private static RowFunction aggregate(

@@ -8,6 +8,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.Channels;
+import org.mesohub.query.ScanHint;
 
 /** Makes rows of a table out of the batches of an answer, which is asked for as it is stored. */
 public final class RowReader {
@@ -30,7 +31,25 @@ public final class RowReader {
 
   /** The rows of a batch, all of them. */
   public Rows read(ObservationBatch batch) {
-    List<ColumnVector> vectors = values.apply(batch).columns();
+    return read(columns, batch, values.apply(batch).columns());
+  }
+
+  /**
+   * The rows of a batch with the columns of a {@link ScanHint.Sums}: the table's columns with sums
+   * as their values, followed by the counts.
+   */
+  public static Rows partialSums(List<TableColumn> columns, ObservationBatch batch) {
+    var sums = new ArrayList<ColumnVector>();
+    var counts = new ArrayList<Cells>();
+    for (int i = 0; i < batch.columns().size(); i += 2) {
+      sums.add(batch.columns().get(i));
+      counts.add(cells(batch.columns().get(i + 1), batch.rows()));
+    }
+    return read(columns, batch, sums).with(counts);
+  }
+
+  private static Rows read(
+      List<TableColumn> columns, ObservationBatch batch, List<ColumnVector> vectors) {
     var cells = new ArrayList<Cells>(columns.size());
     int value = 0;
     for (TableColumn column : columns) {

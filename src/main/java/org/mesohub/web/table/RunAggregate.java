@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.mesohub.query.aggregate.Directions;
 import org.mesohub.query.aggregate.GroupBy;
 import org.mesohub.query.aggregate.Sums;
+import org.mesohub.web.table.TableColumn.Source;
 
 /** The rows of {@link Aggregate}, computed run by run and with exact sums. */
 final class RunAggregate implements Spillable {
@@ -47,6 +48,16 @@ final class RunAggregate implements Spillable {
     }
   }
 
+  /**
+   * Whether {@link #add} also takes partial sums: rows with a further column of counts for each
+   * column of values.
+   */
+  boolean takesPartialSums() {
+    return directed.isEmpty()
+        && summed.stream().allMatch(one -> columns.get(one.column).source() == Source.VALUE)
+        && summed.size() == columns.stream().filter(c -> c.source() == Source.VALUE).count();
+  }
+
   @Override
   public void add(Rows rows) {
     GroupBy groups = grouping.read(rows);
@@ -54,6 +65,7 @@ final class RunAggregate implements Spillable {
     for (int i = 0; i < values.length; i++) {
       values[i] = RunGrouping.numbers(rows.cells().get(summed.get(i).column), rows.count());
     }
+    List<Cells> counts = rows.cells().subList(columns.size(), rows.cells().size());
     for (int from = 0, to; from < rows.count(); from = to) {
       to = groups.runEnd(from, rows.count());
       int group = groups.group(from);
@@ -61,7 +73,13 @@ final class RunAggregate implements Spillable {
         held.add(rows, from);
       }
       for (int i = 0; i < values.length; i++) {
-        summed.get(i).sums.add(group, values[i].states(), values[i].unscaled(), from, to);
+        Sums sums = summed.get(i).sums;
+        if (counts.isEmpty()) {
+          sums.add(group, values[i].states(), values[i].unscaled(), from, to);
+        } else {
+          long[] each = ((Cells.Numbers) counts.get(i)).unscaled();
+          sums.add(group, values[i].states(), values[i].unscaled(), each, from, to);
+        }
       }
       if (!directed.isEmpty() || !texts.isEmpty() || !rows.credits().isEmpty()) {
         addOthers(group, rows, from, to);

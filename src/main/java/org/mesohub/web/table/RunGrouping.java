@@ -22,7 +22,7 @@ final class RunGrouping {
       parts.add(
           columns.get(key.index()).type() == TableColumn.Type.TEXT
               ? new TextKey()
-              : new TimeKey(buckets(key.rounding()), ends(key.rounding())));
+              : timeKey(key.rounding()));
     }
     this.groups = new GroupBy(parts);
   }
@@ -32,6 +32,10 @@ final class RunGrouping {
         keys.stream().map(key -> columns.get(key.index()).type()).toList();
     return !types.contains(TableColumn.Type.NUMBER)
         && types.indexOf(TableColumn.Type.TIME) == types.lastIndexOf(TableColumn.Type.TIME);
+  }
+
+  static TimeKey timeKey(@Nullable Rounding rounding) {
+    return new TimeKey(buckets(rounding), ends(rounding));
   }
 
   /** The start of each bucket in seconds, as bits that sort like the number; missing times last. */
