@@ -1,6 +1,7 @@
 package org.mesohub.observation;
 
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Instants in text, microseconds since 1970-01-01T00:00Z. Parsing is strict (February 30 is no
@@ -25,8 +26,8 @@ public final class Timestamps {
 
   private static final int DAYS_PER_ERA = 146_097;
 
-  /** The day written last, by whichever thread: most instants in a row are of the same. */
-  private static DateText recent = new DateText(0);
+  /** A direct-mapped cache of immutable entries, which threads share without locking. */
+  private static final @Nullable DateText[] DATES = new DateText[4_096];
 
   private Timestamps() {}
 
@@ -109,10 +110,11 @@ public final class Timestamps {
 
   private static int writeDateTime(byte[] out, int pos, long micros, char separator) {
     int epochDay = Day.epochDayOf(micros);
-    DateText date = recent;
-    if (date.epochDay != epochDay) {
+    int slot = epochDay & (DATES.length - 1);
+    DateText date = DATES[slot];
+    if (date == null || date.epochDay != epochDay) {
       date = new DateText(epochDay);
-      recent = date;
+      DATES[slot] = date;
     }
     System.arraycopy(date.text, 0, out, pos, 10);
     out[pos + 10] = (byte) separator;

@@ -124,7 +124,9 @@ sealed interface ColumnPredicate {
       for (int row = first; row < rows; row++) {
         long value = unscaled[row];
         if (converted && states[row] == scale && value >= -DIGITS_MAX && value <= DIGITS_MAX) {
-          hit[row] |= value >= from && value < end;
+          if (value >= from && value < end) {
+            hit[row] = true;
+          }
         } else if (states[row] >= 0 && !hit[row]) {
           hit[row] = matches(value, states[row]);
         }

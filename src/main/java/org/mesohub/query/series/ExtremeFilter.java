@@ -9,7 +9,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -21,6 +20,7 @@ import org.mesohub.query.ScanHint;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.tile.Tile;
+import org.mesohub.query.tile.TileBlock;
 import org.mesohub.query.tile.TileIndex;
 import org.mesohub.query.tile.TileReader;
 
@@ -85,20 +85,21 @@ final class ExtremeFilter {
   /** Sets {@code keep} for the passing rows of a block that {@link #mayMatch}. */
   void mark(SeriesBlock block, boolean[] keep) {
     Limits own = limitsOf(block);
-    var cells = (ColumnVector.Decimals) Objects.requireNonNull(block.column(column));
-    byte[] states = cells.states();
-    long[] digits = cells.unscaled();
-    int state = CellState.ABSENT;
-    long low = 0;
-    long high = 0;
-    for (int row = 0; row < keep.length; row++) {
-      if (states[row] >= 0 && states[row] != state) {
-        state = states[row];
-        double factor = (double) Decimal.pow10(CellState.scale(state));
-        low = wanted.minimum() ? (long) Math.ceil(own.low * factor) : Long.MIN_VALUE;
-        high = wanted.maximum() ? (long) Math.floor(own.high * factor) : Long.MAX_VALUE;
+    TileBlock cells = Objects.requireNonNull(block.cells(block.tile.columns.indexOf(column)));
+    long[] digits = cells.values();
+    for (int from = 0, run = 0; from < keep.length; from = cells.runEnd(run++)) {
+      byte state = cells.runState(run);
+      if (state < 0) {
+        continue;
       }
-      keep[row] = states[row] >= 0 && (digits[row] >= high || digits[row] <= low);
+      double factor = (double) Decimal.pow10(CellState.scale(state));
+      long low = wanted.minimum() ? (long) Math.ceil(own.low * factor) : Long.MIN_VALUE;
+      long high = wanted.maximum() ? (long) Math.floor(own.high * factor) : Long.MAX_VALUE;
+      for (int row = from, to = cells.runEnd(run); row < to; row++) {
+        if (digits[row] >= high || digits[row] <= low) {
+          keep[row] = true;
+        }
+      }
     }
   }
 

@@ -58,6 +58,8 @@ final class TableCredits {
     private final RowSources sources;
     private final Map<Integer, Set<Credit>> ofNetwork = new HashMap<>();
     private String network = "";
+    private int lastSet = -1;
+    private Set<Credit> last = Set.of();
 
     BatchCredits(ObservationBatch rows, RowSources sources) {
       this.rows = rows;
@@ -69,13 +71,15 @@ final class TableCredits {
       if (!rows.stationAt(row).network().equals(network)) {
         network = rows.stationAt(row).network();
         ofNetwork.clear();
+        lastSet = -1;
       }
-      Set<Credit> own = ofNetwork.get(sources.indexOf(row));
-      if (own == null) {
-        own = Set.of(new Credit(network, sources.of(row)));
-        ofNetwork.put(sources.indexOf(row), own);
+      if (sources.indexOf(row) != lastSet) {
+        lastSet = sources.indexOf(row);
+        last =
+            ofNetwork.computeIfAbsent(
+                lastSet, set -> Set.of(new Credit(network, sources.sets().get(set))));
       }
-      return own;
+      return last;
     }
 
     @Override
@@ -89,15 +93,18 @@ final class TableCredits {
    *
    * @param stage counted back from the writer at 0
    */
+  @SuppressWarnings("ReferenceEquality") // neighbouring rows share one set
   Rows after(int stage, Rows rows) {
     if (stage != lastDropping) {
       return rows;
     }
     Set<Set<Credit>> distinct = Collections.newSetFromMap(new IdentityHashMap<>());
+    Set<Credit> previous = null;
     for (Set<Credit> ofRow : rows.credits()) {
-      if (distinct.add(ofRow)) {
+      if (ofRow != previous && distinct.add(ofRow)) {
         ofRow.forEach(this::add);
       }
+      previous = ofRow;
     }
     return new Rows(rows.count(), rows.cells());
   }

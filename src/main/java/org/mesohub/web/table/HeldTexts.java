@@ -17,6 +17,9 @@ final class HeldTexts {
   private final List<String> texts = new ArrayList<>();
   private long bytes;
 
+  /** The number that was returned last: rows come station by station. */
+  private int last;
+
   /**
    * The number of a text.
    *
@@ -24,14 +27,15 @@ final class HeldTexts {
    * @param rows how many
    */
   int number(String text, long[] cells, int rows) {
-    Integer known = numbers.get(text);
-    if (known != null) {
-      return known;
+    if (last < texts.size() && texts.get(last).equals(text)) {
+      return last;
     }
-    if (texts.size() >= FEW + 2 * rows) {
+    Integer known = numbers.get(text);
+    if (known == null && texts.size() >= FEW + 2 * rows) {
       forget(cells, rows);
     }
-    return add(text);
+    last = known == null ? add(text) : known;
+    return last;
   }
 
   private int add(String text) {

@@ -1,6 +1,6 @@
 package org.mesohub.web.table;
 
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -23,12 +23,12 @@ public record Rows(int count, List<Cells> cells, List<Set<Credit>> credits) {
 
   /** Those at some positions, in the order given. */
   public Rows gather(int[] rows, int picked) {
+    var own = new ArrayList<Set<Credit>>(credits.isEmpty() ? 0 : picked);
+    for (int i = 0; i < picked && !credits.isEmpty(); i++) {
+      own.add(credits.get(rows[i]));
+    }
     return new Rows(
-        picked,
-        cells.stream().map(column -> column.gather(rows, picked)).toList(),
-        credits.isEmpty()
-            ? credits
-            : Arrays.stream(rows, 0, picked).mapToObj(credits::get).toList());
+        picked, cells.stream().map(column -> column.gather(rows, picked)).toList(), own);
   }
 
   /** Rows {@code from} to {@code to - 1}. */

@@ -68,26 +68,37 @@ final class RunMerge {
     Held states = null;
     Held input = null;
     boolean complete = false;
-    for (int rows = 1; rows <= 2 * rowsMin && !complete; rows++) {
-      Cursor least = queue.remove();
+    Cursor next = queue.remove();
+    for (int rows = 1; next != null && rows <= 2 * rowsMin && !complete; rows++) {
+      Cursor least = next;
       int row = least.row++;
       if (least.run.isState()) {
         states = append(states, least.block, row);
       } else {
         input = append(input, least.block, row);
       }
-      if (least.row < least.block.count()) {
-        queue.add(least);
-      } else {
-        readBlock(least.run, least.number);
-      }
-      Cursor next = queue.peek();
+      next = after(least);
       complete =
           next == null
               || (rows >= rowsMin
                   && (!combines || least.order.compare(row, next.order, next.row) != 0));
     }
+    if (next != null) {
+      queue.add(next);
+    }
     return combines ? combine(states, input, complete) : Objects.requireNonNull(states).rowsHeld();
+  }
+
+  /** The cursor with the next row, outside the queue; mostly the one that had the last row. */
+  private @Nullable Cursor after(Cursor last) {
+    if (last.row == last.block.count()) {
+      readBlock(last.run, last.number);
+    } else if (queue.isEmpty() || compare(last, queue.element()) < 0) {
+      return last;
+    } else {
+      queue.add(last);
+    }
+    return queue.poll();
   }
 
   private static Held append(@Nullable Held buffer, Rows rows, int row) {
