@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ValueKind;
 import org.mesohub.query.aggregate.TimeKey;
 
 /**
@@ -41,12 +42,15 @@ public sealed interface ScanHint {
    */
   record Sums(List<Column> quantities, String interval, Supplier<TimeKey> buckets)
       implements ScanHint {
-    /** For each quantity its sum, then the number of its values. No stored column has a space. */
+    /**
+     * For each quantity its sum, then the number of its values. Unlike stored columns, these have
+     * no variable.
+     */
     public List<Column> columns() {
       var columns = new ArrayList<Column>();
-      for (int i = 0; i < quantities.size(); i++) {
-        columns.add(Column.decimal("sum " + i, 0, quantities.get(i).unit()));
-        columns.add(Column.decimal("count " + i, 0, ""));
+      for (Column quantity : quantities) {
+        columns.add(new Column("", "", columns.size(), 0, quantity.unit(), ValueKind.DECIMAL));
+        columns.add(new Column("", "", columns.size(), 0, "", ValueKind.DECIMAL));
       }
       return columns;
     }

@@ -91,16 +91,12 @@ final class GarbageCollector {
   }
 
   /**
-   * Looks for garbage and starts its sweep, unless an earlier sweep is still running.
+   * Looks for garbage and starts its sweep. Not while one is running, whose chunks would be listed.
    *
    * @param waits whether to keep waiting for a sweep
    * @return the chunks deleted by sweeps that have ended
    */
   int collect(BooleanSupplier waits) {
-    int removed = resume(waits);
-    if (isSweeping()) {
-      return removed;
-    }
     Garbage before = noted;
     Garbage garbage = before == null ? note() : before;
     noted = garbage;
@@ -108,7 +104,7 @@ final class GarbageCollector {
     while (cluster.readBefore(garbage.epoch) && System.nanoTime() < deadline) {
       Blocking.pause(50);
     }
-    return removed + removeNoted(waits);
+    return removeNoted(waits);
   }
 
   /**
@@ -117,10 +113,6 @@ final class GarbageCollector {
    */
   int resume(BooleanSupplier waits) {
     return sweeper.sweep(waits) + removeNoted(waits);
-  }
-
-  boolean isSweeping() {
-    return sweeper.isRunning();
   }
 
   /** Bytes of the chunks that were referred to when garbage was looked for last. */

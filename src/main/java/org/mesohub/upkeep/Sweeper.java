@@ -9,9 +9,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.ingest.Leases;
@@ -22,6 +24,8 @@ import org.mesohub.retrieval.Blocking;
 import org.mesohub.retrieval.IdleThreads;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Deletes the chunks in {@link CatalogueState#condemned}, on a thread of its own. Thousands take
@@ -29,6 +33,8 @@ import org.mesohub.store.ChunkStore;
  * by one thread, except for {@link #close}.
  */
 final class Sweeper implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
+
   /**
    * Chunks deleted per log entry: large ones take the store seconds, and its deadlines for so few
    * expire before {@link #STORE_TIMEOUT_MS}.
@@ -43,24 +49,36 @@ final class Sweeper implements AutoCloseable {
   private final ChunkStore store;
   private final Leases leases;
   private final Rests rests;
+  private final LongAdder failures;
   private final ExecutorService thread = IdleThreads.pool(1, "mesohub-sweep");
   private @Nullable Future<Integer> running;
 
-  Sweeper(CatalogueLog catalogue, ChunkStore store, Leases leases, Rests rests) {
+  Sweeper(
+      CatalogueLog catalogue, ChunkStore store, Leases leases, Rests rests, LongAdder failures) {
     this.catalogue = catalogue;
     this.store = store;
     this.leases = leases;
     this.rests = rests;
+    this.failures = failures;
   }
 
   /**
-   * Starts a sweep if one is needed, and waits for it while a condition holds. Throws the failure
-   * of a sweep; the next call retries it.
+   * Starts a sweep if one is needed, and waits for it while a condition holds. Throws if that sweep
+   * fails meanwhile. An earlier sweep's failure is only logged and counted.
    *
    * @return the chunks deleted by sweeps that have ended since the last call
    */
   int sweep(BooleanSupplier waits) {
-    int deleted = await(waits);
+    int deleted = 0;
+    try {
+      deleted = await(waits);
+    } catch (RuntimeException e) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw e;
+      }
+      failures.increment();
+      LOG.warn("garbage chunks could not be deleted; retrying", e);
+    }
     if (running == null && !catalogue.state().condemned().isEmpty()) {
       running = thread.submit(this::deleteCondemned);
       deleted += await(waits);
@@ -88,7 +106,8 @@ final class Sweeper implements AutoCloseable {
             : new IllegalStateException("garbage chunks could not be deleted", e.getCause());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        break;
+        throw new ApiException(
+            ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one", e);
       }
     }
     return 0;

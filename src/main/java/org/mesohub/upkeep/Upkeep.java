@@ -137,7 +137,7 @@ public final class Upkeep implements AutoCloseable {
     this.store = store;
     this.candidates = new CoalescingCandidates(chunks);
     this.compaction = new Compaction(catalogue, engine, chunks, store, leases, pins, rests);
-    this.sweeper = new Sweeper(catalogue, store, leases, rests);
+    this.sweeper = new Sweeper(catalogue, store, leases, rests, counters.failures());
     this.collection =
         new GarbageCollector(catalogue, chunks, store, leases, cluster, committer, sweeper);
     this.history = new HistoryExpirer(catalogue, settings.history, clockMicros);
@@ -254,8 +254,13 @@ public final class Upkeep implements AutoCloseable {
    * @param waits whether to keep waiting for the sweep, which otherwise continues in the background
    */
   private boolean collect(BooleanSupplier waits) {
+    boolean removed = collected(collection.resume(waits));
+    collectionDue = sweeper.isRunning();
+    if (collectionDue) {
+      return removed;
+    }
     try {
-      return collected(collection.collect(waits));
+      return collected(collection.collect(waits)) || removed;
     } finally {
       schedule.looked(System.nanoTime(), compaction.bytes(), collection.keptBytes());
     }
@@ -331,11 +336,7 @@ public final class Upkeep implements AutoCloseable {
     }
     Load load = full ? Load.FULL : idle ? Load.IDLE : Load.BUSY;
     collectionDue |= dropped || schedule.isDue(load, now, compaction.bytes(), compacted);
-    boolean removed = false;
-    if (collectionDue && !collection.isSweeping()) {
-      collectionDue = false;
-      removed = collect(this::isQuiet);
-    }
+    boolean removed = collectionDue && !sweeper.isRunning() && collect(this::isQuiet);
     if (freed && idle) {
       freed = false;
       Blocking.await(store.compact(), STORE_TIMEOUT_MS, "the store");

@@ -320,6 +320,30 @@ class UpkeepTest {
   }
 
   @Test
+  void a_sweep_that_failed_in_the_background_does_not_fail_the_next_compact() throws Exception {
+    try (var world = new IngestWorld();
+        var upkeep = upkeep(world, () -> false)) {
+      world.put(new Row("A", 0, 1));
+      storeGarbage(world);
+      Promise<Void> slowDelete = Promise.promise();
+      world.deleting =
+          () -> {
+            world.deleting = Future::succeededFuture;
+            world.commitElsewhere(new Row("A", 1, 1));
+            return slowDelete.future();
+          };
+      upkeep.look();
+      slowDelete.fail(new IllegalStateException("the store is down"));
+
+      upkeep.compactNow().get(1, TimeUnit.MINUTES);
+
+      Inventory named = Inventory.of(world.catalogue.state(), world.chunks);
+      assertThat(world.stored.keySet()).allMatch(named::refersTo);
+      assertThat(upkeep.counters().failures().sum()).isOne();
+    }
+  }
+
+  @Test
   void a_failed_sweep_is_counted_and_retried() throws Exception {
     try (var world = new IngestWorld();
         var upkeep = upkeep(world, () -> false)) {

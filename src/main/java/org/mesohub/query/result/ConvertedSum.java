@@ -10,7 +10,7 @@ import org.mesohub.observation.Units;
  * without a converted copy. Not thread-safe.
  */
 public final class ConvertedSum {
-  /** Digits of one value, so that a batch of them cannot overflow. */
+  /** Most bits of one value, so that a batch of them cannot overflow. */
   private static final int VALUE_BITS_MAX = 40;
 
   private static final long DIGITS_END = Decimal.pow10(CellState.SCALE_MAX);

@@ -27,7 +27,7 @@ final class Periods {
   private final TileSettings settings;
   private final BiFunction<CatalogueState, TimeRange, String> fingerprint;
 
-  /** What periods depend on beside the days. */
+  /** What periods depend on besides the days. */
   private record Basis(String cluster, List<Tombstone> tombstones, int today) {}
 
   /** The periods by the first day of their window. */

@@ -219,7 +219,7 @@ final class SeriesScan implements HitCursor {
     }
   }
 
-  /** The first row with a value, or {@code to}; the search is vectorised. */
+  /** The first row whose flag equals {@code value}, or {@code to}; the search is vectorised. */
   private static int next(boolean[] keep, boolean value, int from, int to) {
     if (from == to || keep[from] == value) {
       return from;

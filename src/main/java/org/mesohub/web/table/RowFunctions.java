@@ -108,7 +108,7 @@ public final class RowFunctions {
     }
     List<Column> quantities =
         columns.stream().map(TableColumn::quantity).filter(Objects::nonNull).toList();
-    // A count makes a column of values of the time, which is none here.
+    // Counting the time column needs single rows.
     long values =
         after(name, columns, arguments).stream().filter(c -> c.quantity() != null).count();
     if (quantities.isEmpty() || values != quantities.size() || !function.takesPartialSums()) {

@@ -89,7 +89,7 @@ final class RunMerge {
     return combines ? combine(states, input, complete) : Objects.requireNonNull(states).rowsHeld();
   }
 
-  /** The cursor with the next row, outside the queue; mostly the one that had the last row. */
+  /** The cursor with the next row, outside the queue; usually the one that had the last row. */
   private @Nullable Cursor after(Cursor last) {
     if (last.row == last.block.count()) {
       readBlock(last.run, last.number);
