@@ -61,7 +61,8 @@ export const SYSTEMS = {
 
   async duckdb(folder, packages) {
     const api = installed(packages, "@duckdb/node-api");
-    const database = await api.DuckDBInstance.create(join(folder, "obs.duckdb"), { autoinstall_known_extensions: "false" });
+    // By default, sorting ten times the rows takes most of the machine's memory.
+    const database = await api.DuckDBInstance.create(join(folder, "obs.duckdb"), { autoinstall_known_extensions: "false", memory_limit: "6GB" });
     const connection = await database.connect();
     const answer = join(folder, "..", "results", "duckdb.csv");
     return {
