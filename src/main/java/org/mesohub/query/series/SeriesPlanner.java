@@ -42,6 +42,9 @@ public final class SeriesPlanner {
   /** A scan of all stations reads every tile, and so needs this share of a period to gain. */
   private static final int PERIOD_SHARE = 8;
 
+  /** Tiles per task where few rows come of each: one alone takes little more than a handoff. */
+  private static final int REDUCED_TILES = 8;
+
   private final TileStore store;
   private final TileSettings settings;
   private final ChunkSource chunks;
@@ -141,14 +144,25 @@ public final class SeriesPlanner {
     for (int i = 0; i < reads.size(); i++) {
       TimeRange range = reads.get(i).range();
       tasks.addAll(fromChunks.apply(scan.scope().within(new TimeRange(done, range.fromMicros()))));
-      for (PeriodRead part : parts.get(i)) {
-        tasks.add(
-            new ScanTask(() -> new SeriesScan(part, shared), true, List.of(), shared.rowsMax()));
-      }
+      tasks.addAll(tasks(parts.get(i), shared));
       done = range.toMicros();
     }
     tasks.addAll(
         fromChunks.apply(scan.scope().within(new TimeRange(done, TimeRange.TIME_END_MICROS))));
+    return tasks;
+  }
+
+  private static List<ScanTask> tasks(List<PeriodRead> parts, SeriesScan.Shared shared) {
+    List<ScanTask> each =
+        parts.stream()
+            .map(part -> new ScanTask(() -> new SeriesScan(part, shared), true, List.of()))
+            .toList();
+    int step = shared.sums() != null || shared.extremes() != null ? REDUCED_TILES : 1;
+    var tasks = new ArrayList<ScanTask>();
+    for (int from = 0; from < each.size(); from += step) {
+      List<ScanTask> some = each.subList(from, Math.min(each.size(), from + step));
+      tasks.add(new ScanTask(() -> ScanTask.chain(some), true, List.of(), shared.rowsMax()));
+    }
     return tasks;
   }
 
