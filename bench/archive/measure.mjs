@@ -6,15 +6,18 @@ import { join } from "node:path";
 import { queries } from "./queries.mjs";
 import { SYSTEMS, Unavailable } from "./systems.mjs";
 
-/** @typedef {{cold: number, settled: number, warm: number} | {error: string}} Timing in milliseconds */
+/** @typedef {{cold: number, settled: number, early: number, warm: number} | {error: string}} Timing in milliseconds */
 /** @typedef {{version: string, bytes?: number, load: number, timings: (Timing | null)[]} | {unavailable: string}} Result */
 
 const [action, name, data, work, packages] = process.argv.slice(2);
 const folder = join(work, name);
 const results = join(work, "results");
 
-/** Short queries are repeated for at least this long, during warm-up and again when they count, so that the JIT compiler is done. */
+/** Short queries are repeated for at least this long, during warm-up and again when they count. */
 const PHASE_MS = 1500;
+
+/** The JVM's JIT compiler takes most of a core for up to this long on a new query, so Mesohub is timed a second time afterwards. */
+const JIT_MS = 9000;
 
 /**
  * The durations of at least some runs, ascending.
@@ -48,8 +51,15 @@ async function time(system, query, answerFile) {
     const settled = performance.now() - start;
     if (system.settle && !first.equals(Buffer.from((await system.run(query))()))) throw new Error("chunks and tiles give different answers");
     await repeat(() => system.run(query), Number(process.env.WARMUP));
-    const durations = await repeat(() => system.run(query), Number(process.env.RUNS));
-    return { cold, settled, warm: durations[durations.length >> 1] };
+    const median = async () => {
+      const durations = await repeat(() => system.run(query), Number(process.env.RUNS));
+      return durations[durations.length >> 1];
+    };
+    const early = await median();
+    const compiled = start + settled + JIT_MS;
+    if (name !== "mesohub" || performance.now() >= compiled) return { cold, settled, early, warm: early };
+    while (performance.now() < compiled) await system.run(query);
+    return { cold, settled, early, warm: await median() };
   } catch (error) {
     return { error: String(error instanceof Error ? error.message : error).split("\n")[0] };
   }

@@ -81,14 +81,16 @@ function bytes(/** @type {string} */ folder) {
 const seconds = (/** @type {string} */ file) => (existsSync(file) ? Number(readFileSync(file, "utf8")) / 1000 : NaN);
 const verdict = (/** @type {number} */ value, /** @type {number} */ target) => (Number.isFinite(value) ? (value <= target ? "yes" : "**no**") : "");
 const ratio = (/** @type {number} */ value) => (Number.isFinite(value) ? value.toPrecision(value < 1 ? 2 : 3) : "");
+const cell = (/** @type {{cold: number, early: number, warm: number}} */ { cold, early, warm }) =>
+  `${number(warm)} (${number(cold)}${early === warm ? "" : `; ${number(early)}`})`;
 const print = (/** @type {string[]} */ ...cells) => console.log(`| ${cells.join(" | ")} |`);
 
-print(`${data}: warm median (first query), ms`, ...systems.map(({ title }) => title), "× the faster peer", "target", "met", "answers");
+print(`${data}: warm median (first query; median while the JIT compiles), ms`, ...systems.map(({ title }) => title), "× the faster peer", "target", "met", "answers");
 console.log(`|${"---|".repeat(8)}`);
 for (const [index, query] of (await queries(data, work)).entries()) {
   const timings = systems.map((system) => system.timings[index]);
   if (timings.some((timing) => timing && "error" in timing)) process.exitCode = 1;
-  const cells = timings.map((timing) => (!timing ? "" : "error" in timing ? timing.error : `${number(timing.warm)} (${number(timing.cold)})`));
+  const cells = timings.map((timing) => (!timing ? "" : "error" in timing ? timing.error : cell(timing)));
   const warm = timings.map((timing) => (timing && "warm" in timing ? timing.warm : NaN));
   if (query.sql) {
     const peers = warm.slice(1).filter(Number.isFinite);
