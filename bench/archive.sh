@@ -52,6 +52,16 @@ install_package() { # name version
     echo "archive.sh: $1@$2 could not be installed; its column stays empty" >&2
 }
 
+# Maintenance starts after 30 idle seconds and can take minutes. It is over when a minute passes without progress.
+await_maintenance() {
+  local before=none counters=''
+  until [ "$counters" = "$before" ]; do
+    before=$counters
+    sleep 60
+    counters=$(curl -fs "http://$MESOHUB_NODE/metrics" | grep -E '^mesohub_maintenance_(compacted_days|collected_chunks)_total')
+  done
+}
+
 # Puts the daily files, and converts them to the CSV files that the other systems load.
 load_files() {
   local part start millis=0
@@ -71,7 +81,7 @@ load_files() {
     fi
     rm -r "$work/files"
   done
-  sleep 60 # background maintenance starts after 30 idle seconds
+  await_maintenance
   stop_node
   echo "$millis" >"$work/mesohub/files.ms"
 }
