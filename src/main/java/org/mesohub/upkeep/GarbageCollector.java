@@ -91,7 +91,7 @@ final class GarbageCollector {
   }
 
   /**
-   * Looks for garbage and starts its sweep. Not while one is running, whose chunks would be listed.
+   * Looks for garbage and starts its sweep. Must not be called while a sweep is running.
    *
    * @param waits whether to keep waiting for a sweep
    * @return the chunks deleted by sweeps that have ended

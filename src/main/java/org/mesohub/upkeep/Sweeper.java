@@ -148,7 +148,9 @@ final class Sweeper implements AutoCloseable {
   public void close() {
     thread.shutdownNow();
     try {
-      thread.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+      if (!thread.awaitTermination(CLOSE_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+        LOG.warn("the deletion of garbage chunks did not stop within {} ms", CLOSE_TIMEOUT_MS);
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

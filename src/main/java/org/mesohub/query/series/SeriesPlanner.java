@@ -42,7 +42,7 @@ public final class SeriesPlanner {
   /** A scan of all stations reads every tile, and so needs this share of a period to gain. */
   private static final int PERIOD_SHARE = 8;
 
-  /** Tiles per task where few rows come of each: one alone takes little more than a handoff. */
+  /** Tiles per task for sums and extremes: one tile takes little more than a thread handoff. */
   private static final int REDUCED_TILES = 8;
 
   private final TileStore store;

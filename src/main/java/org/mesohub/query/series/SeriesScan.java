@@ -90,7 +90,7 @@ final class SeriesScan implements HitCursor {
   private HitCursor fromTiles() throws IOException {
     OpenTile first = read.open(read.tiles().get(0));
     SeriesSums.Plan sums = shared.sums;
-    if (sums != null) { // a task has one tile, and sums need no order
+    if (sums != null && read.tiles().size() == 1) { // sums need no order
       TimeRange range = take(rest.toMicros());
       return () -> nextSums(first, sums, range);
     }

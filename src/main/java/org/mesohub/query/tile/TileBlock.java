@@ -69,7 +69,7 @@ public final class TileBlock {
     return found < 0 ? -found - 1 : found + 1;
   }
 
-  /** The run of equal tags that contains a row, searched from an earlier run on. */
+  /** The run of equal tags that contains a row; the search starts at {@code firstRun}. */
   public int runAt(int row, int firstRun) {
     int run = firstRun;
     while (ends[run] <= row) {
