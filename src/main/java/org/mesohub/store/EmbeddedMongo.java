@@ -354,7 +354,12 @@ public final class EmbeddedMongo implements AutoCloseable {
         }
         store.compact(percent, COMPACT_SLICE_BYTES);
         outliveVersions(marks);
-        file.compactMoveChunks(percent, idle == 0 ? COMPACT_SLICE_BYTES : moveBytesMax, store);
+        int moveBytes = idle == 0 ? COMPACT_SLICE_BYTES : moveBytesMax;
+        if (idle % 2 == 0) {
+          file.moveTail(percent, moveBytes, store);
+        } else { // no hole was large enough: merge some
+          file.compactMoveChunks(percent, moveBytes, store);
+        }
         int liveNow = store.getFileStore().getChunksFillRate();
         idle = liveNow > livePercent || fileBytes() < bytes ? 0 : idle + 1;
         livePercent = Math.max(livePercent, liveNow);

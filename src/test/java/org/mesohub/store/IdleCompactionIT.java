@@ -99,6 +99,26 @@ class IdleCompactionIT {
   }
 
   @Test
+  void mergesHolesThatAreSmallerThanTheLastExtents() throws Exception {
+    freeBytes.set(SCARCE_BYTES);
+    var removed = new ArrayList<Blob>();
+    for (int i = 0; i < 60; i++) {
+      removed.addAll(put(1, 400_000));
+      live.addAll(put(1, 200_000));
+    }
+    for (int i = 0; i < 16; i++) {
+      live.addAll(put(1, 1_000_000));
+    }
+    await(database.chunks().delete(removed.stream().map(Blob::id).toList()));
+    assertThat(ratio()).isGreaterThan(1.7);
+
+    freeBytes.set(Long.MAX_VALUE);
+    mongo.compactWhenIdle(PERIOD);
+
+    assertShrinks();
+  }
+
+  @Test
   void waitsWhileTheDiskIsNearlyFull() throws Exception {
     freeBytes.set(SCARCE_BYTES);
     List<Blob> removed = put(8, 500_000);

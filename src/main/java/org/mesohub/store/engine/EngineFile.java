@@ -21,6 +21,7 @@ public final class EngineFile extends SingleFileStore {
 
   private final LongSupplier diskSpace;
   private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+  private volatile boolean movesTail;
 
   /**
    * @param settings of the file, as MVStore names them
@@ -66,6 +67,25 @@ public final class EngineFile extends SingleFileStore {
   /** The bytes of the file that are live, an estimate. */
   long liveBytes() {
     return size() * getFillRate() * getChunksFillRate() / (100 * 100);
+  }
+
+  /**
+   * Moves the last extents of the file into its first holes and truncates it. MVStore's own choice,
+   * small extents between large holes, merges holes and may never reach the end of a large file.
+   */
+  public void moveTail(int targetFillRate, long bytesMax, MVStore store) {
+    movesTail = true;
+    try {
+      compactMoveChunks(targetFillRate, bytesMax, store);
+    } finally {
+      movesTail = false;
+    }
+  }
+
+  /** MVStore moves the extents with the lowest values. */
+  @Override
+  public int getMovePriority(int block) {
+    return movesTail ? -block : super.getMovePriority(block);
   }
 
   @Override

@@ -30,6 +30,40 @@ class EngineFileTest {
     }
   }
 
+  @Test
+  void moving_the_tail_shortens_a_file_whose_holes_are_far_from_its_end() {
+    var file = new EngineFile(Map.of(), () -> Long.MAX_VALUE).open(folder.resolve("store.mv"));
+    try (MVStore store = new MVStore.Builder().adoptFileStore(file).autoCommitDisabled().open()) {
+      // A map per value, so that each commit is an extent that lives or dies as a whole.
+      for (int i = 0; i < 60; i++) {
+        store.openMap("value" + i).put(0, value(i));
+        store.commit();
+      }
+      store.setRetentionTime(0);
+      for (int i = 0; i < 40; i++) {
+        if (i % 4 != 0) {
+          store.removeMap("value" + i);
+          store.commit();
+        }
+      }
+
+      for (int slice = 0; slice < 4; slice++) {
+        long before = file.size();
+        file.moveTail(100, 1 << 20, store);
+        assertThat(before - file.size()).as("slice %d", slice).isGreaterThan(500_000);
+      }
+      for (int i = 40; i < 60; i++) {
+        assertThat(store.<Integer, byte[]>openMap("value" + i).get(0)).isEqualTo(value(i));
+      }
+    }
+  }
+
+  private static byte[] value(int seed) {
+    byte[] value = new byte[300_000];
+    new Random(seed).nextBytes(value);
+    return value;
+  }
+
   private static long writesToTidy(EngineFile file, MVStore store) throws InterruptedException {
     long before = file.getWriteCount();
     file.doHousekeeping(store);
