@@ -8,10 +8,14 @@ final class CommitPacing {
   /** Fewer concurrent writers cannot starve queries, and are never delayed. */
   private static final int WRITERS_MIN = 4;
 
-  /** A query waits for a worker about this often. */
-  private static final int WAITS_PER_QUERY = 4;
+  /** A query waits about four times, so the pause is twice its whole wait. */
+  private static final int PAUSE_FACTOR = 8;
 
-  private static final long PAUSE_NANOS_MAX = 250_000_000;
+  /** With the commits before and after it, well within a client timeout of 2 s. */
+  private static final long PAUSE_NANOS_MAX = 750_000_000;
+
+  /** The same before a put that may have waited through the previous pause. */
+  private static final long REPEATED_PAUSE_NANOS_MAX = 100_000_000;
 
   private CommitPacing() {}
 
@@ -20,10 +24,12 @@ final class CommitPacing {
    *
    * @param puts those that shared it
    * @param waiting those in the queue; a long queue makes large groups without a pause
+   * @param leftOver whether a job that was queued before the commit could not join it
    */
-  static long pauseNanos(int puts, int waiting, long queryDelayNanos) {
+  static long pauseNanos(int puts, int waiting, boolean leftOver, long queryDelayNanos) {
+    long max = leftOver ? REPEATED_PAUSE_NANOS_MAX : PAUSE_NANOS_MAX;
     return puts < WRITERS_MIN || waiting >= IngestLimits.GROUP_PUTS_MAX / 2
         ? 0
-        : Math.min(PAUSE_NANOS_MAX, WAITS_PER_QUERY * queryDelayNanos);
+        : Math.min(max, PAUSE_FACTOR * queryDelayNanos);
   }
 }

@@ -184,7 +184,8 @@ public final class Committer implements AutoCloseable {
           int puts = group.size();
           commit.commit(group);
           TimeUnit.NANOSECONDS.sleep(
-              CommitPacing.pauseNanos(puts, queue.size(), queryDelayNanos.getAsLong()));
+              CommitPacing.pauseNanos(
+                  puts, queue.size(), carried != null, queryDelayNanos.getAsLong()));
         } else if (job instanceof Exclusive<?> exclusive) {
           exclusive.run();
         } else {

@@ -1,8 +1,8 @@
 package org.mesohub.retrieval;
 
 /**
- * How long queries have lately waited for a worker, which shows whether they lack CPU. A slow
- * client holds no worker and does not count. Thread-safe.
+ * How long queries have lately waited for a worker and then for their event loop, which shows
+ * whether they lack CPU. A slow client holds neither and does not count. Thread-safe.
  */
 final class QueueDelay {
   /** Shorter waits are ordinary scheduling. */

@@ -5,6 +5,7 @@ import io.vertx.core.WorkerExecutor;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -168,15 +169,26 @@ public final class Retrieval {
 
   private Future<AnswerStream> start(Supplier<AnswerStream> plan) {
     long queued = System.nanoTime();
-    return workers.executeBlocking(
-        () -> {
-          delay.record(queued, System.nanoTime());
-          return plan.get();
-        },
-        false);
+    var planningNanos = new AtomicLong();
+    return workers
+        .executeBlocking(
+            () -> {
+              long begin = System.nanoTime();
+              AnswerStream planned = plan.get();
+              planningNanos.set(System.nanoTime() - begin);
+              return planned;
+            },
+            false)
+        // Runs on the caller's event loop, so the wait for that is included.
+        .andThen(
+            done -> {
+              if (done.succeeded()) {
+                delay.record(queued + planningNanos.get(), System.nanoTime());
+              }
+            });
   }
 
-  /** How long queries have lately waited for a worker; 0 unless they lack CPU. */
+  /** How long queries have lately waited for threads; 0 unless they lack CPU. */
   public long queueDelayNanos() {
     return delay.nanos(System.nanoTime());
   }

@@ -81,6 +81,15 @@ final class Compaction {
    * @param between done after each batch of rows; may compact other runs
    */
   boolean compact(CompactionPlan.Task task, Runnable between) {
+    return compact(task, true, between);
+  }
+
+  /** The same without rests, for a short task that saves clients more CPU than it takes. */
+  boolean compactUnthrottled(CompactionPlan.Task task) {
+    return compact(task, false, () -> {});
+  }
+
+  private boolean compact(CompactionPlan.Task task, boolean throttled, Runnable between) {
     Pins.Pinned pinned = pins.pin(catalogue::rows);
     var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);
     boolean settled = true;
@@ -92,7 +101,7 @@ final class Compaction {
           return false;
         }
       }
-      Set<Day> emptied = rewrite(state, task.inputs(), upload, between);
+      Set<Day> emptied = rewrite(state, task.inputs(), upload, throttled, between);
       upload.endChunk();
       Entry.Builder entry = RunReplacement.entry(state, task, upload.finish(0), emptied);
       List<ChunkId> replaced = usedUp(state, task);
@@ -154,16 +163,18 @@ final class Compaction {
       CatalogueState state,
       SortedMap<Day, List<RunRef>> inputs,
       RunUpload upload,
+      boolean throttled,
       Runnable between) {
     Set<Day> emptied = new HashSet<>(inputs.keySet());
     // All days at once: small puts to many days share a chunk.
     try (VersionCursor versions = engine.keptVersions(state, inputs)) {
       long start = System.nanoTime();
+      long cpuStart = Rests.cpuNanos();
       for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
         upload.add(batch);
         removeDays(emptied, batch.rows().timeMicros(), batch.rows().rows());
-        if (!isBehind(inputs.keySet(), state.commit())) {
-          rests.after(System.nanoTime() - start);
+        if (throttled && !isBehind(inputs.keySet(), state.commit())) {
+          rests.afterComputing(Rests.cpuNanos() - cpuStart, System.nanoTime() - start);
         }
         between.run();
         if (Thread.currentThread().isInterrupted()) { // without rests nothing else would notice
@@ -171,6 +182,7 @@ final class Compaction {
               ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one");
         }
         start = System.nanoTime();
+        cpuStart = Rests.cpuNanos();
       }
     }
     return emptied;

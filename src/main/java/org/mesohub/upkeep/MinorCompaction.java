@@ -45,7 +45,7 @@ final class MinorCompaction {
       boolean joined = false;
       var sizes = new RunSizes(chunks, state.inline());
       for (CompactionPlan.Task task : CompactionPlan.minor(state, planned, needs, sizes)) {
-        joined |= compaction.compact(task, () -> {});
+        joined |= compaction.compactUnthrottled(task);
       }
       return joined;
     } finally {

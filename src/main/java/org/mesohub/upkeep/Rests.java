@@ -1,5 +1,7 @@
 package org.mesohub.upkeep;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.mesohub.retrieval.Blocking;
@@ -14,6 +16,8 @@ public final class Rests {
 
   /** Longest rest at once, milliseconds. */
   private static final long MS_MAX = 2_000;
+
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
   private final BooleanSupplier clientsWait;
   private final LongConsumer pause;
@@ -33,10 +37,29 @@ public final class Rests {
     this.pause = pause;
   }
 
-  /** Rests after a piece of work that took so long, if clients wait. */
+  /** CPU time of the calling thread; elapsed time where the JVM cannot measure that. */
+  static long cpuNanos() {
+    long nanos = THREADS.isCurrentThreadCpuTimeSupported() ? THREADS.getCurrentThreadCpuTime() : -1;
+    return nanos < 0 ? System.nanoTime() : nanos;
+  }
+
+  /**
+   * Rests after a computation, if clients wait. Time spent waiting for a core counts as rest: on a
+   * saturated machine the work is already below its duty cycle, and would otherwise starve.
+   */
+  void afterComputing(long cpuNanos, long elapsedNanos) {
+    long waitedNanos = Math.max(0, elapsedNanos - cpuNanos);
+    rest(Math.max(0, TIMES * cpuNanos - waitedNanos));
+  }
+
+  /** Rests after a piece of work that took so long on other threads, if clients wait. */
   void after(long workedNanos) {
+    rest(TIMES * workedNanos);
+  }
+
+  private void rest(long nanos) {
     if (clientsWait.getAsBoolean()) {
-      pause.accept(Math.min(MS_MAX, TIMES * workedNanos / 1_000_000));
+      pause.accept(Math.min(MS_MAX, nanos / 1_000_000));
     }
   }
 }

@@ -7,10 +7,16 @@ import org.junit.jupiter.api.Test;
 class CommitPacingTest {
   @Test
   void onlyManyWritersBesideWaitingQueriesAreDelayed() {
-    assertThat(CommitPacing.pauseNanos(30, 30, 20_000_000)).isEqualTo(80_000_000);
-    assertThat(CommitPacing.pauseNanos(30, 30, 60_000_000_000L)).isEqualTo(250_000_000);
-    assertThat(CommitPacing.pauseNanos(30, 30, 0)).isZero();
-    assertThat(CommitPacing.pauseNanos(1, 0, 20_000_000)).isZero();
-    assertThat(CommitPacing.pauseNanos(30, IngestLimits.GROUP_PUTS_MAX, 20_000_000)).isZero();
+    assertThat(CommitPacing.pauseNanos(30, 30, false, 20_000_000)).isEqualTo(160_000_000);
+    assertThat(CommitPacing.pauseNanos(30, 30, false, 60_000_000_000L)).isEqualTo(750_000_000);
+    assertThat(CommitPacing.pauseNanos(30, 30, false, 0)).isZero();
+    assertThat(CommitPacing.pauseNanos(1, 0, false, 20_000_000)).isZero();
+    assertThat(CommitPacing.pauseNanos(30, IngestLimits.GROUP_PUTS_MAX, false, 20_000_000))
+        .isZero();
+  }
+
+  @Test
+  void aPutThatWasLeftOverDoesNotWaitThroughASecondLongPause() {
+    assertThat(CommitPacing.pauseNanos(30, 30, true, 60_000_000_000L)).isEqualTo(100_000_000);
   }
 }

@@ -18,6 +18,15 @@ class RestsTest {
   }
 
   @Test
+  void waiting_for_a_core_counts_as_rest() {
+    var rests = new Rests(() -> true, pauses::add);
+    rests.afterComputing(30_000_000, 30_000_000);
+    rests.afterComputing(30_000_000, 70_000_000);
+    rests.afterComputing(30_000_000, 300_000_000);
+    assertThat(pauses).containsExactly(60L, 20L, 0L);
+  }
+
+  @Test
   void nobody_waits_for_nothing() {
     new Rests(() -> false, pauses::add).after(30_000_000);
     assertThat(pauses).isEmpty();

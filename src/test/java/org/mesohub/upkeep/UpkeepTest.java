@@ -231,6 +231,35 @@ class UpkeepTest {
   }
 
   @Test
+  void a_minor_compaction_does_not_rest() throws Exception {
+    // Enough for a minor compaction, too few to count as a backlog.
+    assertThat(restsOfACompactionBeside(40)).isEqualTo(restsOfACompactionBeside(0));
+  }
+
+  private static int restsOfACompactionBeside(int puts) throws Exception {
+    var rested = new AtomicInteger();
+    var world = new IngestWorld();
+    var rests =
+        new Rests(
+            () -> true,
+            millis -> {
+              for (int value = rested.incrementAndGet() == 1 ? 0 : puts; value < puts; value++) {
+                world.commitElsewhere(new Row("B", value, value));
+              }
+            });
+    try (world;
+        var upkeep = upkeep(world, () -> false, rests)) {
+      world.put(new Row("A", 0, 1));
+      world.put(new Row("A", 1, 1));
+
+      upkeep.look();
+
+      assertThat(runs(world, world.catalogue.state().days().firstKey())).hasSize(puts == 0 ? 1 : 2);
+      return rested.get();
+    }
+  }
+
+  @Test
   void a_node_that_is_never_idle_removes_what_compaction_has_replaced() throws Exception {
     try (var world = new IngestWorld();
         var upkeep = upkeep(world, () -> false, new Rests(() -> false), Duration.ofDays(1))) {

@@ -1,0 +1,55 @@
+package org.mesohub.retrieval;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.mesohub.ingest.IngestWorld;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+
+class RetrievalTest {
+  @Test
+  void theQueueDelayIncludesTheWaitForABusyEventLoop() throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try (var world = new IngestWorld()) {
+      var retrieval = new Retrieval(world.catalogue, world.engine, world.pins, blocking(vertx), 4);
+      var delayNanos = new CompletableFuture<Long>();
+
+      vertx.runOnContext(
+          begin ->
+              retrieval
+                  .query(Query.of(Selection.ALL))
+                  .onFailure(delayNanos::completeExceptionally)
+                  .onSuccess(
+                      answer -> {
+                        delayNanos.complete(retrieval.queueDelayNanos());
+                        answer.close();
+                      }));
+
+      assertThat(delayNanos.get(1, TimeUnit.MINUTES)).isPositive();
+    } finally {
+      vertx.close().await();
+    }
+  }
+
+  /** Idle workers, whose results then find the event loop occupied for half a second. */
+  private static WorkerExecutor blocking(Vertx vertx) {
+    return new WorkerExecutor() {
+      @Override
+      public <T> Future<T> executeBlocking(Callable<T> work, boolean ordered) {
+        return vertx.executeBlocking(work, ordered).andThen(done -> Blocking.pause(500));
+      }
+
+      @Override
+      public Future<Void> close() {
+        return Future.succeededFuture();
+      }
+    };
+  }
+}
