@@ -2,6 +2,7 @@
 # Measures federated queries on single-node clusters on loopback. Writes bench/out/federation.md. PARTS selects from:
 #   forward   the same reads at the cluster that holds the rows and at one that forwards to it
 #   split     the same rows with no peer, a skipped peer, a mirror and a split day; OLD_JAR adds the second with another release
+#   sums      daily means of a year: at the cluster that holds the rows, and at one that gets partial sums or single rows from it
 #   fan       filter lookups, digest traffic and a query to 50 simulated peers
 #   faults    dead and slow simulated peers
 # Environment: ROUNDS (5, after a warm-up), ROWS (1000000), JAR: another jar of the product, JFR=1: profiles in bench/out/federation.
@@ -14,7 +15,7 @@ jar=${JAR:-$root/target/mesohub.jar}
 mkdir -p "$out/federation-classes"
 rm -rf "$out/federation" && mkdir -p "$out/federation"
 javac -nowarn -proc:none -cp "$jar" -d "$out/federation-classes" bench/java/org/mesohub/cli/{Federation,Split,FanOut,Fault}Bench.java
-parts=${PARTS:-forward split fan faults}
+parts=${PARTS:-forward split sums fan faults}
 pids=()
 finish() {
   local pid
@@ -88,6 +89,32 @@ split() {
   fi
   java -Xmx1g -cp "$out/federation-classes:$jar" -Dbench.rounds="${ROUNDS:-5}" org.mesohub.cli.SplitBench "${sides[@]}" | tee -a "$out/federation.md"
   java -jar "$jar" peer status --node 127.0.0.1:28188
+  finish
+}
+median_ms() { # URL
+  local round rounds=${ROUNDS:-5}
+  for ((round = 0; round < 3 * rounds; round++)); do
+    curl -fs -o "$out/federation/means.csv" -w '%{time_total}\n' "$1"
+  done | tail -n "$rounds" | sort -n | awk '{ ms[NR] = $1 * 1000 } END { printf "%.0f", ms[int((NR + 1) / 2)] }'
+}
+sums() {
+  local name url ms means='erddap/tabledap/observations.csv0?station,time,air_temperature&orderByMean(%22station,time/1day%22)'
+  serve caller 28192 holder 28193
+  serve holder 28193
+  java -jar "$jar" generate -q --stations 40 --networks 1 --interval 5 --days 365 --from 2010-01-01 --daily -o "$out/federation/year"
+  load 28193 "$out/federation/year"/*
+  printf '\n| daily means | ms |\n|---|---|\n' | tee -a "$out/federation.md"
+  # A function that may drop groups needs single rows, for their sources. This one drops none.
+  while IFS='|' read -r name url; do
+    ms=$(median_ms "$url")
+    [ -f "$out/federation/direct.csv" ] || cp "$out/federation/means.csv" "$out/federation/direct.csv"
+    cmp "$out/federation/direct.csv" "$out/federation/means.csv"
+    echo "| $name | $ms |" | tee -a "$out/federation.md"
+  done <<URLS
+at the holder|http://127.0.0.1:28193/$means
+from partial sums|http://127.0.0.1:28192/$means
+from single rows|http://127.0.0.1:28192/$means&orderByLimit(%221000000%22)
+URLS
   finish
 }
 fan() {

@@ -409,7 +409,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   /** Networks by the names that are stored: those are in filters, and others know them. */
   private Query canonical(Query query) {
-    return query.of(local.canonical(query.selection()), query.limit());
+    return query.of(local.canonical(query.selection()), query.limit()).hinting(query.hint());
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Reachable;
@@ -17,6 +18,7 @@ import org.mesohub.api.PeerSettings;
 import org.mesohub.api.RelayedList;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.grpc.wire.RequestCodec;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.CopiedRows;
@@ -25,6 +27,7 @@ import org.mesohub.query.BoundingBox;
 import org.mesohub.query.Condition;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.query.SumGrid;
 import org.mesohub.query.VersionRead;
 import org.mesohub.routing.About;
 import org.mesohub.routing.Choice;
@@ -190,6 +193,13 @@ public final class FederationCodec {
           .setQuery(write(VersionRead.fallback(query, query.selection().bbox())))
           .setVersions(VersionCodec.write(versions, query.selection()));
     }
+    SumGrid sums = relayed.sums();
+    if (sums != null) {
+      message
+          .getSumsBuilder()
+          .addAllQuantities(BatchCodec.columnsOf(sums.quantities()))
+          .setStepUs(sums.stepMicros());
+    }
     relayed.parts().forEach(part -> message.addParts(write(part)));
     return message.build();
   }
@@ -259,7 +269,18 @@ public final class FederationCodec {
         message.getLatest(),
         parts(message.getPartsList()),
         Math.max(0, message.getPatienceMs()),
-        message.getAlone());
+        message.getAlone(),
+        sums(message));
+  }
+
+  /** Null also for sums that this release cannot compute: the caller accepts single rows. */
+  private static @Nullable SumGrid sums(org.mesohub.proto.v1.RelayedQuery message) {
+    if (message.getLatest() || message.hasVersions() || message.getQuery().getLimit() != 0) {
+      return null;
+    }
+    List<Column> quantities = BatchCodec.columns(message.getSums().getQuantitiesList());
+    long stepMicros = message.getSums().getStepUs();
+    return SumGrid.isValid(quantities, stepMicros) ? new SumGrid(quantities, stepMicros) : null;
   }
 
   private static List<DaysPart> parts(List<org.mesohub.proto.v1.DaysPart> messages) {

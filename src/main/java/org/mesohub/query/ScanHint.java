@@ -3,13 +3,14 @@ package org.mesohub.query;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.aggregate.TimeKey;
 
 /**
- * The freedom that the consumer of a result gives to the scan. A scan may ignore it, and it is
- * never sent to another cluster.
+ * The freedom that the consumer of a result gives to the scan. A scan may ignore it. Other clusters
+ * get only the {@link Sums#grid}.
  */
 public sealed interface ScanHint {
   /** All rows, in key order. */
@@ -34,23 +35,45 @@ public sealed interface ScanHint {
   /**
    * Only sums and counts by station and time bucket are needed, in any order. A scan that uses this
    * has {@link #columns} as its header. Each of its rows stands for consecutive rows of one
-   * station, bucket and set of sources, and has the time of the first.
+   * station, bucket and set of sources, and has the time of the first. The rows of a federated
+   * result may be those of the {@link #grid} instead.
    *
    * @param quantities decimal columns, in the units in which they are summed
    * @param interval identifies the buckets in cache keys
    * @param buckets returns a new key on each call
+   * @param stepMicros of a {@link SumGrid} whose steps each lie within one bucket; 0 for none
    */
-  record Sums(List<Column> quantities, String interval, Supplier<TimeKey> buckets)
+  record Sums(List<Column> quantities, String interval, Supplier<TimeKey> buckets, long stepMicros)
       implements ScanHint {
-    /**
-     * For each quantity its sum, then the number of its values. Unlike stored columns, these have
-     * no variable.
-     */
+    /** The variable of all its columns, which their sensor numbers distinguish. */
+    private static final String VARIABLE = "(partial sums)";
+
+    /** Without a grid. */
+    public Sums(List<Column> quantities, String interval, Supplier<TimeKey> buckets) {
+      this(quantities, interval, buckets, 0);
+    }
+
+    /** What other clusters may send instead of single rows; null if they may not. */
+    public @Nullable SumGrid grid() {
+      return SumGrid.isValid(quantities, stepMicros) ? new SumGrid(quantities, stepMicros) : null;
+    }
+
+    /** The same for a consumer that needs the exact sources of each row. */
+    public Sums withoutGrid() {
+      return new Sums(quantities, interval, buckets);
+    }
+
+    /** For each quantity its sum, then the number of its values. */
     public List<Column> columns() {
+      return columnsOf(quantities);
+    }
+
+    static List<Column> columnsOf(List<Column> quantities) {
       var columns = new ArrayList<Column>();
       for (Column quantity : quantities) {
-        columns.add(new Column("", "", columns.size(), 0, quantity.unit(), ValueKind.DECIMAL));
-        columns.add(new Column("", "", columns.size(), 0, "", ValueKind.DECIMAL));
+        columns.add(
+            new Column(VARIABLE, "", columns.size(), 0, quantity.unit(), ValueKind.DECIMAL));
+        columns.add(new Column(VARIABLE, "", columns.size(), 0, "", ValueKind.DECIMAL));
       }
       return columns;
     }

@@ -55,7 +55,7 @@ class PartialSumsTest {
         world, new VersionRank(Set.of()), ListedStations.NONE, ForkJoinPool.commonPool(), 2);
   }
 
-  private static String randomQuery(World world) {
+  static String randomQuery(World world) {
     var columns = new ArrayList<>(List.of("air_temperature"));
     var keys = new ArrayList<String>();
     String function = world.pick(List.of("orderByMean", "orderBySum", "orderByCount"));
@@ -98,7 +98,7 @@ class PartialSumsTest {
   }
 
   /** With mixed scales, gaps, several sources, a few corrections and a few enormous values. */
-  private static World oneColumnEach(long seed) {
+  static World oneColumnEach(long seed) {
     var random = new World(seed, 0, 0, World.MINUTE);
     var keys = new TreeSet<RowKey>();
     while (keys.size() < 2_000) {

@@ -8,6 +8,7 @@ import org.mesohub.format.ByteBuilder;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.TableAnswer;
 import org.mesohub.web.erddap.TableRequest;
+import org.mesohub.web.table.MemorySpace;
 import org.mesohub.web.table.SeparatedWriter;
 import org.mesohub.web.table.TableColumns;
 
@@ -31,6 +32,23 @@ final class Tables {
 
   static TableRequest request(String query) {
     return TableRequest.parse(Dataset.ANY, TableColumns.of(World.COLUMNS), query, 0);
+  }
+
+  /** The CSV of a table that spills after every row. */
+  static String readSpilling(TableRequest request, Answer answer) {
+    var writer = new SeparatedWriter(request.written(), ',', SeparatedWriter.Heading.NONE);
+    var table = new TableAnswer(request, writer, new MemorySpace(), 1);
+    var out = new ByteBuilder(1_024);
+    table.begin(answer.header().columns());
+    for (AnswerBatch batch; (batch = answer.next()) != null; ) {
+      for (int row = 0; row < batch.rows().rows(); row++) {
+        table.add(batch.part(row, row + 1), out);
+      }
+    }
+    while (!table.finish(out, Map.of())) {
+      // One piece of the result per call.
+    }
+    return new String(out.array(), 0, out.size(), UTF_8);
   }
 
   static Table read(TableRequest request, Answer answer) {

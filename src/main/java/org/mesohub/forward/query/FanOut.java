@@ -29,8 +29,11 @@ import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerMerge;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.query.GridMerge;
 import org.mesohub.query.Query;
+import org.mesohub.query.RowMerge;
 import org.mesohub.query.ScanHint;
+import org.mesohub.query.SumGrid;
 import org.mesohub.query.VersionMerge;
 import org.mesohub.query.VersionRead;
 import org.mesohub.routing.Choice;
@@ -119,9 +122,13 @@ public final class FanOut {
    */
   private Future<PreparedRead> prepare(Ask ask, FanOutPlan asking, Query part) {
     String name =
-        "%s %s %d %b"
+        "%s %s %d %b %s"
             .formatted(
-                ask.ticket().origin(), asking.name(), ask.query().limit(), ask.query().stamped());
+                ask.ticket().origin(),
+                asking.name(),
+                ask.query().limit(),
+                ask.query().stamped(),
+                sums(ask.order(), part));
     // The merge needs key order.
     return ask.here(part.hinting(ScanHint.NONE))
         .map(
@@ -136,6 +143,17 @@ public final class FanOut {
                             .compose(local -> askPeers(ask.untilGone(gone), asking, part, local))));
   }
 
+  /** The partial sums that clusters may contribute; null if their rows have to be merged first. */
+  private static @Nullable SumGrid sums(Order order, Query part) {
+    boolean disjoint = order == Order.KEYS && part.versions() == null;
+    return part.hint() instanceof ScanHint.Sums hint
+            && disjoint
+            && !part.stamped()
+            && part.limit() == 0
+        ? hint.grid()
+        : null;
+  }
+
   private Future<AnswerStream> askPeers(
       Ask ask, FanOutPlan asking, Query part, AnswerStream local) {
     List<PeerSubquery> asked = new ArrayList<>();
@@ -147,7 +165,7 @@ public final class FanOut {
     var sources = new AnswerSources();
     boolean alone = !part.stamped() && ask.order() == Order.KEYS && asking.shares().size() == 1;
     try {
-      asked.addAll(asks(ask, part.of(part.selection(), 0), asking.shares(), alone, sources));
+      asked.addAll(asks(ask, part, asking.shares(), alone, sources));
       Future<?> begun = Future.join(asked.stream().map(PeerSubquery::begin).toList());
       ask.reach().whenGone().accept(giveUp);
       return begun
@@ -171,14 +189,19 @@ public final class FanOut {
       AnswerSources sources) {
     var headers = new ArrayList<>(List.of(local.header().columns()));
     asked.stream().filter(PeerSubquery::hasRows).forEach(peer -> headers.add(peer.columns()));
-    var merge = new AnswerMerge(ask.order(), headers, ask.query().variables(), asking.owned(), 0);
+    Query query = ask.query();
+    SumGrid sums = sums(ask.order(), query);
+    RowMerge merge =
+        sums == null
+            ? new AnswerMerge(ask.order(), headers, query.variables(), asking.owned(), 0)
+            : new GridMerge(sums, headers, query.selection().range());
     return new FederatedResult(
         new LocalRows(local, settings.cluster()),
         asked,
         merge,
         new AnswerHeader(local.header().commit(), merge.columns()),
         sources,
-        ask.query(),
+        query,
         isOrigin(ask.ticket()),
         workers);
   }
@@ -292,7 +315,7 @@ public final class FanOut {
    * tried on the side; others may reach them, and so are not told that they are asked.
    */
   private List<PeerSubquery> asks(
-      Ask ask, Query query, List<Share> shares, boolean alone, AnswerSources sources) {
+      Ask ask, Query part, List<Share> shares, boolean alone, AnswerSources sources) {
     Ticket ticket = ask.ticket();
     List<Share> answering =
         shares.stream().filter(share -> !books.apply(share.peer()).breaker().isOpen()).toList();
@@ -303,7 +326,16 @@ public final class FanOut {
             : ticket.passedOn(settings.cluster(), possible.stream().map(Share::peer).toList());
     var asked =
         new SubqueryAttempts.Asked(
-            vertx, settings, workers, query, ask.order(), passed, ask.patience(), alone, sources);
+            vertx,
+            settings,
+            workers,
+            part.of(part.selection(), 0),
+            ask.order(),
+            passed,
+            ask.patience(),
+            alone,
+            sources,
+            sums(ask.order(), part));
     List<PeerSubquery> asks = new ArrayList<>();
     for (Share share : shares) {
       PeerTracker book = books.apply(share.peer());

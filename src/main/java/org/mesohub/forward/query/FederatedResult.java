@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.forward.peer.PeerOutcomes;
 import org.mesohub.forward.peer.RowSource;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.query.GridMerge;
 import org.mesohub.query.Query;
 import org.mesohub.query.RowMerge;
 
@@ -118,7 +120,11 @@ final class FederatedResult implements AnswerStream {
             },
             e -> {
               close();
-              promise.tryFail(e);
+              promise.tryFail(
+                  e instanceof GridMerge.OverlapException
+                      ? new ApiException(
+                          ApiException.Reason.UNAVAILABLE, String.valueOf(e.getMessage()))
+                      : e);
             });
   }
 

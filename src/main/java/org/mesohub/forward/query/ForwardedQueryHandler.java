@@ -20,6 +20,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.query.SumGrid;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
@@ -72,6 +73,7 @@ public final class ForwardedQueryHandler {
         local
             .calledBy(new Caller(ticket.caller(), reach.deadlineNanos()))
             .relayed(ticket.clusters());
+    SumGrid sums = relayed.sums();
     // What is asked for is what the caller wants of this cluster and of those behind it.
     Future<AnswerStream> answer =
         settings.transit() && verdict == Visits.Verdict.FIRST
@@ -85,11 +87,22 @@ public final class ForwardedQueryHandler {
                     settings.patience(relayed.patienceMillis()),
                     reach),
                 filter)
-            : order == Order.KEYS ? here.query(query) : here.latest(query);
+            : order == Order.KEYS
+                ? here.query(sums == null ? query : unstamped(query))
+                : here.latest(query);
     boolean whole = parts.isEmpty() || order == Order.STATIONS;
-    return whole && denied.isEmpty()
-        ? answer
-        : answer.map(rows -> new FilteredResult(rows, order, whole ? List.of() : parts, denied));
+    if (!whole || !denied.isEmpty()) {
+      answer =
+          answer.map(rows -> new FilteredResult(rows, order, whole ? List.of() : parts, denied));
+    }
+    TimeRange range = query.selection().range();
+    return sums == null ? answer : answer.map(rows -> new SummedResult(rows, sums, range));
+  }
+
+  /** Sums carry no stamps, and rows without them are cheaper and can come from tiles. */
+  private static Query unstamped(Query query) {
+    return new Query(query.selection(), query.variables(), query.units(), 0, false, 0)
+        .with(query.quality());
   }
 
   /** The selection cut to the days and networks that some parts have together. */

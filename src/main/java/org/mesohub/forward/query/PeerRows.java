@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
@@ -32,6 +33,7 @@ import org.mesohub.query.AnswerSources;
 import org.mesohub.query.AnswerSources.Licensed;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.RowSources;
+import org.mesohub.query.SumGrid;
 import org.mesohub.query.VersionRead;
 import org.mesohub.segment.Origin;
 
@@ -75,6 +77,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   /** Whether rows came without their sources, from an older release: all that it names count. */
   private boolean unattributed;
 
+  private boolean summed;
   private boolean whole;
   private boolean closed;
 
@@ -108,6 +111,11 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
             "it has not started to respond")
         .compose(answers -> message())
         .map(this::header)
+        .andThen(
+            header -> {
+              SumGrid sums = query.sums();
+              summed = sums != null && columns.equals(sums.columns());
+            })
         .mapEmpty();
   }
 
@@ -242,6 +250,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   /** What nobody asked for takes of the patience, or an answer of it could go on for ever. */
   private void rows(AnswerMessage message, Promise<@Nullable AnswerBatch> promise) {
     long began = System.nanoTime();
+    var singleRows = new AtomicInteger();
     workers
         .executeBlocking(
             () -> {
@@ -250,13 +259,17 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
                 unattributed = true;
                 sources.add(batch);
               }
-              return check.wanted(batch);
+              AnswerBatch wanted = check.wanted(batch);
+              if (wanted != null) {
+                singleRows.set(summed ? SumGrid.singleRows(wanted.rows()) : wanted.rows().rows());
+              }
+              return wanted;
             },
             false)
         .onComplete(
             batch -> {
               if (batch != null) {
-                patience.came(batch.rows().rows());
+                patience.came(singleRows.get());
                 promise.tryComplete(batch);
               } else if (patience.spend(System.nanoTime() - began)) {
                 step(promise);

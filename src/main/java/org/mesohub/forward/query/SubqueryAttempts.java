@@ -28,6 +28,7 @@ import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.query.SumGrid;
 import org.mesohub.query.VersionRead;
 import org.mesohub.routing.Share;
 import org.mesohub.routing.Ticket;
@@ -52,6 +53,7 @@ public final class SubqueryAttempts {
    * @param ticket as it is passed on
    * @param alone whether one peer is asked, for nothing that anybody else may have
    * @param sources is told where rows come from
+   * @param sums what peers may send instead of single rows; null for nothing
    */
   public record Asked(
       Vertx vertx,
@@ -62,10 +64,12 @@ public final class SubqueryAttempts {
       Ticket ticket,
       Duration patience,
       boolean alone,
-      AnswerSources sources) {
+      AnswerSources sources,
+      @Nullable SumGrid sums) {
     /** The same as it is passed on. */
     Asked with(Ticket passed) {
-      return new Asked(vertx, settings, workers, query, order, passed, patience, alone, sources);
+      return new Asked(
+          vertx, settings, workers, query, order, passed, patience, alone, sources, sums);
     }
   }
 
@@ -159,7 +163,8 @@ public final class SubqueryAttempts {
             asked.order() == Order.STATIONS,
             share.parts(),
             asked.patience().toMillis(),
-            asked.alone());
+            asked.alone(),
+            asked.sums());
     return new Attempt(rows, () -> rows.begin(client, elsewhere, relayed));
   }
 

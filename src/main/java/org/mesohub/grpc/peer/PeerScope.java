@@ -49,7 +49,8 @@ final class PeerScope {
         asked.latest(),
         asked.parts(),
         asked.patienceMillis(),
-        asked.alone());
+        asked.alone(),
+        asked.sums());
   }
 
   Listed<StationInfo> stations(Listed<StationInfo> all) {

@@ -255,8 +255,9 @@ final class TableCall {
   private void stream(
       Schema schema, TableRequest request, long nowMicros, FileType format, FormulaGuard guard) {
     boolean named = TableRequest.namesColumns(query);
-    Query rows = named ? request.tableQuery() : request.queryOfAllVariables();
     Dataset dataset = schema.dataset;
+    TableWriter writer = format.writer(dataset, request.written());
+    Query rows = named ? request.tableQuery(writer) : request.queryOfAllVariables();
     // "All columns" includes those that only the read itself reveals.
     Function<List<Column>, TableRequest> requests =
         read ->
@@ -269,7 +270,7 @@ final class TableCall {
                         nowMicros)
                     .at(request.places());
 
-    String mediaType = format.writer(dataset, request.written()).mediaType();
+    String mediaType = writer.mediaType();
     String key = cacheKey(request, format);
     Runnable send =
         () ->

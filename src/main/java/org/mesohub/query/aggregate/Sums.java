@@ -40,7 +40,7 @@ public final class Sums {
    */
   public void add(int group, byte[] states, long[] unscaled, int from, int to) {
     reserve(group);
-    if (counts[group] == 0 && from < to && states[from] >= 0) {
+    if (sums[group] == 0 && from < to && states[from] >= 0) {
       scales[group] = (byte) Math.max(scales[group], CellState.scale(states[from]));
     }
     int row = from;
@@ -54,7 +54,8 @@ public final class Sums {
   /**
    * The same for rows that are partial sums.
    *
-   * @param values per row, how many values it is the sum of
+   * @param values per row, how many values it is the sum of; 0 for the rest of a sum that took
+   *     several rows
    */
   public void add(int group, byte[] states, long[] unscaled, long[] values, int from, int to) {
     long count = count(group);
@@ -137,7 +138,7 @@ public final class Sums {
    */
   public void merge(Sums other, int[] groups) {
     for (int from = 0; from < groups.length; from++) {
-      if (other.count(from) > 0) {
+      if (from < other.counts.length && (other.counts[from] > 0 || other.sums[from] != 0)) {
         reserve(groups[from]);
         counts[groups[from]] += other.counts[from];
         add(groups[from], other.sums[from], other.scales[from]);
@@ -187,7 +188,7 @@ public final class Sums {
 
   /** Zero for a group without values. */
   public BigDecimal sum(int group) {
-    if (count(group) == 0) {
+    if (group >= counts.length || (counts[group] == 0 && sums[group] == 0 && carries.isEmpty())) {
       return BigDecimal.ZERO;
     }
     BigDecimal sum = BigDecimal.valueOf(sums[group], scales[group]);

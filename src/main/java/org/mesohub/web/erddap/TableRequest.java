@@ -20,6 +20,7 @@ import org.mesohub.web.erddap.Functions.Call;
 import org.mesohub.web.table.RowFunction;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumns;
+import org.mesohub.web.table.TableWriter;
 
 /**
  * A query of tabledap: which columns of which rows, and what is made of them.
@@ -236,8 +237,19 @@ public record TableRequest(
 
   /** As {@link #query}, for a {@link TableAnswer}: the result may consist of partial sums. */
   public Query tableQuery() {
-    ScanHint sums = ScanHints.partialSums(this);
-    return sums == null ? query() : query().hinting(sums);
+    ScanHint.Sums sums = ScanHints.partialSums(this);
+    return sums == null ? query() : query().hinting(sums.withoutGrid());
+  }
+
+  /**
+   * The same, and other clusters may send sums too if the response has all groups: their sources
+   * are not exact by group.
+   */
+  public Query tableQuery(TableWriter writer) {
+    ScanHint.Sums sums = ScanHints.partialSums(this);
+    return sums == null || writer.dropsRows() || calls.stream().anyMatch(Functions.Call::dropsRows)
+        ? tableQuery()
+        : query().hinting(sums);
   }
 
   /** The variables to derive. */

@@ -114,6 +114,20 @@ public record Rounding(DoubleUnaryOperator floor, double step) {
     return Math.abs(steps - nearest) <= error ? nearest : Math.floor(steps);
   }
 
+  /**
+   * For times: the most hours that divide a UTC day into steps which each lie within one group; 0
+   * if groups do not begin on the hour.
+   */
+  int gridHours() {
+    for (int hours = 24; hours > 0; hours--) {
+      double seconds = hours * 3_600.0;
+      if (24 % hours == 0 && step % seconds == 0 && floor.applyAsDouble(0) % seconds == 0) {
+        return hours;
+      }
+    }
+    return 0;
+  }
+
   /** The start of the group after that of a value. */
   double next(double value) {
     return floor.applyAsDouble(floor.applyAsDouble(value) + 1.5 * step);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.aggregate.TimeKey;
@@ -16,6 +17,7 @@ public final class RowFunctions {
   /** Most rows of a group that a limit keeps. */
   private static final int LIMIT_MAX = 1_000_000;
 
+  private static final long HOUR_MICROS = 3_600_000_000L;
   private static final Column COUNT = Column.decimal("count", 0, "");
 
   private RowFunctions() {}
@@ -120,10 +122,14 @@ public final class RowFunctions {
         return key.rounding() == null
             ? null
             : new ScanHint.Sums(
-                quantities, arguments.get(i), () -> RunGrouping.timeKey(key.rounding()));
+                quantities,
+                arguments.get(i),
+                () -> RunGrouping.timeKey(key.rounding()),
+                key.rounding().gridHours() * HOUR_MICROS);
       }
     }
-    return new ScanHint.Sums(quantities, "", () -> new TimeKey(any -> 0, any -> Long.MAX_VALUE));
+    return new ScanHint.Sums(
+        quantities, "", () -> new TimeKey(any -> 0, any -> Long.MAX_VALUE), Day.MICROS);
   }
 
   private static RowFunction aggregate(

@@ -300,7 +300,8 @@ class PeerCallsIT {
             TICKET,
             patience,
             false,
-            new AnswerSources());
+            new AnswerSources(),
+            null);
     var ask =
         new PeerSubquery(
             book,

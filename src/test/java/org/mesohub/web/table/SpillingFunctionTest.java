@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -14,7 +13,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Day;
 
 /** Functions that spill, against the same functions in memory. */
@@ -31,37 +29,6 @@ class SpillingFunctionTest {
           "t",
           "t/0.3",
           "d/90");
-
-  private static final class MemorySpace implements SpillSpace {
-    int created;
-    final Set<File> open = new HashSet<>();
-
-    @Override
-    public File create() {
-      var content = new ByteBuilder(16);
-      var file =
-          new File() {
-            @Override
-            public void append(byte[] bytes) {
-              content.append(bytes);
-            }
-
-            @Override
-            public byte[] read(long offset, int count) {
-              assertThat(open.contains(this)).isTrue();
-              return Arrays.copyOfRange(content.array(), (int) offset, (int) offset + count);
-            }
-
-            @Override
-            public void delete() {
-              open.remove(this);
-            }
-          };
-      created++;
-      open.add(file);
-      return file;
-    }
-  }
 
   private static List<List<Object>> lines(Rows rows) {
     var lines = new ArrayList<List<Object>>();

@@ -1,0 +1,110 @@
+package org.mesohub.forward.query;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.AnswerHeader;
+import org.mesohub.query.AnswerSources;
+import org.mesohub.query.GridSummer;
+import org.mesohub.query.RowSources;
+import org.mesohub.query.SumGrid;
+
+/** Reduces the result of a forwarded query to the partial sums that its caller has requested. */
+final class SummedResult implements AnswerStream {
+  /** Steps that are worth a message. */
+  private static final int STEPS_MIN = 1_024;
+
+  /** After this long fewer are sent, so that the caller sees progress. */
+  private static final long HOLD_NANOS = 50_000_000;
+
+  private final AnswerStream rows;
+  private final AnswerHeader header;
+  private final GridSummer summer;
+  private long sentNanos = System.nanoTime();
+  private boolean ended;
+
+  /** Whether a cluster behind this one has sent rows without their sources. */
+  private boolean unattributed;
+
+  /**
+   * @param range of the query
+   */
+  SummedResult(AnswerStream rows, SumGrid grid, TimeRange range) {
+    this.rows = rows;
+    this.header = new AnswerHeader(rows.header().commit(), grid.columns());
+    this.summer = new GridSummer(grid, rows.header().columns(), range);
+  }
+
+  @Override
+  public AnswerHeader header() {
+    return header;
+  }
+
+  @Override
+  public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
+    if (ended) {
+      return Future.succeededFuture(null);
+    }
+    Promise<@Nullable T> promise = Promise.promise();
+    step(encode, promise);
+    return promise.future();
+  }
+
+  /** Reads until there are sums to send. The few that remain at the end are encoded in place. */
+  private <T> void step(Function<AnswerBatch, T> encode, Promise<@Nullable T> promise) {
+    rows.next(batch -> encoded(add(batch), encode))
+        .map(
+            sums -> {
+              ended = sums == null;
+              return sums == null ? encoded(summer.finish(), encode) : sums;
+            })
+        .onComplete(
+            sums -> {
+              if (sums.isPresent() || ended) {
+                promise.tryComplete(sums.orElse(null));
+              } else {
+                step(encode, promise);
+              }
+            },
+            promise::tryFail);
+  }
+
+  private @Nullable AnswerBatch add(AnswerBatch batch) {
+    RowSources sources = batch.sources();
+    unattributed |= sources == null || sources.sets().stream().anyMatch(List::isEmpty);
+    long now = System.nanoTime();
+    AnswerBatch sums = summer.add(batch, now - sentNanos > HOLD_NANOS ? 1 : STEPS_MIN);
+    sentNanos = sums == null ? sentNanos : now;
+    return sums;
+  }
+
+  /** A batch without sources makes the caller credit all that the end of the response lists. */
+  private <T> Optional<T> encoded(@Nullable AnswerBatch sums, Function<AnswerBatch, T> encode) {
+    return Optional.ofNullable(sums)
+        .map(some -> unattributed ? new AnswerBatch(some.rows(), null, List.of(), null) : some)
+        .map(encode);
+  }
+
+  @Override
+  public AnswerSources sources() {
+    return rows.sources();
+  }
+
+  @Override
+  public List<PeerOutcome> peers() {
+    return rows.peers();
+  }
+
+  @Override
+  public void close() {
+    ended = true;
+    rows.close();
+  }
+}
