@@ -51,6 +51,7 @@ class IdentityProbeIT {
   }
 
   @Test
+  @Tag("slow")
   void whoIsMistakenIsToldHow() throws Exception {
     Member a = member("a");
     Member b = member("b");

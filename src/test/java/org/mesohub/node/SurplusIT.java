@@ -33,6 +33,7 @@ class SurplusIT {
   @TempDir Path folder;
 
   @Test
+  @Tag("slow")
   void copies_for_a_member_that_was_away_go_from_all_members_when_it_has_them() throws Exception {
     List<Member> members = NodeFixture.three();
     List<NodeFixture> nodes =

@@ -38,7 +38,7 @@ class DamageMatrixIT {
   }
 
   @Test
-  @Tag("long")
+  @Tag("slow")
   void a_sample_with_a_mongodb_server() throws Exception {
     try (Mongod server = Mongod.start(folder.resolve("server"))) {
       run(

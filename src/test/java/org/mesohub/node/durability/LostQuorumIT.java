@@ -196,6 +196,7 @@ class LostQuorumIT {
   }
 
   @Test
+  @Tag("slow")
   void commits_that_the_leader_lacks_are_set_aside_and_can_be_read() throws Exception {
     stop(3);
     Path image = RecoveryRig.copy(data(1), folder.resolve("image"));

@@ -277,6 +277,7 @@ class ForeignPushIT {
 
   /** It breaks off at a row, and stores nothing of that put. */
   @Test
+  @Tag("slow")
   void a_row_that_spoils_a_put_does_not_keep_others_away() throws Exception {
     other.taking =
         messages ->
@@ -312,6 +313,7 @@ class ForeignPushIT {
 
   /** Nothing goes on at one that keeps nothing: all would be owed. */
   @Test
+  @Tag("slow")
   void one_that_keeps_nothing_is_waited_for() throws Exception {
     other.taking = messages -> ForeignStore.says(StatusCode.Ok, "DONE");
     var rows =
