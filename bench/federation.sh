@@ -5,6 +5,7 @@
 #   sums      daily means of a year: at the cluster that holds the rows, and at one that gets partial sums or single rows from it
 #   fan       filter lookups, digest traffic and a query to 50 simulated peers
 #   faults    dead and slow simulated peers
+#   release   on request: the queries of split, in turns, at OLD_JAR and at this release, both without peers
 # Environment: ROUNDS (5, after a warm-up), ROWS (1000000), JAR: another jar of the product, JFR=1: profiles in bench/out/federation.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
@@ -89,6 +90,16 @@ split() {
   fi
   java -Xmx1g -cp "$out/federation-classes:$jar" -Dbench.rounds="${ROUNDS:-5}" org.mesohub.cli.SplitBench "${sides[@]}" | tee -a "$out/federation.md"
   java -jar "$jar" peer status --node 127.0.0.1:28188
+  finish
+}
+release() {
+  java -jar "$jar" generate --rows "${ROWS:-1000000}" --rows-per-file 50000 -o "$out/federation/day" >/dev/null
+  jar=${OLD_JAR:?set OLD_JAR to the jar of another release} serve before 28194
+  serve after 28195
+  load 28194 "$out/federation/day"/*
+  load 28195 "$out/federation/day"/*
+  java -Xmx1g -cp "$out/federation-classes:$jar" -Dbench.rounds="${ROUNDS:-5}" org.mesohub.cli.SplitBench \
+    OLD_JAR=28194 "this release=28195" | tee -a "$out/federation.md"
   finish
 }
 median_ms() { # URL
