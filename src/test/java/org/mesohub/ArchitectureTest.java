@@ -97,6 +97,7 @@ class ArchitectureTest {
           "node.oom",
           "query.aggregate",
           "query.derived",
+          "query.grid",
           "statistics.precipitation",
           "web.statistics",
           "recovery.offline",

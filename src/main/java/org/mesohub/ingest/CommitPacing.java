@@ -11,7 +11,7 @@ final class CommitPacing {
   /** A query waits about four times, so the pause is twice its whole wait. */
   private static final int PAUSE_FACTOR = 8;
 
-  /** With the commits before and after it, well within a client timeout of 2 s. */
+  /** Leaves most of a client timeout of 2 s for the commits before and after it. */
   private static final long PAUSE_NANOS_MAX = 750_000_000;
 
   /** The same before a put that may have waited through the previous pause. */

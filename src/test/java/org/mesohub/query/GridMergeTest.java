@@ -24,6 +24,8 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.Tables.Table;
 import org.mesohub.query.aggregate.Sums;
+import org.mesohub.query.grid.GridMerge;
+import org.mesohub.query.grid.GridSummer;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
 import org.mesohub.web.erddap.TableRequest;

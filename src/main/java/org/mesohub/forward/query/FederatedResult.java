@@ -15,9 +15,9 @@ import org.mesohub.forward.peer.RowSource;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
-import org.mesohub.query.GridMerge;
 import org.mesohub.query.Query;
 import org.mesohub.query.RowMerge;
+import org.mesohub.query.grid.GridMerge;
 
 /**
  * Merges the result streams of this cluster and of others, fetching rows in parallel and on demand.

@@ -12,9 +12,9 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
-import org.mesohub.query.GridSummer;
 import org.mesohub.query.RowSources;
 import org.mesohub.query.SumGrid;
+import org.mesohub.query.grid.GridSummer;
 
 /** Reduces the result of a forwarded query to the partial sums that its caller has requested. */
 final class SummedResult implements AnswerStream {

@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.grid;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -7,6 +7,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.AnswerMerge;
+import org.mesohub.query.RowMerge;
+import org.mesohub.query.SumGrid;
 
 /**
  * Merges the {@link SumGrid} rows of clusters that hold different days or networks. Inputs that

@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.grid;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +8,11 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources.Source;
+import org.mesohub.query.Channels;
+import org.mesohub.query.RowSources;
+import org.mesohub.query.SumGrid;
 import org.mesohub.query.aggregate.Sums;
 
 /**

@@ -1,4 +1,4 @@
-package org.mesohub.query;
+package org.mesohub.query.grid;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -18,9 +18,13 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.AnswerSources;
 import org.mesohub.query.AnswerSources.Source;
-import org.mesohub.query.GridSummer.Step;
+import org.mesohub.query.RowSources;
+import org.mesohub.query.SumGrid;
 import org.mesohub.query.aggregate.Sums;
+import org.mesohub.query.grid.GridSummer.Step;
 
 /** Lays out the steps of a {@link GridSummer} as a batch. */
 final class GridBatch {

@@ -1,0 +1,5 @@
+/** Computes and merges the partial sums that clusters exchange. */
+@NullMarked
+package org.mesohub.query.grid;
+
+import org.jspecify.annotations.NullMarked;
