@@ -3,8 +3,11 @@ package org.mesohub;
 import java.lang.annotation.Documented;
 
 /**
- * Marks a member that is public only for the sub-packages of its own module. Like those packages it
- * is not API: other modules must not use it, and it may change in any release.
+ * Marks a public type or member that is not API and may change in any release. Only its own module
+ * may use it, unless it is {@link #shared}.
  */
 @Documented
-public @interface Internal {}
+public @interface Internal {
+  /** Whether the other modules of Mesohub may use it. */
+  boolean shared() default false;
+}

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.properties.HasAnnotations;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
@@ -257,7 +258,8 @@ class ArchitectureTest {
       }
       from.getAccessesFromSelf().stream()
           .filter(access -> !packageOf(from).equals(packageOf(access.getTargetOwner())))
-          .filter(access -> access.getTarget().isAnnotatedWith(Internal.class))
+          .filter(
+              access -> access.getTarget().resolveMember().filter(m -> isModuleOnly(m)).isPresent())
           .forEach(access -> wrong.add(access.getDescription()));
     }
     assertThat(wrong).isEmpty();
@@ -326,8 +328,12 @@ class ArchitectureTest {
         && !type.getPackageName().equals(ROOT + module);
   }
 
+  private static boolean isModuleOnly(HasAnnotations<?> element) {
+    return element.tryGetAnnotationOfType(Internal.class).filter(it -> !it.shared()).isPresent();
+  }
+
   private static boolean isInternal(JavaClass type) {
-    return type.isAnnotatedWith(Internal.class)
+    return isModuleOnly(type)
         || (isInSubPackage(type)
             && !EXPORTED.contains(type.getPackageName().substring(ROOT.length())));
   }
