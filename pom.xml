@@ -26,11 +26,14 @@
     <fat.jar>${project.build.directory}/mesohub.jar</fat.jar>
     <cyclonedx.skip>false</cyclonedx.skip>
 
-    <!-- Which tagged tests run; -Dgroups= and -DexcludedGroups= override. Profile `all` adds the `long` ones, `slow` turns it round. -->
+    <!-- Which tagged tests run; -Dgroups= and -DexcludedGroups= override. See the profiles `long`, `all` and `slow`. -->
     <groups/>
     <excludedGroups>slow | long</excludedGroups>
+    <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
+    <!-- Most code runs only a few times in a test, and the optimizing compiler would take a third of the CPU. -->
+    <test.jvm.options>-XX:TieredStopAtLevel=1 -Djava.io.tmpdir=${test.tmpdir}</test.jvm.options>
     <test.jvm.heap.max>1g</test.jvm.heap.max>
-    <!-- Two processes run the integration tests, and dozens of nodes within them. -->
+    <!-- A process of the integration tests runs dozens of nodes. -->
     <it.jvm.heap.max>2g</it.jvm.heap.max>
 
     <!-- Versions that work together. -->
@@ -669,7 +672,7 @@
           </includes>
           <forkCount>2</forkCount>
           <reuseForks>true</reuseForks>
-          <argLine>-Xmx${test.jvm.heap.max} -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory}</argLine>
+          <argLine>-Xmx${test.jvm.heap.max} ${test.jvm.options} -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory}</argLine>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -845,8 +848,7 @@
           </includes>
           <forkCount>2</forkCount>
           <reuseForks>true</reuseForks>
-          <!-- Most of the code runs a few times only: the second compiler took a third of the time. -->
-          <argLine>-Xmx${it.jvm.heap.max} -XX:TieredStopAtLevel=1</argLine>
+          <argLine>-Xmx${it.jvm.heap.max} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <systemPropertyVariables>
@@ -1054,7 +1056,31 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn verify -Pall: the tests tagged `long` too, as CI runs them. -->
+    <!-- With -Dtest=NAME: compiles only the files that changed, and runs the test even if it is an integration test or tagged `long`. -->
+    <profile>
+      <id>one-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <!-- The plugin's "incremental" mode recompiles the whole module after any change. -->
+        <maven.compiler.useIncrementalCompilation>false</maven.compiler.useIncrementalCompilation>
+        <enforcer.skip>true</enforcer.skip>
+        <excludedGroups>slow</excludedGroups>
+        <test.jvm.heap.max>${it.jvm.heap.max}</test.jvm.heap.max>
+      </properties>
+    </profile>
+    <!-- mvn verify -Plong: only the tests tagged `long`, as in deploy/test-extended.sh. -->
+    <profile>
+      <id>long</id>
+      <properties>
+        <groups>long</groups>
+        <excludedGroups>slow</excludedGroups>
+      </properties>
+    </profile>
+    <!-- mvn verify -Pall: the tests of both test scripts. -->
     <profile>
       <id>all</id>
       <properties>
@@ -1076,6 +1102,7 @@
     <profile>
       <id>fuzz</id>
       <properties>
+        <test.jvm.options/>
         <fuzz.test>*Fuzz</fuzz.test>
         <fuzz.duration>15s</fuzz.duration>
       </properties>
@@ -1090,20 +1117,23 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
+            <artifactId>maven-compiler-plugin</artifactId>
             <executions>
               <execution>
-                <id>add-fuzz-sources</id>
-                <phase>generate-test-sources</phase>
+                <id>fuzz-targets</id>
                 <goals>
-                  <goal>add-test-source</goal>
+                  <goal>testCompile</goal>
                 </goals>
                 <configuration>
-                  <sources>
-                    <source>src/fuzz/java</source>
-                  </sources>
+                  <compileSourceRoots>
+                    <compileSourceRoot>${project.basedir}/src/fuzz/java</compileSourceRoot>
+                  </compileSourceRoots>
+                  <compilerArgs>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                    <arg>${lint.test}</arg>
+                  </compilerArgs>
                 </configuration>
               </execution>
             </executions>

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The slow suite: real kills, huge inputs, five minutes of faults in a test cluster, members that
 # come and go, five clusters that ask each other in every topology, and every fuzz target for 15 s. An hour and a half;
-# deploy/test.sh does not include it.
+# CI does not run it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 

@@ -5,7 +5,7 @@
 set -euo pipefail
 
 fail() { echo "test-package.sh: $*" >&2; exit 1; }
-skip() { echo "test-package.sh: skipped: $*" >&2; exit 0; }
+skip() { [ -z "${CI:-}" ] || fail "cannot run, which fails CI: $*"; echo "test-package.sh: skipped: $*" >&2; exit 0; }
 expect() { [ "$2" = "$3" ] || fail "$1: expected '$3', got '$2'"; } # what actual expected
 
 # Runs in the new namespaces.

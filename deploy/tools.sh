@@ -89,6 +89,15 @@ install_program() {
   fi
 }
 
+# What the tests of deploy/test.sh need.
+install_test_tools() {
+  install_missing
+  install_program curl curl
+  install_program iproute2 ip
+  install_program memcached memcached
+  install_program openssl openssl
+}
+
 # What test-cluster/ breaks networks and disks with, which only root can; faults whose program is missing are left out.
 install_breakers() {
   local program

@@ -1,12 +1,10 @@
 package org.mesohub.format;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -21,11 +19,8 @@ public final class RealFiles {
   private RealFiles() {}
 
   public static byte[] read(String name) {
-    String set = System.getenv("MESOHUB_SHARED_DATA");
-    Path path = (set == null ? Path.of("..", "shared", "data") : Path.of(set)).resolve(name);
-    assumeTrue(Files.exists(path), "no " + name + "; set MESOHUB_SHARED_DATA to its folder");
     try {
-      return Files.readAllBytes(path);
+      return Files.readAllBytes(SharedData.file(name));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

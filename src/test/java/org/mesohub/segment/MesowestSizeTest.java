@@ -1,7 +1,6 @@
 package org.mesohub.segment;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,6 +18,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
+import org.mesohub.SharedData;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
@@ -35,11 +35,6 @@ class MesowestSizeTest {
     "MNET", "SLAT", "SLON", "SELV", "TMPF", "SKNT", "DRCT", "GUST", "PMSL", "ALTI", "DWPF", "RELH",
     "WTHR", "P24I"
   };
-
-  private static Path file() {
-    String shared = System.getenv().getOrDefault("MESOHUB_SHARED_DATA", "../shared/data");
-    return Path.of(shared, "1.mesowest.out.gz");
-  }
 
   private static List<VersionRows.Row> read(Path file) throws IOException {
     var rows = new ArrayList<VersionRows.Row>();
@@ -83,8 +78,7 @@ class MesowestSizeTest {
 
   @Test
   void aSnapshotStaysWithinItsBytesPerRow() throws IOException {
-    assumeTrue(Files.exists(file()), "no sample data at " + file() + "; set MESOHUB_SHARED_DATA");
-    var rows = read(file());
+    var rows = read(SharedData.file("1.mesowest.out.gz"));
     var chunks = VersionRows.encode(rows, new Random(1));
     var decoded = new ArrayList<VersionRows.Row>();
     long bytes =

@@ -1,7 +1,6 @@
 package org.mesohub.node.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -23,6 +22,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.SharedData;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.node.NodeFixture;
@@ -141,10 +141,7 @@ public class RealFileIT {
   }
 
   public static byte[] read() throws Exception {
-    String set = System.getenv("MESOHUB_SHARED_DATA");
-    Path path = (set == null ? Path.of("..", "shared", "data") : Path.of(set)).resolve(NAME);
-    assumeTrue(Files.exists(path), "no " + NAME + "; set MESOHUB_SHARED_DATA to its folder");
-    return Files.readAllBytes(path);
+    return Files.readAllBytes(SharedData.file(NAME));
   }
 
   public static String unzip(byte[] gzip) throws Exception {

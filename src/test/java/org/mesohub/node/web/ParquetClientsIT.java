@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.SharedData;
 import org.mesohub.node.ClientPrograms;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.QueryRequest;
@@ -22,14 +23,9 @@ class ParquetClientsIT {
                 System.getenv()
                     .getOrDefault("MESOHUB_PARQUET_PYTHON", "target/tools/parquet/bin/python"))
             .toAbsolutePath();
-    Path source =
-        Path.of(
-                System.getenv().getOrDefault("MESOHUB_SHARED_DATA", "../shared/data"),
-                "1.mesowest.out.gz")
-            .toAbsolutePath();
+    Path source = SharedData.file("1.mesowest.out.gz");
     assumeTrue(
         Files.isExecutable(python), "no Python with polars, pyarrow and fsspec at " + python);
-    assumeTrue(Files.exists(source), "no file " + source);
     try (var node = new NodeFixture(folder.resolve("data"))) {
       node.put(Files.readAllBytes(source));
       String output =

@@ -1,0 +1,35 @@
+#!/usr/bin/env bash
+# The checks of CI that deploy/test.sh leaves out: the tests tagged `long` (browsers, third-party clients, a real MongoDB, long
+# scenarios), the packages, deploy/lint.sh, and the compilation of fuzz targets and benchmarks. Installs what is missing: h2load, nginx,
+# Chromium, Prometheus, the JavaScript clients and the linters; with micromamba also MongoDB, the Python clients and grpcurl.
+# Arguments go to Maven.
+set -euo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.."
+. deploy/phases.sh
+
+install_and_lint() {
+  install_program nghttp2-client h2load
+  install_program nginx-light nginx /usr/sbin/nginx
+  [ -n "${MESOHUB_CHROMIUM:-}" ] || install_program chromium chromium chromium-browser google-chrome
+  install_mongod
+  install_erddapy
+  install_forged grpcurl bin/grpcurl MESOHUB_GRPCURL grpcurl=1.9
+  install_prometheus
+  deploy/lint.sh --install
+}
+
+# They are run by hand.
+compile_fuzz_targets_and_benchmarks() {
+  maven -q -Pfuzz compiler:testCompile@fuzz-targets
+  maven -q -f bench/pom.xml dependency:copy-dependencies -DincludeArtifactIds=postgresql -DoutputDirectory="$scratch/bench"
+  javac -J-XX:TieredStopAtLevel=1 -nowarn -proc:none -cp "target/mesohub.jar:$scratch/bench/*" -d "$scratch/bench" \
+    bench/*.java bench/java/org/mesohub/cli/*.java
+}
+
+phase "installation" install_test_tools
+start install_and_lint
+phase "build of the packages" maven package -Prelease -DskipTests "$@"
+phase "fuzz targets and benchmarks" compile_fuzz_targets_and_benchmarks
+phase "clients and lint, after the build" finish
+phase "package test" deploy/test-package.sh
+java_tests -Plong "$@"
