@@ -39,13 +39,14 @@ class ArchitectureTest {
       hash:;
       concurrent:;
       observation:;
-      format: observation;
+      station:;
+      format: observation station;
       segment: hash observation;
       placement: segment;
-      catalog: proto observation segment placement;
+      catalog: proto observation station segment placement;
       query: hash observation segment catalog;
       statistics: observation query;
-      web: hash observation format segment query statistics;
+      web: hash observation station format segment query statistics;
       export: hash observation format;
       routing: hash;
       tls:;
@@ -53,14 +54,14 @@ class ArchitectureTest {
       store: concurrent segment placement;
       replication: proto concurrent segment placement catalog routing tls store;
       cluster: proto placement catalog;
-      api: observation format segment placement catalog query routing store;
+      api: observation station format segment placement catalog query routing store;
       admission: api;
       access: hash observation segment catalog query routing store api;
       analysis: hash observation query statistics api;
       config: placement tls api;
-      retrieval: observation segment catalog query store cluster api admission;
+      retrieval: observation station segment catalog query store cluster api admission;
       cache: hash observation query routing api;
-      ingest: proto hash concurrent observation format segment catalog query store cluster api
+      ingest: proto hash concurrent observation station format segment catalog query store cluster api
           retrieval;
       objects: proto concurrent observation segment catalog query store cluster api admission
           retrieval ingest;
@@ -70,9 +71,9 @@ class ArchitectureTest {
           upkeep;
       backup: proto concurrent segment catalog query routing store cluster api retrieval
           ingest upkeep;
-      http: hash observation format catalog query statistics web routing store api access admission analysis cache;
-      grpc: proto hash observation format segment placement catalog query statistics routing tls store api access admission analysis cache http;
-      forward: proto concurrent observation format segment catalog query routing tls store api
+      http: hash observation station format catalog query statistics web routing store api access admission analysis cache;
+      grpc: proto hash observation station format segment placement catalog query statistics routing tls store api access admission analysis cache http;
+      forward: proto concurrent observation station format segment catalog query routing tls store api
           grpc;
       recovery: proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
@@ -119,6 +120,7 @@ class ArchitectureTest {
   private static final String[] PURE = {
     "org.mesohub.hash..",
     "org.mesohub.observation..",
+    "org.mesohub.station..",
     "org.mesohub.format..",
     "org.mesohub.segment..",
     "org.mesohub.catalog..",
@@ -192,6 +194,7 @@ class ArchitectureTest {
         .that()
         .resideInAnyPackage(
             "org.mesohub.observation..",
+            "org.mesohub.station..",
             "org.mesohub.format..",
             "org.mesohub.segment..",
             "org.mesohub.query..")

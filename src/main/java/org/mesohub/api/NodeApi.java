@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
@@ -16,6 +17,8 @@ import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationPlace;
+import org.mesohub.station.Description;
+import org.mesohub.station.Located;
 import org.mesohub.store.RejectStore.Rejected;
 
 /**
@@ -284,39 +287,75 @@ public interface NodeApi {
       long days, long chunksBefore, long chunksAfter, long bytesBefore, long bytesAfter) {}
 
   /**
-   * A station with rows, or described by a station list.
+   * A station that has rows or is described by a station list.
    *
-   * @param latitude last known by rows, else by a list; decimal degrees, empty when unknown
-   * @param longitude likewise
-   * @param elevationMetres likewise, decimal text
-   * @param firstMicros 0 without rows
-   * @param lastMicros 0 without rows
-   * @param rows row versions stored
-   * @param name from a station list, like all that follow; empty when none says
-   * @param timeZone {@code America/Denver}
-   * @param source what the put of the list named as its source
-   * @param variables dictionary ids of what it has values of, ascending
-   * @param places where its rows say it was, in order of time
-   * @param listed where rows are that do not say it
+   * @param description from station lists, except for coordinates that rows have: the latest of
+   *     those take precedence
+   * @param firstMicros time of the earliest row; 0 without rows
+   * @param lastMicros time of the latest row; 0 without rows
+   * @param rows stored row versions
+   * @param source source name of the put that described it; empty if none did
+   * @param variables dictionary ids of the variables that it has values of, ascending
+   * @param places position history from its rows, in time order
+   * @param listed the position that applies to rows without one
    */
   record StationInfo(
       StationKey key,
-      String latitude,
-      String longitude,
-      String elevationMetres,
+      @Internal(shared = true) Description description,
       long firstMicros,
       long lastMicros,
       long rows,
-      String name,
-      String state,
-      String country,
-      String networkName,
-      String status,
-      String timeZone,
       String source,
       List<String> variables,
       List<StationPlace> places,
-      ListedPlace listed) {}
+      ListedPlace listed)
+      implements Located {
+    @Internal(shared = true)
+    public StationInfo {}
+
+    public StationInfo(
+        StationKey key,
+        String latitude,
+        String longitude,
+        String elevationMetres,
+        long firstMicros,
+        long lastMicros,
+        long rows,
+        String name,
+        String state,
+        String country,
+        String networkName,
+        String status,
+        String timeZone,
+        String source,
+        List<String> variables,
+        List<StationPlace> places,
+        ListedPlace listed) {
+      this(
+          key,
+          Description.of(
+              latitude,
+              longitude,
+              elevationMetres,
+              name,
+              state,
+              country,
+              networkName,
+              status,
+              timeZone),
+          firstMicros,
+          lastMicros,
+          rows,
+          source,
+          variables,
+          places,
+          listed);
+    }
+
+    public String elevationMetres() {
+      return elevation();
+    }
+  }
 
   /**
    * Where a station list of this cluster has a station, whatever its rows say.

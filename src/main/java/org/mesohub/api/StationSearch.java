@@ -3,6 +3,7 @@ package org.mesohub.api;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.station.Located;
 
 /**
  * What stations are looked for by, beside ids, networks and a box: all of it must hold, empty lists
@@ -48,12 +49,7 @@ public record StationSearch(
 
     /** Distance from the centre by the haversine formula, kilometres. */
     public double distanceKm(double otherLatitude, double otherLongitude) {
-      double a = Math.toRadians(latitude);
-      double b = Math.toRadians(otherLatitude);
-      double halfUp = Math.sin((b - a) / 2);
-      double halfAside = Math.sin(Math.toRadians(otherLongitude - longitude) / 2);
-      double h = halfUp * halfUp + Math.cos(a) * Math.cos(b) * halfAside * halfAside;
-      return 2 * EARTH_KM * Math.asin(Math.min(1, Math.sqrt(h)));
+      return EARTH_KM * Located.centralAngle(latitude, longitude, otherLatitude, otherLongitude);
     }
   }
 
@@ -61,13 +57,9 @@ public record StationSearch(
     return isIn(states, station.state())
         && isIn(countries, station.country())
         && station.variables().containsAll(variables)
-        && (!unplaced || (station.rows() > 0 && !isPlaced(station)))
+        && (!unplaced || (station.rows() > 0 && !station.hasPosition()))
         && (name.isEmpty() || has(station.name()) || has(station.networkName()))
         && isNear(station);
-  }
-
-  private static boolean isPlaced(NodeApi.StationInfo station) {
-    return !station.latitude().isEmpty() && !station.longitude().isEmpty();
   }
 
   private static boolean isIn(List<String> wanted, String text) {
@@ -81,7 +73,7 @@ public record StationSearch(
   private boolean isNear(NodeApi.StationInfo station) {
     Circle circle = near;
     return circle == null
-        || (isPlaced(station)
+        || (station.hasPosition()
             && circle.distanceKm(
                     Double.parseDouble(station.latitude()), Double.parseDouble(station.longitude()))
                 <= circle.radiusKm);

@@ -8,6 +8,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.StationEntry;
 import org.mesohub.proto.internal.v1.StationPage;
 import org.mesohub.segment.CorruptChunkException;
+import org.mesohub.station.Description;
 
 /** Station descriptions to and from the pages that the store keeps: deflated protobuf. */
 public final class StationPages {
@@ -81,17 +82,21 @@ public final class StationPages {
   }
 
   private static StationDescription description(StationEntry entry) {
-    return new StationDescription(
-        new StationKey(entry.getNetwork(), entry.getStation()),
-        entry.getName(),
-        entry.getState(),
-        entry.getCountry(),
-        entry.getLatitude(),
-        entry.getLongitude(),
-        entry.getElevation(),
-        entry.getNetworkName(),
-        entry.getStatus(),
-        entry.getTimeZone(),
-        entry.getSource());
+    Description description =
+        Description.from(
+            field ->
+                switch (field) {
+                  case LATITUDE -> entry.getLatitude();
+                  case LONGITUDE -> entry.getLongitude();
+                  case ELEVATION -> entry.getElevation();
+                  case NAME -> entry.getName();
+                  case STATE -> entry.getState();
+                  case COUNTRY -> entry.getCountry();
+                  case NETWORK_NAME -> entry.getNetworkName();
+                  case STATUS -> entry.getStatus();
+                  case TIME_ZONE -> entry.getTimeZone();
+                });
+    var key = new StationKey(entry.getNetwork(), entry.getStation());
+    return new StationDescription(key, description, entry.getSource());
   }
 }

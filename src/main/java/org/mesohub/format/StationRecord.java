@@ -1,69 +1,85 @@
 package org.mesohub.format;
 
-import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.regex.Pattern;
+import java.math.BigDecimal;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.format.read.LocalTimeResolver;
+import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
+import org.mesohub.station.Described;
+import org.mesohub.station.Description;
+import org.mesohub.station.Description.Field;
 
 /**
- * A station as a station list describes it. Texts are empty and numbers null where the list says
- * nothing.
- *
- * @param key network and station id
- * @param name name of the place; lists that were tables once have runs of blanks in it, kept as one
- * @param state state or province
- * @param country country code
- * @param latitude degrees north
- * @param longitude degrees east
- * @param elevation metres above sea level
- * @param networkName name of the network
- * @param status as the list writes it: {@code ACTIVE}, {@code INACTIVE}
- * @param timeZone of its clocks, {@code America/Denver}
+ * One entry of a station list. Texts are empty and numbers null where the list has no value.
+ * Latitude and longitude are in degrees north and east, the elevation in metres above sea level.
  */
-public record StationRecord(
-    StationKey key,
-    String name,
-    String state,
-    String country,
-    @Nullable Decimal latitude,
-    @Nullable Decimal longitude,
-    @Nullable Decimal elevation,
-    String networkName,
-    String status,
-    String timeZone) {
-  /** Longest text that is kept, in bytes. */
-  private static final int TEXT_BYTES_MAX = 256;
-
-  private static final Pattern BLANKS = Pattern.compile("\\s+");
-
-  /** Tidies the name. */
+public record StationRecord(StationKey key, @Internal(shared = true) Description description)
+    implements Described {
+  /** Normalizes the blanks of the name. */
+  @Internal
   public StationRecord {
-    name = BLANKS.matcher(name.strip()).replaceAll(" ");
+    description = description.normalized();
   }
 
-  /** What is wrong with its ids or texts; null when nothing is. */
+  public StationRecord(
+      StationKey key,
+      String name,
+      String state,
+      String country,
+      @Nullable Decimal latitude,
+      @Nullable Decimal longitude,
+      @Nullable Decimal elevation,
+      String networkName,
+      String status,
+      String timeZone) {
+    this(
+        key,
+        Description.of(
+            Objects.toString(latitude, ""),
+            Objects.toString(longitude, ""),
+            Objects.toString(elevation, ""),
+            name,
+            state,
+            country,
+            networkName,
+            status,
+            timeZone));
+  }
+
+  public @Nullable Decimal latitude() {
+    return number(Field.LATITUDE);
+  }
+
+  public @Nullable Decimal longitude() {
+    return number(Field.LONGITUDE);
+  }
+
+  public @Nullable Decimal elevation() {
+    return number(Field.ELEVATION);
+  }
+
+  /** The inverse of {@link Decimal#toString}. */
+  private @Nullable Decimal number(Field field) {
+    String text = description.get(field);
+    if (text.isEmpty()) {
+      return null;
+    }
+    var value = new BigDecimal(text);
+    long unscaled = value.unscaledValue().longValueExact();
+    return new Decimal(unscaled, CellState.of(text.startsWith("-"), unscaled, value.scale()));
+  }
+
+  /** Why its key or description is invalid; null if both are valid. */
   @Internal
-  public @Nullable String wrong() {
+  public @Nullable String fault() {
     if (key.station().isEmpty() || StationKey.isTooLong(key.station())) {
       return "station id is empty or longer than " + StationKey.ID_BYTES_MAX + " bytes";
     }
     if (StationKey.isTooLong(key.network())) {
       return "network is longer than " + StationKey.ID_BYTES_MAX + " bytes";
     }
-    for (String text : List.of(name, state, country, networkName, status)) {
-      if (text.getBytes(StandardCharsets.UTF_8).length > TEXT_BYTES_MAX) {
-        return "a text is longer than "
-            + TEXT_BYTES_MAX
-            + " bytes; it begins "
-            + text.substring(0, 40);
-      }
-    }
-    return timeZone.isEmpty() || LocalTimeResolver.zone(timeZone) != null
-        ? null
-        : "time zone '" + timeZone + "' is not known; write it as America/Denver, or leave it out";
+    return description.fault();
   }
 }

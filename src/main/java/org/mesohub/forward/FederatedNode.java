@@ -19,13 +19,6 @@ import org.mesohub.api.CopyHolder;
 import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
-import org.mesohub.api.NodeApi.CompactOutcome;
-import org.mesohub.api.NodeApi.Counted;
-import org.mesohub.api.NodeApi.DeleteOutcome;
-import org.mesohub.api.NodeApi.NodeStatus;
-import org.mesohub.api.NodeApi.ReadableStations;
-import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.api.NodeApi.Version;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
@@ -104,6 +97,16 @@ final class FederatedNode implements NodeApi {
   @Override
   public NodeApi calledBy(Caller caller) {
     return new FederatedNode(local.calledBy(caller), federation, reach, redirects);
+  }
+
+  @Override
+  public NodeApi relayed(int clusters) {
+    return new FederatedNode(local.relayed(clusters), federation, reach, redirects);
+  }
+
+  @Override
+  public void checkAccess(Selection selection) {
+    local.checkAccess(selection);
   }
 
   @Override

@@ -14,9 +14,10 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.query.StationPlace;
+import org.mesohub.station.Description;
 import org.pcollections.TreePVector;
 
-/** Reads what another cluster lists; what is not right fails as INVALID. */
+/** Decodes the lists of another cluster. A malformed entry fails as INVALID. */
 public final class ListCodec {
   private ListCodec() {}
 
@@ -29,20 +30,26 @@ public final class ListCodec {
         || StationKey.isTooLong(id)) {
       throw new ApiException(ApiException.Reason.INVALID, "a station has an invalid name");
     }
+    Description description =
+        Description.from(
+            field ->
+                switch (field) {
+                  case LATITUDE -> number(station.getLatitude());
+                  case LONGITUDE -> number(station.getLongitude());
+                  case ELEVATION -> number(station.getElevationM());
+                  case NAME -> station.getName();
+                  case STATE -> station.getState();
+                  case COUNTRY -> station.getCountry();
+                  case NETWORK_NAME -> station.getNetworkName();
+                  case STATUS -> station.getStatus();
+                  case TIME_ZONE -> station.getTimeZone();
+                });
     return new NodeApi.StationInfo(
         new StationKey(network, id),
-        number(station.getLatitude()),
-        number(station.getLongitude()),
-        number(station.getElevationM()),
+        description,
         station.getFirstUs(),
         station.getLastUs(),
         Math.max(0, station.getRows()),
-        station.getName(),
-        station.getState(),
-        station.getCountry(),
-        station.getNetworkName(),
-        station.getStatus(),
-        station.getTimeZone(),
         station.getSource(),
         List.copyOf(station.getVariablesList()),
         station.getPlacesList().stream()
@@ -51,7 +58,7 @@ public final class ListCodec {
         NodeApi.ListedPlace.NONE);
   }
 
-  /** What is no number is taken for not known. */
+  /** A malformed number counts as unknown. */
   private static String number(String text) {
     return text.matches("-?[0-9]{1,9}(\\.[0-9]{1,18})?") ? text : "";
   }

@@ -26,6 +26,7 @@ import org.mesohub.query.ChunkStations;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationSummary;
 import org.mesohub.query.StoredStations;
+import org.mesohub.station.Description;
 import org.mesohub.store.StoreException;
 
 /** The stations that have rows, and those that station lists describe, with rows or without. */
@@ -36,7 +37,7 @@ public final class StationDirectory {
 
   /** What no list describes. */
   private static final StationDescription NOT_DESCRIBED =
-      new StationDescription(new StationKey("", ""), "", "", "", "", "", "", "", "", "", "");
+      new StationDescription(new StationKey("", ""), Description.NONE, "");
 
   /** Station summaries kept; about 200 bytes each. */
   private static final long SUMMARIES_MAX = 100_000;
@@ -161,7 +162,10 @@ public final class StationDirectory {
         infos.computeIfAbsent(key, absent -> info(key, NOT_SEEN, described.describe(key)));
       }
     }
-    return infos.values().stream().filter(info -> inside(selection.bbox(), info)).toList();
+    BoundingBox box = selection.bbox();
+    return infos.values().stream()
+        .filter(info -> box == null || StationRegister.isInside(info, box))
+        .toList();
   }
 
   private static Selection respelled(
@@ -179,34 +183,20 @@ public final class StationDirectory {
         selection.where());
   }
 
-  private static boolean inside(@Nullable BoundingBox bbox, StationInfo info) {
-    if (bbox == null) {
-      return true;
-    }
-    return !info.latitude().isEmpty()
-        && !info.longitude().isEmpty()
-        && bbox.contains(Double.parseDouble(info.longitude()), Double.parseDouble(info.latitude()));
-  }
-
-  /** Rows tell where their station is; a description only where they do not. */
+  /** Coordinates in rows take precedence; latitude and longitude only as a pair. */
   private static StationInfo info(
       StationKey key, StationSummary rows, @Nullable StationDescription described) {
     StationDescription list = described == null ? NOT_DESCRIBED : described;
     boolean placed = !rows.latitude().isEmpty() && !rows.longitude().isEmpty();
+    Description observed =
+        Description.of(
+            placed ? rows.latitude() : "", placed ? rows.longitude() : "", rows.elevation());
     return new StationInfo(
         key,
-        placed ? rows.latitude() : list.latitude(),
-        placed ? rows.longitude() : list.longitude(),
-        rows.elevation().isEmpty() ? list.elevation() : rows.elevation(),
+        observed.orElse(list.description()),
         rows.firstMicros(),
         rows.lastMicros(),
         rows.rows(),
-        list.name(),
-        list.state(),
-        list.country(),
-        list.networkName(),
-        list.status(),
-        list.timeZone(),
         list.source(),
         withPlainNames(rows.variables()),
         rows.places(),

@@ -18,6 +18,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.ListedStations;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.station.Located;
 import org.mesohub.store.ChunkStore;
 
 /**
@@ -99,10 +100,9 @@ public final class StationRegister implements ListedStations {
     return Collections.unmodifiableSet(inside);
   }
 
-  private static boolean isInside(@Nullable StationDescription station, BoundingBox box) {
+  static boolean isInside(@Nullable Located station, BoundingBox box) {
     return station != null
-        && !station.latitude().isEmpty()
-        && !station.longitude().isEmpty()
+        && station.hasPosition()
         && box.contains(
             Double.parseDouble(station.longitude()), Double.parseDouble(station.latitude()));
   }

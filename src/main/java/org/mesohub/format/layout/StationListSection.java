@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.station.Description;
 
 /** Reads the rows of a station list. */
 public final class StationListSection implements TableSection {
@@ -122,21 +124,26 @@ public final class StationListSection implements TableSection {
       }
     }
     String networkId = network.id(row);
+    var key =
+        new StationKey(
+            networkId.isEmpty() ? context.options().defaultNetwork() : networkId, station.id(row));
     var record =
         new StationRecord(
-            new StationKey(
-                networkId.isEmpty() ? context.options().defaultNetwork() : networkId,
-                station.id(row)),
-            text(Text.NAME, row),
-            text(Text.STATE, row),
-            text(Text.COUNTRY, row),
-            position.get("latitude"),
-            position.get("longitude"),
-            position.get(ELEVATION),
-            text(Text.NETWORK_NAME, row),
-            status(text(Text.STATUS, row)),
-            text(Text.TIME_ZONE, row));
-    String fault = record.wrong();
+            key,
+            Description.from(
+                field ->
+                    switch (field) {
+                      case LATITUDE -> Objects.toString(position.get("latitude"), "");
+                      case LONGITUDE -> Objects.toString(position.get("longitude"), "");
+                      case ELEVATION -> Objects.toString(position.get(ELEVATION), "");
+                      case NAME -> text(Text.NAME, row);
+                      case STATE -> text(Text.STATE, row);
+                      case COUNTRY -> text(Text.COUNTRY, row);
+                      case NETWORK_NAME -> text(Text.NETWORK_NAME, row);
+                      case STATUS -> status(text(Text.STATUS, row));
+                      case TIME_ZONE -> text(Text.TIME_ZONE, row);
+                    }));
+    String fault = record.fault();
     if (fault == null) {
       stations.add(record);
       if (stations.size() == STATIONS_PER_CALL) {

@@ -140,14 +140,14 @@ public final class SynopticReader implements FormatReader, JsonParts.Parts {
       return "it has observations, but the stations before it have none; put it in a separate file";
     }
     StationRecord record = station.described(defaultNetwork);
-    String wrong = record.wrong();
-    if (wrong == null) {
+    String fault = record.fault();
+    if (fault == null) {
       listed.add(record);
       if (listed.size() == LISTED_MAX) {
         hand();
       }
     }
-    return wrong;
+    return fault;
   }
 
   private void hand() {

@@ -37,7 +37,7 @@ import org.mesohub.routing.NotedDays;
  * counts copies twice and includes copies of deleted rows.
  */
 public record ListCorrections(
-    NodeApi node, CatalogueState state, List<PeerTracker> books, WorkerExecutor workers) {
+    NodeApi node, CatalogueState state, List<PeerTracker> peers, WorkerExecutor workers) {
   /** Keys that one list of days may read; earlier days keep their sums, and the outcomes say so. */
   private static final long RECOUNTED_ROWS_MAX = 10_000_000;
 
@@ -55,8 +55,8 @@ public record ListCorrections(
 
   private NavigableSet<Day> overlapping(Listed<Map.Entry<Day, DayEntry>> list) {
     var digests = new HashMap<String, Digest>();
-    books.forEach(
-        book -> book.view().digests().forEach(digest -> digests.put(digest.cluster(), digest)));
+    peers.forEach(
+        peer -> peer.view().digests().forEach(digest -> digests.put(digest.cluster(), digest)));
     List<String> clusters = list.peers().stream().map(PeerOutcome::cluster).distinct().toList();
     var deleted = new NotedDays(SharedRows.deleted(state, TimeRange.ALL));
     var days = new TreeSet<Day>();
@@ -210,18 +210,10 @@ public record ListCorrections(
   private static StationInfo endingAt(StationInfo one, @Nullable Long lastMicros) {
     return new StationInfo(
         one.key(),
-        one.latitude(),
-        one.longitude(),
-        one.elevationMetres(),
+        one.description(),
         lastMicros == null ? 0 : one.firstMicros(),
         lastMicros == null ? 0 : lastMicros,
         lastMicros == null ? 0 : one.rows(),
-        one.name(),
-        one.state(),
-        one.country(),
-        one.networkName(),
-        one.status(),
-        one.timeZone(),
         one.source(),
         lastMicros == null ? List.of() : one.variables(),
         one.places(),

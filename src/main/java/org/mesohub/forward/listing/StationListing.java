@@ -22,7 +22,7 @@ import org.mesohub.query.StationPlace;
 
 /** Lists and merges the stations of several clusters. */
 public final class StationListing implements FederatedListing<StationInfo, StationsResponse> {
-  /** Most places that are told of a station. */
+  /** Longest position history of a station. */
   private static final int PLACES_MAX = 20;
 
   @Override
@@ -53,16 +53,14 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
     return List.copyOf(byKey.values());
   }
 
-  /** Where it was last, how it is described by the first that does, and the rows of both. */
+  /** Takes the latest position, the first station list entry, and the rows of both. */
   private static StationInfo together(StationInfo one, StationInfo other) {
     StationInfo later = other.lastMicros() > one.lastMicros() ? other : one;
     StationInfo placed = !later.latitude().isEmpty() ? later : later.equals(one) ? other : one;
     StationInfo named = one.source().isEmpty() ? other : one;
     return new StationInfo(
         one.key(),
-        placed.latitude(),
-        placed.longitude(),
-        placed.elevationMetres(),
+        named.description().withPositionOf(placed.description()),
         one.rows() == 0
             ? other.firstMicros()
             : other.rows() == 0
@@ -70,12 +68,6 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
                 : Math.min(one.firstMicros(), other.firstMicros()),
         later.lastMicros(),
         one.rows() + other.rows(),
-        named.name(),
-        named.state(),
-        named.country(),
-        named.networkName(),
-        named.status(),
-        named.timeZone(),
         named.source(),
         Stream.concat(one.variables().stream(), other.variables().stream())
             .distinct()

@@ -245,15 +245,7 @@ public final class StationCache {
   public static Site site(StationInfo info) {
     return new Site(
         info.key(),
-        info.latitude(),
-        info.longitude(),
-        info.elevationMetres(),
-        info.name(),
-        info.state(),
-        info.country(),
-        info.networkName(),
-        info.status(),
-        info.timeZone(),
+        info.description(),
         info.firstMicros(),
         info.lastMicros(),
         info.rows(),

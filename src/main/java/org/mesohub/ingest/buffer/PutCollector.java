@@ -31,7 +31,6 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ConcatSize;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TextLengths;
@@ -284,26 +283,10 @@ public final class PutCollector implements RowSink {
           "the list has more than " + IngestLimits.STATIONS_MAX + " stations; put it in parts", 0);
     }
     for (StationRecord record : read) {
-      StationKey key = record.key();
-      requireInScope(networks.network(key.network()));
-      described.add(
-          new StationDescription(
-              new StationKey(networks.network(key.network()), key.station()),
-              record.name(),
-              record.state(),
-              record.country(),
-              text(record.latitude()),
-              text(record.longitude()),
-              text(record.elevation()),
-              record.networkName(),
-              record.status(),
-              record.timeZone(),
-              source));
+      var key = new StationKey(networks.network(record.key().network()), record.key().station());
+      requireInScope(key.network());
+      described.add(new StationDescription(key, record.description(), source));
     }
-  }
-
-  private static String text(@Nullable Decimal number) {
-    return number == null ? "" : number.toString();
   }
 
   /** Stations of a station list, in input order; empty for observations. */

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -33,6 +32,7 @@ import org.mesohub.retrieval.NetworkSpellings;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.station.Description;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.RejectStore;
 
@@ -194,30 +194,12 @@ public final class StationPut {
               ? null
               : all.get(new StationKey(network, line.key().station()));
       if (other != null) {
-        StationDescription rest = without(other, other.with(line));
-        changed |= !rest.equals(other);
-        all.put(rest.key(), rest);
+        Description rest = other.description().withoutChangesOf(line.description());
+        changed |= !rest.equals(other.description());
+        all.put(other.key(), new StationDescription(other.key(), rest, other.source()));
       }
     }
     return changed;
-  }
-
-  /** A description without the fields that an update of it changes. */
-  private static StationDescription without(StationDescription old, StationDescription updated) {
-    Function<Function<StationDescription, String>, String> kept =
-        field -> field.apply(old).equals(field.apply(updated)) ? field.apply(old) : "";
-    return new StationDescription(
-        old.key(),
-        kept.apply(StationDescription::name),
-        kept.apply(StationDescription::state),
-        kept.apply(StationDescription::country),
-        kept.apply(StationDescription::latitude),
-        kept.apply(StationDescription::longitude),
-        kept.apply(StationDescription::elevation),
-        kept.apply(StationDescription::networkName),
-        kept.apply(StationDescription::status),
-        kept.apply(StationDescription::timeZone),
-        old.source());
   }
 
   private static List<ChunkId> pages(
