@@ -1,4 +1,4 @@
-/** The program's entry. */
+/** The program's entry point, {@link Mesohub}. docs/ARCHITECTURE.md maps the modules. */
 @NullMarked
 package org.mesohub;
 

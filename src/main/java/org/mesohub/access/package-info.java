@@ -1,4 +1,4 @@
-/** Access control below the protocols: network scopes, rate limits and the audit log. */
+/** Network scopes, rate limits and the audit log, for all protocols. See {@link ScopedNode}. */
 @NullMarked
 package org.mesohub.access;
 

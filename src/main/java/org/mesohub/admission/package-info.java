@@ -1,4 +1,4 @@
-/** Who is served when more ask than there is room for: callers take turns, and have shares. */
+/** Admission control: fair queues ({@link Turns}), quotas ({@link Shares}) and memory budgets. */
 @NullMarked
 package org.mesohub.admission;
 

@@ -1,4 +1,4 @@
-/** Reads that compute from the rows of an ordinary read: derived variables and statistics. */
+/** Reads that compute from another read: {@link DerivedReads} and {@link StatisticsPlan}. */
 @NullMarked
 package org.mesohub.analysis;
 

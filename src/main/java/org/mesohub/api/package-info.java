@@ -1,4 +1,4 @@
-/** What a node does for its clients, in plain Java: the port of the gRPC and HTTP adapters. */
+/** The protocol-neutral interface that the gRPC and HTTP adapters call. See {@link NodeApi}. */
 @NullMarked
 package org.mesohub.api;
 

@@ -1,4 +1,4 @@
-/** The node's side of backup, restore and repair from a backup. */
+/** The server side of backup, restore and repair from a backup. See {@link LocalBackups}. */
 @NullMarked
 package org.mesohub.backup;
 

@@ -1,6 +1,6 @@
 /**
- * Raft's messages between the nodes of a cluster, over the clustered event bus of Vert.x. Who the
- * nodes are comes from configuration; Hazelcast only makes the bus a clustered one.
+ * Raft's transport over the clustered Vert.x event bus. Membership comes from the configuration;
+ * Hazelcast only clusters the bus. See {@link BusEndpoint}.
  */
 @NullMarked
 package org.mesohub.bus;

@@ -1,4 +1,4 @@
-/** Answers as messages: shared by those who ask at the same time, and kept for the next. */
+/** Caches encoded responses and coalesces identical requests. See {@link ResultCache}. */
 @NullMarked
 package org.mesohub.cache;
 

@@ -1,6 +1,6 @@
 /**
- * The catalogue: which days, runs, tokens and deletions there are. A pure state machine over
- * immutable states.
+ * The catalogue of days, runs, idempotency keys and deletions: a pure state machine over immutable
+ * states. {@link Catalogue} is the transition function, {@link CatalogueState} the state.
  */
 @NullMarked
 package org.mesohub.catalog;

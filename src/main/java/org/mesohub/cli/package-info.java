@@ -1,4 +1,7 @@
-/** The command line: one class per command, talking to a node over gRPC only. */
+/**
+ * The command line: one class per command, which {@link Cli} finds and runs. Commands reach a
+ * running node only over gRPC.
+ */
 @NullMarked
 package org.mesohub.cli;
 

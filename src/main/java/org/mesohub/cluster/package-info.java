@@ -1,4 +1,4 @@
-/** Consensus: the replicated log on Apache Ratis that carries the catalogue's commands. */
+/** Consensus: the catalogue's {@link ReplicatedLog}, which {@link RatisLog} implements. */
 @NullMarked
 package org.mesohub.cluster;
 

@@ -1,4 +1,4 @@
-/** Concurrency primitives that know nothing of the domain. */
+/** Domain-independent concurrency: {@link AsyncSemaphore} and {@link Optimistic} retries. */
 @NullMarked
 package org.mesohub.concurrent;
 

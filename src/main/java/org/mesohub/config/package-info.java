@@ -1,4 +1,4 @@
-/** The configuration of a node: read from YAML, checked once and as a whole, then plain records. */
+/** A node's configuration: {@link ConfigFile} validates YAML into a {@link NodeConfig}. */
 @NullMarked
 package org.mesohub.config;
 

@@ -1,6 +1,6 @@
 /**
- * What the members of a cluster do together: leader tracking and transfer, membership changes,
- * member status and the repair schedule.
+ * Leader tracking and transfer, membership changes, member status and the repair schedule. See
+ * {@link LeaderTracker} and {@link MembershipReconciler}.
  */
 @NullMarked
 package org.mesohub.coordination;

@@ -1,4 +1,4 @@
-/** Deletes rows by committing tombstones, for clients and for other clusters. */
+/** Deletes rows by committing tombstones, for clients and for peers. See {@link Deletion}. */
 @NullMarked
 package org.mesohub.deletion;
 

@@ -1,4 +1,4 @@
-/** The logic of Parquet exports: their schema, row order, files and manifest. */
+/** Parquet exports: their {@link ExportSchema}, row order, files and {@link Manifest}. */
 @NullMarked
 package org.mesohub.export;
 

@@ -1,6 +1,6 @@
 /**
- * Readers and writers of file formats: bytes pushed in, observation batches out, and back. Pure;
- * memory is bounded whatever comes.
+ * Readers and writers of file formats: pushed bytes to observation batches, and back. Pure, and
+ * bounded in memory for any input. See {@link FormatReader} and {@link BatchWriter}.
  */
 @NullMarked
 package org.mesohub.format;

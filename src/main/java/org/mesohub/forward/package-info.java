@@ -1,6 +1,6 @@
 /**
- * Asking other clusters: what they hold, queries passed on to them, answers put together. Over the
- * plans of {@code routing}.
+ * Federation: exchanges digests with other clusters, forwards queries to them as {@code routing}
+ * plans, merges the results and replicates rows. See {@link ForwardingVerticle}.
  */
 @NullMarked
 package org.mesohub.forward;

@@ -1,6 +1,6 @@
 /**
- * The gRPC side of the public port: the services of {@code mesohub.v1} and of the 2018 contract
- * over {@link org.mesohub.api.NodeApi}.
+ * The gRPC servers of the public and internal ports, which serve {@code mesohub.v1} and the 2018
+ * contract over {@link org.mesohub.api.NodeApi}. See {@link GrpcServerVerticle}.
  */
 @NullMarked
 package org.mesohub.grpc;

@@ -1,4 +1,4 @@
-/** The digest factory. */
+/** The {@link Sha256} digest factory. */
 @NullMarked
 package org.mesohub.hash;
 

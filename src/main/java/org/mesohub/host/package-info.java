@@ -1,7 +1,4 @@
-/**
- * The machine that a node runs on: its identity, disk space, folder permissions, certificate expiry
- * and the clock.
- */
+/** A node's machine: {@link NodeIdentity}, disk space, permissions, certificate expiry, clock. */
 @NullMarked
 package org.mesohub.host;
 

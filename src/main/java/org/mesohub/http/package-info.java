@@ -1,4 +1,4 @@
-/** The plain HTTP side of the public port: data, health and metrics. */
+/** Plain HTTP on the public port: data, health and metrics. See {@link HttpVerticle}. */
 @NullMarked
 package org.mesohub.http;
 

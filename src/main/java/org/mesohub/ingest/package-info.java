@@ -1,5 +1,6 @@
 /**
- * The way in: bytes → column batches → sorted runs → chunks → store → catalogue → acknowledgement.
+ * The write path: bytes → column batches → sorted runs → chunks → store → catalogue →
+ * acknowledgement. See {@link Ingest}.
  */
 @NullMarked
 package org.mesohub.ingest;

@@ -1,4 +1,7 @@
-/** Composition root: configuration in, running node out. */
+/**
+ * The composition root: {@link Node} builds a running node from its configuration, and {@link
+ * Supervisor} restarts it after a transient failure.
+ */
 @NullMarked
 package org.mesohub.node;
 

@@ -1,7 +1,4 @@
-/**
- * Objects: uploads that can be gone on with, reading, listing, and the keeping of their index.
- * Their bytes are chunks like all others.
- */
+/** Object storage in chunks: resumable uploads, reads and listing. See {@link LocalObjects}. */
 @NullMarked
 package org.mesohub.objects;
 

@@ -1,7 +1,4 @@
-/**
- * What an observation is: stations, times, variables, units, and batches of observations held
- * column by column. Pure.
- */
+/** The pure data model: stations, times, variables, units. See {@link ObservationBatch}. */
 @NullMarked
 package org.mesohub.observation;
 

@@ -1,4 +1,4 @@
-/** The nodes of a cluster, and which of them hold which chunk. Pure. */
+/** Cluster membership, and which members hold a chunk ({@link Placement}). Pure. */
 @NullMarked
 package org.mesohub.placement;
 

@@ -1,7 +1,4 @@
-/**
- * What is asked and how it is answered: query model, planning, scanning, filtering, projection.
- * Pure.
- */
+/** The {@link Query} model and the {@link QueryEngine}: plan, scan, filter, project. Pure. */
 @NullMarked
 package org.mesohub.query;
 

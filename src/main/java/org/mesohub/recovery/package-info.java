@@ -1,6 +1,6 @@
 /**
- * Protection against a lost or damaged log: the commit mark, catalogue checkpoints in the store,
- * what is set aside instead of deleted, and offline recovery. See docs/design/015-recovery.md.
+ * Protects against a lost or damaged log with a commit mark and catalogue checkpoints, and sets
+ * data aside instead of deleting it. See {@link LogGuard} and docs/design/015-recovery.md.
  */
 @NullMarked
 package org.mesohub.recovery;

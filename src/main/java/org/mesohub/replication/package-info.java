@@ -1,7 +1,4 @@
-/**
- * Chunks on several nodes: where a put must be durable, how a read finds and heals, what the nodes
- * tell each other about chunks.
- */
+/** Quorum writes, read repair, repair and scrub of chunks. See {@link ReplicatedChunkStore}. */
 @NullMarked
 package org.mesohub.replication;
 

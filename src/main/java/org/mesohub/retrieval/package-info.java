@@ -1,4 +1,4 @@
-/** The way out: pinned catalogue, chunks from the store through a cache, answers as streams. */
+/** The read path: pinned snapshots, chunk and tile caches, streams. See {@link Retrieval}. */
 @NullMarked
 package org.mesohub.retrieval;
 

@@ -1,7 +1,4 @@
-/**
- * Which clusters may hold what a query asks for: filters of days and networks, digests of peers,
- * and the plan of whom to ask. Pure.
- */
+/** Decides from peers' digests which clusters a query needs. Pure. See {@link Forwarding}. */
 @NullMarked
 package org.mesohub.routing;
 

@@ -1,9 +1,7 @@
 /**
- * Immutable columnar storage: chunks and their codec, manifests, sorting, merging and folding of
- * row versions. Pure.
- *
- * <p>Key order everywhere is (UTC day, network, station, time); versions of one key follow in
- * commit order.
+ * Immutable columnar storage: the {@link Chunk} codec, manifests, sorting, merging and version
+ * resolution ({@link Fold}). Pure. Key order everywhere is (UTC day, network, station, time);
+ * versions of one key follow in commit order.
  */
 @NullMarked
 package org.mesohub.segment;

@@ -1,6 +1,4 @@
-/**
- * The {@code NodeApi} of one cluster: connects calls to the write path, the read path and objects.
- */
+/** {@link LocalNode}, the {@code NodeApi} of one cluster, over its write and read paths. */
 @NullMarked
 package org.mesohub.service;
 

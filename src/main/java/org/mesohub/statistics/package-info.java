@@ -1,4 +1,4 @@
-/** Statistics of each station's series by period: requests, aggregation and result rows. */
+/** Statistics by station and period: requests, {@link Aggregation} and result rows. */
 @NullMarked
 package org.mesohub.statistics;
 

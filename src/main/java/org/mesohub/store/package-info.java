@@ -1,7 +1,4 @@
-/**
- * Where chunks live: the {@link org.mesohub.store.ChunkStore} port and its MongoDB adapter,
- * embedded or by URI.
- */
+/** The {@link ChunkStore} port and its adapter for MongoDB, embedded or external. */
 @NullMarked
 package org.mesohub.store;
 

@@ -1,4 +1,7 @@
-/** How the nodes of a cluster prove to each other who they are. */
+/**
+ * Certificates, trust and a small certificate authority: {@link PeerTls} between members, {@link
+ * PublicTls} for clients and other clusters.
+ */
 @NullMarked
 package org.mesohub.tls;
 

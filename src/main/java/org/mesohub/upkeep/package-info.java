@@ -1,7 +1,4 @@
-/**
- * Background work on what is stored: compaction and the collection of chunks that nothing refers
- * to.
- */
+/** Background compaction, garbage collection and retention, scheduled by {@link Upkeep}. */
 @NullMarked
 package org.mesohub.upkeep;
 

@@ -1,7 +1,4 @@
-/**
- * What others' web interfaces ask and how they are answered, as functions over texts and batches:
- * no server, no clock. Each interface has a package of its own below this one.
- */
+/** Pure request parsing and response rendering for {@code http}, a package per interface. */
 @NullMarked
 package org.mesohub.web;
 

@@ -1,4 +1,7 @@
-/** Commands for operators: status, members, leader, peers, certificates, compaction and scrub. */
+/**
+ * Commands for operators: status, members, leader, peers, certificates, compaction and scrub. See
+ * {@link StatusCommand}.
+ */
 @NullMarked
 package org.mesohub.cli.admin;
 

@@ -1,7 +1,4 @@
-/**
- * The commands {@code backup}, {@code restore}, {@code repair} and {@code recover}, and the backup
- * folder's format.
- */
+/** Backup, restore, repair and recover commands, and the format of a {@link BackupFolder}. */
 @NullMarked
 package org.mesohub.cli.backup;
 

@@ -1,4 +1,4 @@
-/** The load generator, {@code mesohub bench}. */
+/** The load generator, {@code mesohub bench}. See {@link BenchCommand}. */
 @NullMarked
 package org.mesohub.cli.bench;
 

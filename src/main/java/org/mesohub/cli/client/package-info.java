@@ -1,4 +1,4 @@
-/** The commands' gRPC client: streams, timeouts and retries. */
+/** The commands' gRPC client: streams, timeouts and retries. See {@link NodeClient}. */
 @NullMarked
 package org.mesohub.cli.client;
 

@@ -1,4 +1,4 @@
-/** The export command and the folder that it maintains. */
+/** The export command and the folder that it maintains. See {@link ExportCommand}. */
 @NullMarked
 package org.mesohub.cli.export;
 

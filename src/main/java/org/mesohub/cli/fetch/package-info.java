@@ -1,4 +1,4 @@
-/** Downloads the input of {@code put URL} over HTTP and HTTPS. */
+/** Downloads the input of {@code put URL} over HTTP and HTTPS. See {@link Fetcher}. */
 @NullMarked
 package org.mesohub.cli.fetch;
 

@@ -1,4 +1,4 @@
-/** Tails growing files for {@code watch --follow}: whole lines, durable offsets, rotation. */
+/** Tails growing files by whole lines, across restarts and rotation. See {@link Follower}. */
 @NullMarked
 package org.mesohub.cli.follow;
 

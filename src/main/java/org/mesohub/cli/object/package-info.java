@@ -1,4 +1,4 @@
-/** Uploading, downloading and listing objects. */
+/** The commands that upload, download and list objects. See {@link ObjectUpload}. */
 @NullMarked
 package org.mesohub.cli.object;
 

@@ -1,4 +1,4 @@
-/** Options and argument types that several commands share. */
+/** Options and argument types that commands share, such as {@link ConnectionOptions}. */
 @NullMarked
 package org.mesohub.cli.option;
 

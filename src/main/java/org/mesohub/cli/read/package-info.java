@@ -1,4 +1,4 @@
-/** The commands {@code get}, {@code latest}, {@code stations}, {@code days} and {@code check}. */
+/** The commands that read rows, stations, days and commits. See {@link GetCommand}. */
 @NullMarked
 package org.mesohub.cli.read;
 

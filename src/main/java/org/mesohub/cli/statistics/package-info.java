@@ -1,4 +1,4 @@
-/** The command {@code stats}. */
+/** The command {@code stats}. See {@link StatsCommand}. */
 @NullMarked
 package org.mesohub.cli.statistics;
 

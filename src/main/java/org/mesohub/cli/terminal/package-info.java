@@ -1,4 +1,4 @@
-/** Output for people and scripts: tables, progress, prompts and exit codes. */
+/** Output for people and scripts: {@link TextTable}, progress, prompts and {@link ExitCode}. */
 @NullMarked
 package org.mesohub.cli.terminal;
 

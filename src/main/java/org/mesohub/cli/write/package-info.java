@@ -1,4 +1,4 @@
-/** The commands {@code put}, {@code watch}, {@code delete} and {@code generate}. */
+/** The commands that put, watch, delete, revert and generate. See {@link PutCommand}. */
 @NullMarked
 package org.mesohub.cli.write;
 

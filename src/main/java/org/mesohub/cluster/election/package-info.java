@@ -1,4 +1,4 @@
-/** Fast failover: an immediate election when the leader's process has exited. */
+/** An immediate election when the leader's process has exited. See {@link FastFailover}. */
 @NullMarked
 package org.mesohub.cluster.election;
 

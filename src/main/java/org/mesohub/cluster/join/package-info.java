@@ -1,4 +1,4 @@
-/** The join handshake, which keeps a node that lost its log or vote from voting. */
+/** Keeps a node that lost its log or its vote from voting. See {@link JoinHandshake}. */
 @NullMarked
 package org.mesohub.cluster.join;
 

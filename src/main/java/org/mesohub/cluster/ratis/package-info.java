@@ -1,4 +1,4 @@
-/** The Ratis adapter: batched proposals, ReadIndex and the state machine. */
+/** The Ratis adapter: batched proposals, ReadIndex and the {@link StateMachineAdapter}. */
 @NullMarked
 package org.mesohub.cluster.ratis;
 

@@ -1,4 +1,4 @@
-/** The log on disk: entry frames, segments, snapshots, hard state and incarnations. */
+/** The log on disk: frames, segments, snapshots and hard state. See {@link RaftFolder}. */
 @NullMarked
 package org.mesohub.cluster.storage;
 

@@ -1,4 +1,4 @@
-/** What the names and headers of Campbell Scientific's logger tables mean. */
+/** Interprets the headers of Campbell Scientific logger tables. See {@link LoggerColumns}. */
 @NullMarked
 package org.mesohub.format.campbell;
 

@@ -1,4 +1,4 @@
-/** Archives and compressed streams, and the limits and temporary files of all unpacking. */
+/** Unpacks archives and compressed streams, within size limits. See {@link SpoolingReader}. */
 @NullMarked
 package org.mesohub.format.container;
 

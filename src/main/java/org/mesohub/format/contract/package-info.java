@@ -1,4 +1,4 @@
-/** Dialects of the 2018 contract, translated to its 16-column CSV. */
+/** Translates the {@link Dialects} of the 2018 contract to its 16-column CSV. */
 @NullMarked
 package org.mesohub.format.contract;
 

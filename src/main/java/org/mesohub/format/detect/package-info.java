@@ -1,4 +1,4 @@
-/** Chooses a reader by content, after decompression and character set conversion. */
+/** Chooses a reader by content, after unpacking and decoding. See {@link DetectingReader}. */
 @NullMarked
 package org.mesohub.format.detect;
 

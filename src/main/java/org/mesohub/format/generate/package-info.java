@@ -1,4 +1,4 @@
-/** Seeded synthetic stations and networks. */
+/** Seeded synthetic stations and networks. See {@link GeneratedStation}. */
 @NullMarked
 package org.mesohub.format.generate;
 

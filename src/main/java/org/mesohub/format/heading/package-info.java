@@ -1,4 +1,4 @@
-/** What the heading of a column says: its variable, unit and role. */
+/** Derives a column's variable, unit and role from its {@link Heading}. */
 @NullMarked
 package org.mesohub.format.heading;
 

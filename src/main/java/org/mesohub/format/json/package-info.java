@@ -1,4 +1,4 @@
-/** Streams JSON input in bounded parts. */
+/** Streams JSON input in bounded parts. See {@link JsonParts}. */
 @NullMarked
 package org.mesohub.format.json;
 

@@ -1,4 +1,4 @@
-/** The known layouts of delimited tables, each of which turns a header into a plan for its rows. */
+/** The known {@link TableLayouts}: each turns a table's header into a plan for its rows. */
 @NullMarked
 package org.mesohub.format.layout;
 

@@ -1,4 +1,4 @@
-/** Reads MADIS files: netCDF classic and netCDF-4. */
+/** Reads MADIS files in netCDF classic and netCDF-4. See {@link MadisRowParser}. */
 @NullMarked
 package org.mesohub.format.madis;
 

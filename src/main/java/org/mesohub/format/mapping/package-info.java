@@ -1,4 +1,4 @@
-/** Users' descriptions of the columns of a table. */
+/** Users' descriptions of the columns of a table. See {@link ColumnMapping}. */
 @NullMarked
 package org.mesohub.format.mapping;
 

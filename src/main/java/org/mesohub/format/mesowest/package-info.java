@@ -1,4 +1,4 @@
-/** Reads MesoWest records, Mesohub's CSV and station lists. */
+/** Reads MesoWest records, CSV and station lists. See {@link MesoWestOrCsvReader}. */
 @NullMarked
 package org.mesohub.format.mesowest;
 

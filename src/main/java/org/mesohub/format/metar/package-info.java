@@ -1,4 +1,4 @@
-/** Reads METAR and SPECI reports. */
+/** Reads METAR and SPECI reports. See {@link MetarReader}. */
 @NullMarked
 package org.mesohub.format.metar;
 

@@ -1,4 +1,4 @@
-/** Reads NCCSV, ERDDAP's CSV with netCDF metadata. */
+/** Reads NCCSV, ERDDAP's CSV with netCDF metadata. See {@link NccsvReader}. */
 @NullMarked
 package org.mesohub.format.nccsv;
 

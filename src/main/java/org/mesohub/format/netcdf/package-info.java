@@ -1,4 +1,4 @@
-/** Tables of observations in classic netCDF, which are read as delimited text. */
+/** Reads observation tables in classic netCDF. See {@link NetcdfTableReader}. */
 @NullMarked
 package org.mesohub.format.netcdf;
 

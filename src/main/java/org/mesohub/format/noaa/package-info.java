@@ -1,4 +1,4 @@
-/** The columns, codes and quality flags of NOAA's archives: ISD, GHCNh, LCD, NDBC and USCRN. */
+/** The columns, codes and flags of NOAA's ISD, GHCNh, LCD, NDBC and USCRN. See {@link Decoder}. */
 @NullMarked
 package org.mesohub.format.noaa;
 

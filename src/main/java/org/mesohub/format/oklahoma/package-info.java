@@ -1,4 +1,4 @@
-/** Files of the Oklahoma Mesonet. */
+/** Reads the MDF and MTS files of the Oklahoma Mesonet. See {@link OklahomaReader}. */
 @NullMarked
 package org.mesohub.format.oklahoma;
 

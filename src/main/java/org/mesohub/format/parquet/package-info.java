@@ -1,4 +1,4 @@
-/** Parquet tables, which are read as delimited text. */
+/** Reads Parquet tables by converting them to delimited text. See {@link ParquetReader}. */
 @NullMarked
 package org.mesohub.format.parquet;
 

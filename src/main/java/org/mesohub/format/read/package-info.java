@@ -1,4 +1,4 @@
-/** What all readers share: filling batches, rejects, missing codes and local times. */
+/** What readers share: the {@link BatchFiller}, rejects, missing codes and local times. */
 @NullMarked
 package org.mesohub.format.read;
 

@@ -1,4 +1,4 @@
-/** Reads rows from JSON, and passes parsed rows of any format to the table reader. */
+/** Reads JSON rows ({@link JsonReaders}), and feeds parsed rows to the table reader. */
 @NullMarked
 package org.mesohub.format.records;
 

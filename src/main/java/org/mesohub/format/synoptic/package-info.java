@@ -1,4 +1,4 @@
-/** Reads Synoptic's JSON and CSV. */
+/** Reads the JSON responses of the Synoptic API. See {@link SynopticReader}. */
 @NullMarked
 package org.mesohub.format.synoptic;
 

@@ -1,4 +1,4 @@
-/** The reader of delimited tables: separators, quoting, headers, cells and times. */
+/** Reads delimited tables: quoting, headers, cells and times. See {@link DelimitedReader}. */
 @NullMarked
 package org.mesohub.format.table;
 

@@ -1,4 +1,4 @@
-/** Parses numbers, lines and CSV fields from bytes. */
+/** Parses numbers, lines and CSV fields from bytes. See {@link LineSplitter}. */
 @NullMarked
 package org.mesohub.format.text;
 

@@ -1,4 +1,4 @@
-/** Timestamps as people and programs write them. */
+/** Detects and parses the notations of timestamps. See {@link TimeSyntax}. */
 @NullMarked
 package org.mesohub.format.time;
 

@@ -1,4 +1,4 @@
-/** Excel workbooks, whose sheets are read as delimited text. */
+/** Reads the sheets of an Excel {@link Workbook} as delimited text. */
 @NullMarked
 package org.mesohub.format.workbook;
 

@@ -1,6 +1,6 @@
 /**
  * Publishes, receives and confirms digests: Bloom filters of the days and networks that a cluster
- * holds.
+ * holds. See {@link DigestPublisher} and {@link DigestSubscription}.
  */
 @NullMarked
 package org.mesohub.forward.digest;

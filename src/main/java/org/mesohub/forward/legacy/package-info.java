@@ -1,4 +1,4 @@
-/** Queries and pushes to peers that speak only the 2018 contract. */
+/** Queries and pushes to peers that speak only the 2018 contract. See {@link LegacyRows}. */
 @NullMarked
 package org.mesohub.forward.legacy;
 

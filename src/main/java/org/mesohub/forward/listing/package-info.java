@@ -1,4 +1,4 @@
-/** Scatter-gather of station and day lists. */
+/** Scatter-gather of station and day lists. See {@link ListFanOut}. */
 @NullMarked
 package org.mesohub.forward.listing;
 

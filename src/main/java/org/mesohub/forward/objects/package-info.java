@@ -1,4 +1,4 @@
-/** Finds and reads objects in other clusters. */
+/** Finds and reads objects in other clusters. See {@link FederatedObjects}. */
 @NullMarked
 package org.mesohub.forward.objects;
 

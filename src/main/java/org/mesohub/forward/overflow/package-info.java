@@ -1,4 +1,4 @@
-/** Redirects puts to a peer while this cluster is full. */
+/** Redirects puts to a peer while this cluster is full. See {@link PeerOverflow}. */
 @NullMarked
 package org.mesohub.forward.overflow;
 

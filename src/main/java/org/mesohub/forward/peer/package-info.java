@@ -1,4 +1,4 @@
-/** One peer: its state, client, health probes and sharing policies. */
+/** One peer's state ({@link PeerTracker}), client, health probes and sharing policies. */
 @NullMarked
 package org.mesohub.forward.peer;
 

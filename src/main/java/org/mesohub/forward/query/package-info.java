@@ -1,4 +1,7 @@
-/** Scatter-gather of rows: plans the fan-out, runs sub-queries and merges their results. */
+/**
+ * Scatter-gather of rows. {@link Forwarder} plans which peers to query, {@link FanOut} runs the
+ * sub-queries and merges their results, and {@link ForwardedQueryHandler} serves those of peers.
+ */
 @NullMarked
 package org.mesohub.forward.query;
 

@@ -1,4 +1,4 @@
-/** Push and pull replication of rows and deletions between clusters. */
+/** Replicates rows and deletions between clusters: {@link PeerPush} and {@link PeerPull}. */
 @NullMarked
 package org.mesohub.forward.sync;
 

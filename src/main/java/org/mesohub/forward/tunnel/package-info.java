@@ -1,4 +1,4 @@
-/** Reverse tunnels to clusters behind NAT. */
+/** Reverse tunnels to clusters behind NAT: {@link TunnelClient} dials {@link TunnelServer}. */
 @NullMarked
 package org.mesohub.forward.tunnel;
 

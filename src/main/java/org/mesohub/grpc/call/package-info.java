@@ -1,4 +1,4 @@
-/** One call: framing, flow control, authentication and load shedding. */
+/** One server-side {@link Call}: framing, flow control, authentication and load shedding. */
 @NullMarked
 package org.mesohub.grpc.call;
 

@@ -1,4 +1,4 @@
-/** Serves the 2018 contract. */
+/** Serves the 2018 contract. See {@link LegacyService}. */
 @NullMarked
 package org.mesohub.grpc.legacy;
 

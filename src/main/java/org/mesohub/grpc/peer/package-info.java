@@ -1,4 +1,4 @@
-/** Serves the calls of other clusters. */
+/** Serves the calls of other clusters. See {@link FederationService}. */
 @NullMarked
 package org.mesohub.grpc.peer;
 

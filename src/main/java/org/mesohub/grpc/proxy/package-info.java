@@ -1,4 +1,4 @@
-/** Proxies gRPC and HTTP requests from a follower to the leader. */
+/** Proxies gRPC and HTTP requests from a follower to the leader. See {@link LeaderProxy}. */
 @NullMarked
 package org.mesohub.grpc.proxy;
 

@@ -1,4 +1,4 @@
-/** The {@code mesohub.v1} services for clients, health and reflection. */
+/** The {@code mesohub.v1} client services, health and reflection. See {@link ObservationApi}. */
 @NullMarked
 package org.mesohub.grpc.service;
 

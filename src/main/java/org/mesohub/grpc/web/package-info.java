@@ -1,4 +1,4 @@
-/** Transcodes gRPC-Web calls, JSON calls and file uploads. */
+/** Transcodes gRPC-Web calls, JSON calls and file uploads. See {@link CallTranscoder}. */
 @NullMarked
 package org.mesohub.grpc.web;
 

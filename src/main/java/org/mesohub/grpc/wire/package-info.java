@@ -1,4 +1,4 @@
-/** Converts domain values to and from protobuf. */
+/** Converts domain values to and from protobuf. See {@link BatchEncoder} for rows. */
 @NullMarked
 package org.mesohub.grpc.wire;
 

@@ -1,4 +1,4 @@
-/** One request and its streamed response: reads, back-pressure, compression and caching. */
+/** One HTTP {@link Exchange}: its reads, back-pressure, compression and caching. */
 @NullMarked
 package org.mesohub.http.body;
 

@@ -1,4 +1,4 @@
-/** Server-sent events of new observations. */
+/** Streams new observations as server-sent events. See {@link EventStreamBody}. */
 @NullMarked
 package org.mesohub.http.events;
 

@@ -1,4 +1,4 @@
-/** Caches of stations and columns, which requests are planned with. */
+/** Caches the stations and columns that requests are planned with: {@link MetadataCaches}. */
 @NullMarked
 package org.mesohub.http.metadata;
 

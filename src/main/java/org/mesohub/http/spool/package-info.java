@@ -1,4 +1,4 @@
-/** Temporary files that give generated downloads a length and byte ranges. */
+/** Temporary files that give generated downloads a length and byte ranges. See {@link Spool}. */
 @NullMarked
 package org.mesohub.http.spool;
 

@@ -1,4 +1,4 @@
-/** Statistics over HTTP. */
+/** The {@code /stats} routes; {@code web.statistics} parses and renders for them. */
 @NullMarked
 package org.mesohub.http.statistics;
 

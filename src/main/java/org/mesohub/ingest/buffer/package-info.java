@@ -1,4 +1,4 @@
-/** Buffers, sorts, spills and encodes the rows of a put in bounded memory. */
+/** Buffers, sorts, spills and encodes a put in bounded memory. See {@link PutCollector}. */
 @NullMarked
 package org.mesohub.ingest.buffer;
 

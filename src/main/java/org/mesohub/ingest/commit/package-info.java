@@ -1,6 +1,4 @@
-/**
- * Compares a put with stored rows and commits the difference under optimistic concurrency control.
- */
+/** Diffs a put with stored rows and commits it optimistically. See {@link CommitPreparer}. */
 @NullMarked
 package org.mesohub.ingest.commit;
 

@@ -1,4 +1,4 @@
-/** A put in progress: admission, parsing and hand-over to the commit. */
+/** A put in progress, from admission to commit. See {@link StreamingPutSession}. */
 @NullMarked
 package org.mesohub.ingest.session;
 

@@ -1,4 +1,4 @@
-/** Lists commits from the journal, and reverts them. */
+/** Lists commits from the journal, and reverts them. See {@link CommitService}. */
 @NullMarked
 package org.mesohub.ingest.undo;
 

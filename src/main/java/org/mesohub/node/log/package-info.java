@@ -1,4 +1,4 @@
-/** The JSON log format, and adapters for output that bypasses SLF4J. */
+/** Text and JSON logs ({@link StderrAppender}), the audit file, and bridges to SLF4J. */
 @NullMarked
 package org.mesohub.node.log;
 

@@ -1,4 +1,4 @@
-/** The metric registry: help text, aliases, process metrics and the age of observations. */
+/** The {@link NodeRegistry}: help text, aliases, process metrics and observation age. */
 @NullMarked
 package org.mesohub.node.metrics;
 

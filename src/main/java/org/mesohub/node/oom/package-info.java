@@ -1,4 +1,4 @@
-/** Ends the process when it runs out of memory, so that a supervisor restarts it. */
+/** Halts the process when memory runs out, so it can restart. See {@link OutOfMemoryExit}. */
 @NullMarked
 package org.mesohub.node.oom;
 

@@ -1,4 +1,4 @@
-/** JVM warm-up on a throwaway node, before clients are admitted. */
+/** JVM warm-up on a throw-away node, before clients are admitted. See {@link JvmWarmup}. */
 @NullMarked
 package org.mesohub.node.warmup;
 

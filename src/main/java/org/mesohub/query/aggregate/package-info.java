@@ -1,6 +1,6 @@
 /**
- * An exact group-by on column batches. {@link org.mesohub.query.aggregate.GroupBy} numbers the
- * groups, and accumulators take a run of consecutive rows at a time.
+ * An exact group-by on column batches. {@link GroupBy} numbers the groups, and accumulators take a
+ * run of consecutive rows at a time.
  */
 @NullMarked
 package org.mesohub.query.aggregate;

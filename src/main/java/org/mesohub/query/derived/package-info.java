@@ -1,4 +1,4 @@
-/** Variables that are computed from others when they are read. */
+/** Variables that are computed from others at read time. See {@link Derivation}. */
 @NullMarked
 package org.mesohub.query.derived;
 

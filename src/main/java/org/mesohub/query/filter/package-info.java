@@ -1,4 +1,4 @@
-/** Compiles conditions and evaluates them on rows and block statistics. */
+/** Evaluates conditions on rows and block statistics. See {@link PredicateCompiler}. */
 @NullMarked
 package org.mesohub.query.filter;
 

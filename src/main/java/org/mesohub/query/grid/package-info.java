@@ -1,4 +1,4 @@
-/** Computes and merges the partial sums that clusters exchange. */
+/** Computes ({@link GridSummer}) and merges the partial sums that clusters exchange. */
 @NullMarked
 package org.mesohub.query.grid;
 

@@ -1,4 +1,4 @@
-/** Finds each station's newest row. */
+/** Finds each station's newest row. See {@link LatestScan}. */
 @NullMarked
 package org.mesohub.query.latest;
 

@@ -1,4 +1,7 @@
-/** Selects the chunks, blocks and columns that a query reads, and derives its cache key. */
+/**
+ * Selects the chunks, blocks and columns that a query reads ({@link Planner}), and derives its
+ * cache key ({@link ResultFingerprint}).
+ */
 @NullMarked
 package org.mesohub.query.plan;
 

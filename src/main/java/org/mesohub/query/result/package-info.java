@@ -1,4 +1,4 @@
-/** Builds result batches: projection, unit conversion and quality checks. */
+/** Builds result batches: {@link Projection}, unit conversion and quality checks. */
 @NullMarked
 package org.mesohub.query.result;
 

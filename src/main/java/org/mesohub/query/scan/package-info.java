@@ -1,4 +1,4 @@
-/** Executes a plan: decodes blocks and merges overlapping runs. */
+/** Executes a plan: decodes blocks and merges overlapping runs. See {@link ScanPipeline}. */
 @NullMarked
 package org.mesohub.query.scan;
 

@@ -1,4 +1,4 @@
-/** Builds station-major tiles from chunks, and answers queries over many days from them. */
+/** Builds station-major tiles, and reads long ranges from them. See {@link SeriesPlanner}. */
 @NullMarked
 package org.mesohub.query.series;
 

@@ -1,4 +1,4 @@
-/** {@code mesohub recover}: inspects the data of a stopped node, and makes it start again. */
+/** {@code mesohub recover}: makes a stopped node's data startable again. See {@link Recovery}. */
 @NullMarked
 package org.mesohub.recovery.offline;
 

@@ -1,4 +1,4 @@
-/** Integer streams: bit packing, Huffman codes and zstd. */
+/** Integer streams: bit packing, Huffman codes and zstd. See {@link StreamWriter}. */
 @NullMarked
 package org.mesohub.segment.codec;
 

@@ -1,4 +1,4 @@
-/** Compares incoming cells with stored ones. */
+/** Compares incoming cells with stored ones. See {@link StoredJoin}. */
 @NullMarked
 package org.mesohub.segment.diff;
 

@@ -1,4 +1,4 @@
-/** The k-way merge of sorted runs and the visibility of versions (MVCC). */
+/** The k-way merge of sorted runs, and the {@link Visibility} of versions (MVCC). */
 @NullMarked
 package org.mesohub.segment.merge;
 

@@ -1,4 +1,4 @@
-/** Column kernels: gather, scatter, sort and dictionary union. */
+/** Column kernels: gather ({@link ColumnGather}), scatter, sort and dictionary union. */
 @NullMarked
 package org.mesohub.segment.vector;
 

@@ -1,4 +1,4 @@
-/** Turns each kind of precipitation report into amounts that do not overlap. */
+/** Turns each kind of precipitation report into {@link Amounts} that do not overlap. */
 @NullMarked
 package org.mesohub.statistics.precipitation;
 

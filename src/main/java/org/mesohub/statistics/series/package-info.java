@@ -1,4 +1,4 @@
-/** The state of one variable at one station, while rows arrive and while results are read. */
+/** The aggregation state of a {@link Series}: one variable at one station. */
 @NullMarked
 package org.mesohub.statistics.series;
 

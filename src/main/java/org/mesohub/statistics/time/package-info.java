@@ -1,4 +1,4 @@
-/** Periods in local time, and how much of one a series covers. */
+/** {@link Periods} in local time, and how much of one a series covers. */
 @NullMarked
 package org.mesohub.statistics.time;
 

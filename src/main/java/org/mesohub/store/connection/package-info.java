@@ -1,4 +1,4 @@
-/** Connecting to MongoDB: URI options, TLS, driver settings, diagnosis and start-up retries. */
+/** Connects to MongoDB: URI options, TLS, diagnosis, retries. See {@link MongoConnector}. */
 @NullMarked
 package org.mesohub.store.connection;
 

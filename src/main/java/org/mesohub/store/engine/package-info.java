@@ -1,4 +1,4 @@
-/** The embedded MongoDB engine on H2's MVStore. */
+/** The embedded MongoDB engine on H2's MVStore. See {@link EngineBackend}. */
 @NullMarked
 package org.mesohub.store.engine;
 

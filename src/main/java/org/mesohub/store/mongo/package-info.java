@@ -1,4 +1,4 @@
-/** Chunks, rejects and the node's identity as MongoDB documents. */
+/** Chunks, rejects and the node's identity as MongoDB documents. See {@link MongoChunkStore}. */
 @NullMarked
 package org.mesohub.store.mongo;
 

@@ -1,4 +1,4 @@
-/** Lost chunks: finding them by comparing the store with the catalogue, and repairing the loss. */
+/** Detects lost chunks ({@link DamageMonitor}) and repairs the loss ({@link Repairer}). */
 @NullMarked
 package org.mesohub.upkeep.damage;
 

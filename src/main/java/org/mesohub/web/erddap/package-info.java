@@ -1,4 +1,4 @@
-/** ERDDAP's tabledap: its URLs read, and its answers written. */
+/** ERDDAP's tabledap: parses a {@link TableRequest} and renders a {@link TableAnswer}. */
 @NullMarked
 package org.mesohub.web.erddap;
 

@@ -1,4 +1,4 @@
-/** The Mesonet API, version 2, of MesoWest and Synoptic Data: requests and the JSON of answers. */
+/** The Synoptic (MesoWest) API v2: parses a {@link MesonetRequest} and renders its JSON. */
 @NullMarked
 package org.mesohub.web.mesonet;
 

@@ -1,6 +1,4 @@
-/**
- * What the node's own pages show, as compact JSON: a map at an instant, the series of a station.
- */
+/** The web pages' data: a map at an instant ({@link Field}), a station's series and plot. */
 @NullMarked
 package org.mesohub.web.pages;
 

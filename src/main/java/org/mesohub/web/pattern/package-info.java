@@ -1,7 +1,4 @@
-/**
- * Regular expressions of clients: the dialect and the matches of {@code java.util.regex}, at a
- * bounded cost.
- */
+/** Clients' regular expressions, in Java's dialect at bounded cost. See {@link TextPattern}. */
 @NullMarked
 package org.mesohub.web.pattern;
 

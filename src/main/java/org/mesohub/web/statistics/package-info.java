@@ -1,4 +1,4 @@
-/** URLs to requests for statistics, and their results to tables. */
+/** Parses statistics URLs ({@link StatisticsParams}) and turns the results into tables. */
 @NullMarked
 package org.mesohub.web.statistics;
 

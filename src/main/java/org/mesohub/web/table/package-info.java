@@ -1,4 +1,4 @@
-/** Tables of named columns: rows out of an answer, sorted and summed up, and their texts. */
+/** Sorts and aggregates result rows as tables, and writes them. See {@link TableWriter}. */
 @NullMarked
 package org.mesohub.web.table;
 
