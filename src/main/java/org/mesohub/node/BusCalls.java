@@ -10,7 +10,7 @@ import org.mesohub.bus.BusEndpoint;
 import org.mesohub.bus.Lifelines;
 import org.mesohub.cluster.PeerCalls;
 
-/** What nodes ask each other beside Raft's messages, over the bus. */
+/** Sends the calls between members other than Raft's own messages over the event bus. */
 public record BusCalls(BusEndpoint endpoint, Lifelines lifelines) implements PeerCalls {
   @Override
   public CompletableFuture<byte[]> greet(String peerId, byte[] message) {
@@ -18,8 +18,8 @@ public record BusCalls(BusEndpoint endpoint, Lifelines lifelines) implements Pee
   }
 
   @Override
-  public void answerGreetings(@Nullable UnaryOperator<byte[]> answers) {
-    endpoint.answerGreetings(answers);
+  public void answerGreetings(@Nullable UnaryOperator<byte[]> handler) {
+    endpoint.answerGreetings(handler);
   }
 
   @Override
@@ -28,8 +28,8 @@ public record BusCalls(BusEndpoint endpoint, Lifelines lifelines) implements Pee
   }
 
   @Override
-  public void answerSuspicions(@Nullable Function<byte[], CompletableFuture<byte[]>> answers) {
-    endpoint.answerSuspicions(answers);
+  public void answerSuspicions(@Nullable Function<byte[], CompletableFuture<byte[]>> handler) {
+    endpoint.answerSuspicions(handler);
   }
 
   @Override

@@ -34,9 +34,9 @@ record ClusterBus(Vertx vertx, BusEndpoint endpoint, BusWatchdog watchdog, Lifel
   static Future<ClusterBus> start(String clusterId, Membership membership, @Nullable PeerTls tls) {
     Members members = membership.now();
     var options = new VertxOptions().setEventLoopPoolSize(EVENT_LOOPS).setWorkerPoolSize(WORKERS);
-    var at = new HostPort(members.self().host(), members.self().busPort());
+    var address = new HostPort(members.self().host(), members.self().busPort());
     return ClusteredBus.start(options, clusterId, membership, Optional.ofNullable(tls))
-        .recover(failure -> Future.failedFuture(Ports.told(failure, at)))
+        .recover(failure -> Future.failedFuture(Ports.told(failure, address)))
         .compose(
             vertx -> {
               var endpoint =
@@ -45,7 +45,7 @@ record ClusterBus(Vertx vertx, BusEndpoint endpoint, BusWatchdog watchdog, Lifel
                       clusterId,
                       members.selfId(),
                       members.others().stream().map(Member::id).toList());
-              membership.onChange(new Acquaintances(endpoint));
+              membership.onChange(new PeerSetUpdater(endpoint));
               return endpoint
                   .start()
                   .map(
@@ -60,26 +60,26 @@ record ClusterBus(Vertx vertx, BusEndpoint endpoint, BusWatchdog watchdog, Lifel
             });
   }
 
-  /** Lets members talk on the bus as they come, and no longer when they have gone. */
-  private static final class Acquaintances implements Consumer<Members> {
+  /** Keeps the endpoint's set of peers equal to the other members. */
+  private static final class PeerSetUpdater implements Consumer<Members> {
     private final BusEndpoint endpoint;
     private Set<String> known = Set.of();
 
-    Acquaintances(BusEndpoint endpoint) {
+    PeerSetUpdater(BusEndpoint endpoint) {
       this.endpoint = endpoint;
     }
 
     @Override
     public void accept(Members members) { // called by one thread at a time
-      Set<String> now = members.others().stream().map(Member::id).collect(Collectors.toSet());
-      now.forEach(endpoint::meet);
-      known.stream().filter(id -> !now.contains(id)).forEach(endpoint::forget);
-      known = now;
+      Set<String> current = members.others().stream().map(Member::id).collect(Collectors.toSet());
+      current.forEach(endpoint::meet);
+      known.stream().filter(id -> !current.contains(id)).forEach(endpoint::forget);
+      known = current;
     }
   }
 
-  /** The log of one of the members, over this bus. */
-  RaftConfig log(String clusterId, Membership membership, Path data) {
+  /** The Raft configuration of this member, with this bus as its transport. */
+  RaftConfig raftConfig(String clusterId, Membership membership, Path data) {
     Members members = membership.now();
     var parameters = new Parameters();
     parameters.put(BusEndpoint.class.getName(), endpoint, BusEndpoint.class);
@@ -94,10 +94,7 @@ record ClusterBus(Vertx vertx, BusEndpoint endpoint, BusWatchdog watchdog, Lifel
             new RaftConfig.Peers(new BusCalls(endpoint, lifelines), membership)));
   }
 
-  /**
-   * Blocks; for a thread of nobody's: a future of this Vert.x would be completed on its threads,
-   * which are gone by then.
-   */
+  /** Blocks: a future of this Vert.x could not complete once its threads are gone. */
   void close(long timeoutMs) {
     lifelines.close();
     watchdog.close();

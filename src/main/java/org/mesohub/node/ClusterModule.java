@@ -67,10 +67,9 @@ import org.slf4j.LoggerFactory;
 final class ClusterModule implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterModule.class);
 
-  /** Rate of copies that repair makes, bytes a second. */
   private static final long REPAIR_BYTES_PER_SECOND = 16L << 20;
 
-  /** For so long this node prepares itself for leading, milliseconds. */
+  /** Time limit for warming this node's caches before it takes over as leader. */
   private static final long PREPARE_MS = 3_000;
 
   private final Membership membership;
@@ -82,15 +81,15 @@ final class ClusterModule implements AutoCloseable {
   private final ReplicatedChunkStore store;
   private final ReplicationLimits limits;
   private final Repair repair;
-  private final RepairScheduler rounds;
+  private final RepairScheduler repairs;
   private final Surplus surplus;
   private final NodePeers nodes;
-  private final MembershipReconciler keeper;
-  private final ClusterMonitor info;
+  private final MembershipReconciler reconciler;
+  private final ClusterMonitor monitor;
   private final Vertx vertx;
 
   /**
-   * @param own the database of this node
+   * @param localStore this node's own chunk store
    * @param machine the catalogue as this node has applied it
    */
   ClusterModule(
@@ -99,12 +98,12 @@ final class ClusterModule implements AutoCloseable {
       Membership membership,
       RatisLog log,
       CatalogueLog catalogue,
-      ChunkStore own,
+      ChunkStore localStore,
       RejectStore rejects,
       CatalogueMachine machine,
       NodeIdentity identity,
       Pins pins,
-      DiskSpaceMonitor room,
+      DiskSpaceMonitor disk,
       LongSupplier clockMicros) {
     this.vertx = vertx;
     this.membership = membership;
@@ -115,31 +114,31 @@ final class ClusterModule implements AutoCloseable {
         new LocalChunks(
             vertx,
             membership.now().self(),
-            own,
+            localStore,
             machine::state,
-            () -> vertx.executeBlocking(() -> stat(room)),
+            () -> vertx.executeBlocking(() -> stat(disk)),
             limits);
     this.peers = new ChunkPeers(vertx, membership, config.tls(), limits);
     this.stats = new MemberStats(vertx, this::holders, local, peers);
     this.store = new ReplicatedChunkStore(vertx, membership, local, peers, stats, limits);
     this.repair =
         new Repair(store, new Repair.Settings(config.deadAfter(), REPAIR_BYTES_PER_SECOND));
-    this.rounds = new RepairScheduler(repair, membership, log, stats, store.counters());
+    this.repairs = new RepairScheduler(repair, membership, log, stats, store.counters());
     this.surplus =
         new Surplus(
             store,
             local,
             () -> leadership.isSelf() ? catalogue.linearizable() : leadership.caughtUp());
     this.nodes = new NodePeers(vertx, membership, config.tls(), ClusterMonitor.ANSWER_MS);
-    this.keeper =
+    this.reconciler =
         new MembershipReconciler(
             membership,
             log,
             catalogue,
-            this::copiesLackingToLeave,
+            this::removalBlocker,
             this::featureLevel,
             config.tls() == null);
-    this.info =
+    this.monitor =
         new ClusterMonitor(
             vertx,
             identity,
@@ -149,17 +148,20 @@ final class ClusterModule implements AutoCloseable {
             leadership,
             machine,
             pins,
-            room,
+            disk,
             nodes,
-            own,
+            localStore,
             rejects,
-            keeper,
-            rounds::lacking,
+            reconciler,
+            repairs::lacking,
             clockMicros);
-    leadership.askOthers(info::leaderOfOthers);
+    leadership.askOthers(monitor::leaderOfOthers);
   }
 
-  /** Those that vote and stay; one that is still to be taken in holds nothing up. */
+  /**
+   * The members that hold chunks: the voters that are not leaving, so that a member that is still
+   * joining delays no write. If there are none, the leaving voters, or else all that stay.
+   */
   private List<Member> holders() {
     List<Member> staying = membership.now().staying();
     List<String> voters = log.status().voters();
@@ -172,51 +174,52 @@ final class ClusterModule implements AutoCloseable {
     return leaving.isEmpty() ? staying : leaving;
   }
 
-  /** Most that every voter can read in the catalogue; 0 while some has not told. */
+  /** The highest feature level that all voters support; 0 until each has reported its own. */
   int featureLevel() {
-    return info.featureLevel(log.status().voters());
+    return monitor.featureLevel(log.status().voters());
   }
 
-  /** Why members that leave must stay for their chunks; empty when others have them all. */
-  private Optional<String> copiesLackingToLeave() {
-    int wanted = Math.min(limits.factor(), membership.now().staying().size());
-    int takers = stats.taking().size();
-    if (takers < wanted) {
+  /** Why leaving members cannot be removed yet; empty once the others hold all their chunks. */
+  private Optional<String> removalBlocker() {
+    int required = Math.min(limits.factor(), membership.now().staying().size());
+    int available = stats.taking().size();
+    if (available < required) {
       return Optional.of(
           "only %d remaining members have capacity for its chunks, %d are required"
-              .formatted(takers, wanted));
+              .formatted(available, required));
     }
-    return rounds.lackingToLeave();
+    return repairs.lackingToLeave();
   }
 
   private static ReplicationLimits limits(NodeConfig.Cluster config) {
-    ReplicationLimits usual = ReplicationLimits.USUAL;
+    ReplicationLimits defaults = ReplicationLimits.USUAL;
     return new ReplicationLimits(
         config.replication(),
-        usual.callMs(),
-        usual.putMs(),
-        usual.connectMs(),
-        usual.catalogueMs(),
-        usual.hedgeMs(),
-        usual.inFlightBytes());
+        defaults.callMs(),
+        defaults.putMs(),
+        defaults.connectMs(),
+        defaults.catalogueMs(),
+        defaults.hedgeMs(),
+        defaults.inFlightBytes());
   }
 
-  private static ReplicaStat stat(DiskSpaceMonitor room) {
-    Room now = room.now();
+  private static ReplicaStat stat(DiskSpaceMonitor disk) {
+    Room space = disk.now();
     return new ReplicaStat(
-        room.diskFreeBytes(),
-        now.capacityBytes() == Long.MAX_VALUE ? -1 : now.capacityBytes(),
-        room.usedBytes(),
-        !now.full(),
-        now.why());
+        disk.diskFreeBytes(),
+        space.capacityBytes() == Long.MAX_VALUE ? -1 : space.capacityBytes(),
+        disk.usedBytes(),
+        !space.full(),
+        space.why());
   }
 
-  /** Names the cluster in a catalogue that has no name yet; refused by one of another name. */
-  void nameCluster(CatalogueLog catalogue, String clusterId) {
-    log.onLeader(change -> named(catalogue, clusterId, change));
+  /** Has the leader record the cluster id in a catalogue that has none. A refusal is logged. */
+  void initClusterId(CatalogueLog catalogue, String clusterId) {
+    log.onLeader(change -> proposeClusterId(catalogue, clusterId, change));
   }
 
-  private static void named(CatalogueLog catalogue, String clusterId, LeaderChange change) {
+  private static void proposeClusterId(
+      CatalogueLog catalogue, String clusterId, LeaderChange change) {
     if (change.ready() && catalogue.state().clusterId().isEmpty()) {
       catalogue
           .submit(Entry.newBuilder().setInit(Init.newBuilder().setCluster(clusterId)))
@@ -232,21 +235,21 @@ final class ClusterModule implements AutoCloseable {
   }
 
   /**
-   * Starts the leader's work for the members and the chunks of all.
+   * Starts the background work on membership, replica repair and leadership transfer.
    *
-   * @param leases chunks that puts in progress here rely on
+   * @param leases chunks that puts in progress on this node rely on
    */
   void startBackground(
       Supplier<CatalogueState> state, ChunkSource chunks, Leases leases, Ingest ingest) {
     log.admin().settleBy(ingest::settled);
     log.admin().prepareBy(this::prepare);
-    info.prepareBy(() -> ingest.prepare(PREPARE_MS));
+    monitor.prepareBy(() -> ingest.prepare(PREPARE_MS));
     ingest.standBy(leadership::keepsUp);
-    keeper.start();
-    rounds.start(state, chunks, leases);
+    reconciler.start();
+    repairs.start(state, chunks, leases);
   }
 
-  /** Has another node prepare itself for leading; one of an older release fails at once. */
+  /** Asks a member to warm its caches for leadership. An older release fails at once. */
   private CompletableFuture<?> prepare(String nodeId) {
     PeerNode peer = nodes.all().get(nodeId);
     return peer == null
@@ -262,12 +265,12 @@ final class ClusterModule implements AutoCloseable {
     return store;
   }
 
-  /** The same for work that frees space: see {@link ReplicatedChunkStore#inReserve}. */
+  /** The chunk store for work that frees space: see {@link ReplicatedChunkStore#inReserve}. */
   ChunkStore chunksInReserve() {
     return store.inReserve();
   }
 
-  /** Where lost chunks are looked for: on every member. */
+  /** Makes the damage check look for a chunk on every member. */
   DamageMonitor.Scope damageScope(CatalogueLog catalogue) {
     return new DamageMonitor.Scope(
         store,
@@ -276,34 +279,34 @@ final class ClusterModule implements AutoCloseable {
         () -> membership.now().others().isEmpty());
   }
 
-  /** Rejected rows of all nodes. */
-  RejectStore rejects(RejectStore own) {
-    return new ClusterRejects(own, nodes);
+  /** A view of the rejected rows of all members. */
+  RejectStore rejects(RejectStore localStore) {
+    return new ClusterRejects(localStore, nodes);
   }
 
-  /** Fetches a chunk that is corrupt here from another member: see {@link Scrub}. */
+  /** Replaces a corrupt local replica with another member's: see {@link Scrub}. */
   Future<Boolean> heal(ChunkId id) {
     return store.heal(id);
   }
 
-  /** Removes copies from this node that others keep: see {@link Scrub}. */
+  /** Removes excess replicas from this node: see {@link Scrub}. */
   void removeSurplus() {
     surplus.remove();
   }
 
-  /** Earliest time by the other members' clocks; the very first while none of them is known. */
-  OptionalLong earliestOfOthers() {
+  /** The earliest of the other members' clocks; 0 if none is known, empty if there is no other. */
+  OptionalLong earliestMemberMicros() {
     return membership.now().others().isEmpty()
         ? OptionalLong.empty()
-        : OptionalLong.of(info.clocks().earliestMicros().orElse(0));
+        : OptionalLong.of(monitor.clocks().earliestMicros().orElse(0));
   }
 
-  void measure(NodeMetrics metrics, BusWatchdog bus) {
+  void registerMetrics(NodeMetrics metrics, BusWatchdog bus) {
     metrics.bus(membership, bus);
-    metrics.repair(repair, surplus, rounds);
+    metrics.repair(repair, surplus, repairs);
     metrics.replication(store.counters());
     metrics.members(membership, log, store.counters());
-    metrics.clocks(membership, info.clocks());
+    metrics.clocks(membership, monitor.clocks());
   }
 
   LeaderTracker leadership() {
@@ -311,21 +314,21 @@ final class ClusterModule implements AutoCloseable {
   }
 
   ClusterMonitor info() {
-    return info;
+    return monitor;
   }
 
-  /** Services of this node for the others. */
+  /** The gRPC services that this node offers other members on the internal port. */
   List<Service> services(GrpcMetrics metrics) {
     return List.of(
-        ChunkService.of(vertx, local, store::heal), NodeService.of(vertx, metrics, info));
+        ChunkService.of(vertx, local, store::heal), NodeService.of(vertx, metrics, monitor));
   }
 
-  /** Why too few members have room for another chunk; empty while enough do. */
+  /** Why too few members have capacity for a write quorum; empty while enough do. */
   Optional<String> shortage() {
     return stats.shortage(limits.quorum(holders()));
   }
 
-  /** What background work must know of the others. */
+  /** The state of the cluster that background maintenance depends on. */
   ClusterView view() {
     return new ClusterView() {
       @Override
@@ -335,7 +338,7 @@ final class ClusterModule implements AutoCloseable {
 
       @Override
       public boolean readBefore(long runsEpoch) {
-        return info.readBefore(runsEpoch);
+        return monitor.readBefore(runsEpoch);
       }
 
       @Override
@@ -350,13 +353,13 @@ final class ClusterModule implements AutoCloseable {
     };
   }
 
-  /** Whether this node leads and all that vote know registers. */
-  boolean passesOn(CatalogueState state) {
+  /** Whether this node may replicate to peers: it leads, and all voters support registers. */
+  boolean mayReplicate(CatalogueState state) {
     return log.reign() > 0
         && (state.registers().epoch() > 0 || featureLevel() >= Snapshots.WITH_REGISTERS);
   }
 
-  /** Where this node stands. */
+  /** This node's role in the cluster. */
   LocalNode.Place place() {
     return new LocalNode.Place() {
       @Override
@@ -381,26 +384,26 @@ final class ClusterModule implements AutoCloseable {
     };
   }
 
-  /** Whether another node leads, and ran before this one did; so it is if it cannot say. */
-  Future<Boolean> isServed() {
+  /** Whether another member leads and started before this one; true if it does not respond. */
+  Future<Boolean> hasEstablishedLeader() {
     PeerNode leader = leadership.leader().map(member -> nodes.all().get(member.id())).orElse(null);
     return leader == null
         ? Future.succeededFuture(false)
-        : leader.info().map(info::ranBefore).otherwise(true);
+        : leader.info().map(monitor::ranBefore).otherwise(true);
   }
 
-  /** Lets another node lead, if this one does; within some seconds. */
+  /** Transfers leadership if this node leads. Completes within seconds, even if that fails. */
   Future<@Nullable Void> handOver() {
-    List<Set<String>> passedOver = new ArrayList<>(info.passedOver(repair.incomplete()));
-    passedOver.add(Set.of());
-    return Future.fromCompletionStage(log.admin().handOver(passedOver));
+    List<Set<String>> excluded = new ArrayList<>(monitor.passedOver(repair.incomplete()));
+    excluded.add(Set.of());
+    return Future.fromCompletionStage(log.admin().handOver(excluded));
   }
 
   @Override
   public void close() {
-    keeper.close();
-    rounds.close();
-    info.close();
+    reconciler.close();
+    repairs.close();
+    monitor.close();
     leadership.close();
     stats.close();
     peers.close();

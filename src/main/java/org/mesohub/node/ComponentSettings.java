@@ -35,7 +35,7 @@ final class ComponentSettings {
         config.retention());
   }
 
-  /** What is configured, but no more than puts and compaction leave of the heap. */
+  /** The configured size, capped at a quarter of the heap: puts and compaction need the rest. */
   static long cacheBytes(NodeConfig.Limits limits) {
     return Math.min(limits.cacheMemoryBytes(), Runtime.getRuntime().maxMemory() / 4);
   }

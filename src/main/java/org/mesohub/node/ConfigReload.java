@@ -11,13 +11,13 @@ import org.mesohub.node.log.AuditFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One reload of the configuration file. */
+/** Reloads tokens, certificates and log settings from the configuration file. */
 final class ConfigReload {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigReload.class);
 
   private ConfigReload() {}
 
-  /** Returns the configuration that is in effect afterwards. Blocks. */
+  /** Returns the configuration now in effect: {@code running} if the reload failed. Blocks. */
   static NodeConfig apply(Path file, NodeConfig running, NodeSecurity security) {
     try {
       Reconfiguration change = Reconfiguration.of(running, ConfigFile.read(file));

@@ -19,26 +19,26 @@ import org.slf4j.LoggerFactory;
 final class ExpiryClock implements LongSupplier {
   private static final Logger LOG = LoggerFactory.getLogger(ExpiryClock.class);
 
-  /** So much ahead is a wrong clock, or a machine that was off or suspended. */
-  private static final long AHEAD_MICROS = TimeUnit.DAYS.toMicros(1);
+  /** A larger jump means a wrong clock, or a machine that was off or suspended. */
+  private static final long JUMP_MICROS = TimeUnit.DAYS.toMicros(1);
 
-  private static final long PATIENCE_MICROS = TimeUnit.DAYS.toMicros(1);
+  private static final long GRACE_MICROS = TimeUnit.DAYS.toMicros(1);
 
   private final LongSupplier clockMicros;
   private final LongSupplier steadyNanos;
   private final Supplier<OptionalLong> others;
 
-  /** What is added to the steady clock. */
+  /** The accepted wall time minus the monotonic time. */
   private long offsetMicros;
 
-  private boolean doubting;
-  private long doubtingSinceMicros;
+  private boolean jumped;
+  private long jumpedAtMicros;
 
   /**
    * @param clockMicros wall clock, microseconds since 1970
-   * @param steadyNanos a clock that nobody sets, nanoseconds since whenever
+   * @param steadyNanos monotonic clock
    * @param lastMicros time of the last commit; null without one
-   * @param others earliest time by the other members' clocks, empty when none counts
+   * @param others the earliest of the other members' clocks; empty if none applies
    */
   ExpiryClock(
       LongSupplier clockMicros,
@@ -50,20 +50,19 @@ final class ExpiryClock implements LongSupplier {
     this.others = others;
     long now = clockMicros.getAsLong();
     this.offsetMicros =
-        (lastMicros == null || now - lastMicros <= AHEAD_MICROS ? now : lastMicros)
-            - steadyMicros();
+        (lastMicros == null || now - lastMicros <= JUMP_MICROS ? now : lastMicros) - steadyMicros();
   }
 
-  /** That of a node that has just opened its log. */
+  /** The clock of a node that has just opened its log; {@code cluster} is null on a single node. */
   static ExpiryClock of(
-      NodeEnvironment surroundings, CatalogueState state, @Nullable ClusterModule among) {
+      NodeEnvironment environment, CatalogueState state, @Nullable ClusterModule cluster) {
     var marks = state.retention().marks();
     Mark last = marks.isEmpty() ? null : marks.get(marks.size() - 1);
     return new ExpiryClock(
-        surroundings.clockMicros(),
-        surroundings.steadyNanos(),
+        environment.clockMicros(),
+        environment.steadyNanos(),
         last == null ? null : last.timeMicros(),
-        among == null ? OptionalLong::empty : among::earliestOfOthers);
+        cluster == null ? OptionalLong::empty : cluster::earliestMemberMicros);
   }
 
   private long steadyMicros() {
@@ -72,19 +71,19 @@ final class ExpiryClock implements LongSupplier {
 
   @Override
   public long getAsLong() {
-    return Math.min(own(), others.get().orElse(Long.MAX_VALUE));
+    return Math.min(localMicros(), others.get().orElse(Long.MAX_VALUE));
   }
 
-  private long own() {
+  private long localMicros() {
     long steady = steadyMicros();
     long offset = clockMicros.getAsLong() - steady;
-    if (offset - offsetMicros <= AHEAD_MICROS
-        || (doubting && steady - doubtingSinceMicros >= PATIENCE_MICROS)) {
-      doubting = false;
+    if (offset - offsetMicros <= JUMP_MICROS
+        || (jumped && steady - jumpedAtMicros >= GRACE_MICROS)) {
+      jumped = false;
       offsetMicros = offset;
-    } else if (!doubting) {
-      doubting = true;
-      doubtingSinceMicros = steady;
+    } else if (!jumped) {
+      jumped = true;
+      jumpedAtMicros = steady;
       LOG.warn(
           "this node's clock is {} days ahead of its previous reading or of the last commit: if"
               + " it is wrong, correct it within a day; until then retention and expiry ignore"

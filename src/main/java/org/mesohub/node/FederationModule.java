@@ -48,31 +48,29 @@ import org.slf4j.LoggerFactory;
 final class FederationModule {
   private static final Logger LOG = LoggerFactory.getLogger(FederationModule.class);
 
-  /** Pause between two looks whether the nodes have agreed on others, milliseconds. */
-  private static final long LOOK_MS = 200;
+  /** How often the catalogue is polled for a changed peer list. */
+  private static final long POLL_MS = 200;
 
-  /** Pause between two attempts to make the cluster's identity. */
+  /** Least time between two attempts to create the cluster's identity. */
   private static final long IDENTIFY_NANOS = 5_000_000_000L;
 
   private final NodeConfig config;
-  private final PeerRegistry register;
+  private final PeerRegistry registry;
   private final ClusterTrusts callers = new ClusterTrusts(List.of());
   private final ForwardingVerticle verticle;
-  private final BooleanSupplier leads;
+  private final BooleanSupplier isLeader;
   private volatile List<String> clashes = List.of();
-  private SortedMap<String, Registers.Value> followed;
-  private volatile boolean missed;
+  private SortedMap<String, Registers.Value> applied;
+  private volatile boolean dirty;
   private volatile List<NodeConfig.Peer> configuredPeers;
   private long identifiedNanos;
 
-  /**
-   * @param side the other nodes of the cluster; null: this one is alone
-   */
+  /** On a single node, {@code cluster} is null. */
   FederationModule(
       Vertx vertx,
       NodeConfig config,
-      String cluster,
-      @Nullable ClusterModule side,
+      String clusterId,
+      @Nullable ClusterModule cluster,
       LongSupplier clockMicros,
       NodeApi local,
       LocalCommitsAdapter commits) {
@@ -81,33 +79,33 @@ final class FederationModule {
     this.config = config;
     this.configuredPeers = withLoadedAuthorities(federation.peers());
     this.identifiedNanos = System.nanoTime() - IDENTIFY_NANOS;
-    this.register =
+    this.registry =
         new PeerRegistry(
             vertx,
             catalogue,
-            cluster,
+            clusterId,
             federation.peers(),
-            side == null ? () -> Snapshots.FEATURE_LEVEL : side::featureLevel);
-    this.leads = side == null ? () -> true : side.leadership()::isSelf;
-    this.followed = register.entries();
+            cluster == null ? () -> Snapshots.FEATURE_LEVEL : cluster::featureLevel);
+    this.isLeader = cluster == null ? () -> true : cluster.leadership()::isSelf;
+    this.applied = registry.entries();
     this.verticle =
         new ForwardingVerticle(
             new FederationSettings(
-                cluster,
+                clusterId,
                 config.nodeId(),
-                own(config.listen()),
+                selfEndpoint(config.listen()),
                 config.secure(),
-                known(),
+                loadPeers(),
                 federation.patience(),
                 federation.hops(),
                 federation.transit(),
                 federation.queriesPerSecond(),
-                closed(federation.closed(), config.networks().aliases()),
+                restrictions(federation.closed(), config.networks().aliases()),
                 config.networks().aliases(),
                 () -> clashes,
                 config.owned(),
                 federation.acceptDeletionsFrom()),
-            register::identity,
+            registry::identity,
             new ForwardingVerticle.Catalogue(
                 catalogue::state,
                 () -> ApiErrors.translated(catalogue.linearizable()),
@@ -118,22 +116,22 @@ final class FederationModule {
             commits.workers());
   }
 
-  /** All that are to be met now; lets them in by their certificates. */
-  private List<Peer> known() {
+  /** Returns the configured peers and those added at run time, and trusts their certificates. */
+  private List<Peer> loadPeers() {
     List<NodeConfig.Peer> configured = configuredPeers;
     List<NodeConfig.Peer> all = new ArrayList<>(configured);
-    List<String> twice = new ArrayList<>();
-    for (NodeConfig.Peer peer : register.peers()) {
-      if (configured.stream().noneMatch(named -> named.cluster().equals(peer.cluster()))) {
+    List<String> duplicates = new ArrayList<>();
+    for (NodeConfig.Peer peer : registry.peers()) {
+      if (configured.stream().noneMatch(other -> other.cluster().equals(peer.cluster()))) {
         all.add(peer);
       } else {
-        twice.add(
+        duplicates.add(
             "peer %s was added at runtime and is also in this node's configuration, which takes precedence"
                     .formatted(peer.cluster())
                 + " here: remove it from the configuration, or run peer remove");
       }
     }
-    clashes = List.copyOf(twice);
+    clashes = List.copyOf(duplicates);
     if (config.isOpen() && all.stream().anyMatch(peer -> peer.dial() == NodeConfig.Peer.Dial.OUT)) {
       LOG.warn(
           "peers with dial: out reach this node's port, which requires no token: anyone who can"
@@ -158,37 +156,37 @@ final class FederationModule {
   void reconfigure(List<NodeConfig.Peer> peers) {
     if (!peers.equals(configuredPeers)) {
       configuredPeers = peers;
-      missed = true;
+      dirty = true;
     }
   }
 
-  /** Meets others when the nodes have agreed on that. */
-  private void follow(Runnable met) {
+  /** Applies the peer list if it has changed, or if the last attempt failed. */
+  private void refreshPeers(Runnable onPeersChanged) {
     identify();
-    SortedMap<String, Registers.Value> now = register.entries();
-    if (missed || !now.equals(followed)) {
-      missed = false;
-      followed = now;
+    SortedMap<String, Registers.Value> entries = registry.entries();
+    if (dirty || !entries.equals(applied)) {
+      dirty = false;
+      applied = entries;
       verticle
-          .meet(known())
-          .onSuccess(all -> met.run())
+          .meet(loadPeers())
+          .onSuccess(all -> onPeersChanged.run())
           .onFailure(
               e -> {
                 LOG.error("the peer list could not be applied; retrying", e);
-                missed = true;
+                dirty = true;
               });
     }
   }
 
-  /** A cluster that others know gets an identity, from its leader. */
+  /** On the leader, creates the cluster's identity once it has peers or subscribers. */
   private void identify() {
     long now = System.nanoTime();
-    if (register.identity().isEmpty()
-        && leads.getAsBoolean()
+    if (registry.identity().isEmpty()
+        && isLeader.getAsBoolean()
         && (!isAlone() || verticle.isAsked())
         && now - identifiedNanos > IDENTIFY_NANOS) {
       identifiedNanos = now;
-      register.identify();
+      registry.identify();
     }
   }
 
@@ -224,28 +222,29 @@ final class FederationModule {
 
   /** The networks that a sharing policy restricts. */
   static Set<String> closedNetworks(NodeConfig config) {
-    return closed(config.federation().closed(), config.networks().aliases()).keySet();
+    return restrictions(config.federation().closed(), config.networks().aliases()).keySet();
   }
 
   /**
-   * Under the names that are stored: a network that is closed by another name is closed as well.
+   * Keys the sharing policies by stored network name. A network that is restricted under several
+   * aliases is open only to the clusters that all of them allow.
    */
-  private static Map<String, Set<String>> closed(
-      Map<String, Set<String>> named, Map<String, String> aliases) {
-    Map<String, Set<String>> closed = new HashMap<>();
-    named.forEach(
+  private static Map<String, Set<String>> restrictions(
+      Map<String, Set<String>> policies, Map<String, String> aliases) {
+    Map<String, Set<String>> restricted = new HashMap<>();
+    policies.forEach(
         (network, clusters) ->
-            closed.merge(
+            restricted.merge(
                 aliases.getOrDefault(network, network),
                 clusters.stream()
                     .map(name -> name.equals(NodeConfig.Federation.MEMBERS) ? Sharing.PEERS : name)
                     .collect(Collectors.toSet()),
                 (one, other) -> one.stream().filter(other::contains).collect(Collectors.toSet())));
-    return closed;
+    return restricted;
   }
 
-  /** Where a node reaches its own public port. */
-  private static Endpoint own(HostPort listen) {
+  /** The address at which this node reaches its own public port. */
+  private static Endpoint selfEndpoint(HostPort listen) {
     return switch (listen.host()) {
       case "0.0.0.0" -> new Endpoint("127.0.0.1", listen.port());
       case "::", "0:0:0:0:0:0:0:0" -> new Endpoint("::1", listen.port());
@@ -253,49 +252,47 @@ final class FederationModule {
     };
   }
 
-  /**
-   * @param met is run whenever other clusters are met than before
-   */
-  Future<?> start(Vertx vertx, Runnable met) {
+  /** Runs {@code onPeersChanged} after the start, and each time a new peer list is applied. */
+  Future<?> start(Vertx vertx, Runnable onPeersChanged) {
     return vertx
         .deployVerticle(verticle)
         .onSuccess(
             deployed -> {
-              met.run();
-              vertx.setPeriodic(LOOK_MS, look -> follow(met));
+              onPeersChanged.run();
+              vertx.setPeriodic(POLL_MS, timer -> refreshPeers(onPeersChanged));
             });
   }
 
-  /** Lets other clusters know that this node goes. */
+  /** Notifies subscribed clusters that this node is shutting down. Calls in flight finish. */
   void leave() {
     verticle.leave();
   }
 
-  /** What clients are served. */
+  /** The node as clients see it, with reads that may query peers. */
   NodeApi served() {
     return verticle.federated();
   }
 
-  /** Clusters that are known by their certificates when they call. */
+  /** The trust anchors by which calling clusters are authenticated. */
   ClusterTrusts callers() {
     return callers;
   }
 
   SharedPeers list() {
-    return register;
+    return registry;
   }
 
-  /** Whether there are no other clusters now. */
+  /** Whether this cluster currently has no peers. */
   boolean isAlone() {
     return verticle.peers().isEmpty();
   }
 
-  /** Whether some of a day's rows are still to be passed on. */
+  /** Whether a day has rows that are still to be replicated to a peer. */
   boolean owes(Day day, DayEntry rows) {
     return verticle.owes(day, rows);
   }
 
-  /** The peers that take what there is no room for. */
+  /** The peers that accept puts while this cluster is full. */
   Overflow overflow() {
     return verticle.overflow();
   }

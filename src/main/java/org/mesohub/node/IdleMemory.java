@@ -13,19 +13,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives the system the memory back that a process has grown to, once it has nothing to do.
+ * Returns unused memory to the operating system when the process is idle.
  *
- * <p>G1 shrinks its heap after a concurrent cycle, and an idle process has none. Its periodic
- * collection (JEP 346) would make one again and again, also when nothing is to be had; so that is
- * turned on for a moment, once after each growth. {@link System#gc} would stop all threads, with a
- * large heap for longer than the others wait for a leader.
+ * <p>G1 shrinks its heap after a concurrent cycle, and an idle process runs none. Its periodic
+ * collection (JEP 346) would run them forever, even with nothing to gain, so it is enabled briefly,
+ * once after each growth. {@link System#gc} would stop all threads, with a large heap for longer
+ * than the election timeout.
  */
 public final class IdleMemory {
   private static final Logger LOG = LoggerFactory.getLogger(IdleMemory.class);
 
   private static final Duration QUIET = Duration.ofSeconds(30);
 
-  /** Whoever allocates less in the quiet time has nothing to do but heartbeats. */
+  /** A process that allocates less in one quiet period only handles heartbeats, and is idle. */
   private static final long IDLE_BYTES_MAX = 32L << 20;
 
   /** A heap that grew by less is not worth a cycle. */
@@ -34,10 +34,10 @@ public final class IdleMemory {
   private static final String PERIOD = "G1PeriodicGCInterval";
   private static final String FREE_PERCENT = "MaxHeapFreeRatio";
 
-  /** G1 looks once a second whether a periodic collection is due. */
+  /** G1 checks once a second whether a periodic collection is due. */
   private static final long BEGIN_MS = 2_000;
 
-  /** For the cycle, and for the heap's regions to leave the process after it. */
+  /** Time for the cycle, and for G1 to uncommit the free regions after it. */
   private static final long CYCLE_MS = 3_000;
 
   private final HotSpotDiagnosticMXBean jvm =
@@ -46,8 +46,8 @@ public final class IdleMemory {
   private IdleMemory() {}
 
   /**
-   * Watches this process from now on. Does nothing with another collector than G1, or where the
-   * command line sets {@code G1PeriodicGCInterval} or {@code MaxHeapFreeRatio}.
+   * Starts a daemon thread that watches this process. Does nothing with a collector other than G1,
+   * or if the command line sets {@code G1PeriodicGCInterval} or {@code MaxHeapFreeRatio}.
    */
   public static void watch() {
     watch(QUIET);
@@ -62,8 +62,8 @@ public final class IdleMemory {
   private static void run(Duration quiet) {
     try {
       var memory = new IdleMemory();
-      if (memory.isLeftToUs()) {
-        memory.giveBackWheneverIdle(quiet);
+      if (memory.isUntunedG1()) {
+        memory.releaseWhenIdle(quiet);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -72,32 +72,32 @@ public final class IdleMemory {
     }
   }
 
-  private boolean isLeftToUs() {
+  private boolean isUntunedG1() {
     return Boolean.parseBoolean(jvm.getVMOption("UseG1GC").getValue())
         && Stream.of(PERIOD, FREE_PERCENT)
             .allMatch(name -> jvm.getVMOption(name).getOrigin() == VMOption.Origin.DEFAULT);
   }
 
-  private void giveBackWheneverIdle(Duration quiet) throws InterruptedException {
-    long kept = 0;
+  private void releaseWhenIdle(Duration quiet) throws InterruptedException {
+    long baseline = 0;
     while (true) {
       long collections = collections();
       long used = heap().getUsed();
       Thread.sleep(quiet.toMillis());
       MemoryUsage heap = heap();
       boolean idle = collections() == collections && heap.getUsed() - used < IDLE_BYTES_MAX;
-      if (idle && heap.getCommitted() - kept > GROWTH_BYTES_MIN) {
+      if (idle && heap.getCommitted() - baseline > GROWTH_BYTES_MIN) {
         shrinkHeap();
         trimNativeHeap();
-        kept = heap().getCommitted();
-        LOG.debug("idle heap_before={} heap={}", heap.getCommitted(), kept);
+        baseline = heap().getCommitted();
+        LOG.debug("idle heap_before={} heap={}", heap.getCommitted(), baseline);
       }
     }
   }
 
-  /** To twice what lives in it. */
+  /** Shrinks the heap to twice its live data. */
   private void shrinkHeap() throws InterruptedException {
-    String usual = jvm.getVMOption(FREE_PERCENT).getValue();
+    String previous = jvm.getVMOption(FREE_PERCENT).getValue();
     try {
       jvm.setVMOption(FREE_PERCENT, "50");
       jvm.setVMOption(PERIOD, "1000");
@@ -106,11 +106,11 @@ public final class IdleMemory {
       Thread.sleep(CYCLE_MS);
     } finally {
       jvm.setVMOption(PERIOD, "0");
-      jvm.setVMOption(FREE_PERCENT, usual);
+      jvm.setVMOption(FREE_PERCENT, previous);
     }
   }
 
-  /** What the compilers have freed stays with the C library until it is asked for. */
+  /** The C library retains what the JIT compilers have freed until it is trimmed. */
   private static void trimNativeHeap() {
     try {
       ManagementFactory.getPlatformMBeanServer()

@@ -19,15 +19,14 @@ import org.mesohub.node.log.StderrAppender;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logging of a node, set up by code because parsing XML for it takes a sixth of the start. Found by
- * logback through its service file; an operator's own {@code -Dlogback.configurationFile=…} goes
- * before it.
+ * Configures logging in code, because parsing XML would take a sixth of the start-up time. Logback
+ * finds this class through its service file; {@code -Dlogback.configurationFile} overrides it.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class Logging extends ContextAwareBase implements Configurator {
   private static final List<String> LEVELS = List.of("error", "warn", "info", "debug", "trace");
 
-  /** Held, or its level would be collected with it. */
+  /** A strong reference: the logger would otherwise be garbage-collected, and lose its level. */
   private static final java.util.logging.Logger CACHE_LOADS =
       java.util.logging.Logger.getLogger("com.github.benmanes.caffeine.cache.LocalAsyncCache");
 
@@ -87,27 +86,27 @@ public final class Logging extends ContextAwareBase implements Configurator {
     stderr.start();
     context.getLogger("ROOT").addAppender(stderr);
     setLevel(context, Level.INFO);
-    // A peer that is down: the bus tells at every heartbeat, its watchdog once.
+    // The bus logs every heartbeat to a member that is down; the watchdog logs it once.
     context.getLogger("io.vertx.core.eventbus.impl.clustered").setLevel(Level.ERROR);
-    // A connection that ends: the frameworks tell of every call on it, whoever uses it once.
+    // These log every call on a connection that closes; the connection's user logs it once.
     context.getLogger("io.vertx.core.net.impl.ConnectionBase").setLevel(Level.OFF);
     context.getLogger("io.vertx.core.http.impl.HttpClientRequestImpl").setLevel(Level.OFF);
     context.getLogger("io.netty.handler.codec.http2.DefaultHttp2Connection").setLevel(Level.OFF);
-    // A member that leaves: Hazelcast tells of every operation under way, its members list once.
+    // Hazelcast logs every operation in flight to a leaving member; the member list logs it once.
     context.getLogger("com.hazelcast.spi.impl.operationservice").setLevel(Level.ERROR);
     // Hazelcast warns of DNS spoofing for every host name; members are authenticated on the bus.
     context.getLogger("com.hazelcast.instance.AddressPicker").setLevel(Level.ERROR);
-    // A memcached that is down: the client tells at every try to connect, its user once.
+    // The client logs every attempt to connect to a memcached that is down; the cache logs it once.
     context.getLogger("net.rubyeye.xmemcached").setLevel(Level.OFF);
     context.getLogger("com.google.code.yanf4j").setLevel(Level.OFF);
-    // A chunk that cannot be had: the cache prints the stack of every try, its reader tells why.
+    // Caffeine logs a stack trace for every failed chunk load; the reader reports the cause.
     CACHE_LOADS.setLevel(java.util.logging.Level.OFF);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 
   /**
-   * Leaves out what Vert.x says when a write fails on a connection that has just ended, and it
-   * tells whoever waits for the write twice. Mended in 5.0.13.
+   * Drops the error that Vert.x logs when a write fails on a connection that has just closed and it
+   * completes the write's promise twice. Fixed in Vert.x 5.0.13.
    */
   static final class LateFailures extends Filter<ILoggingEvent> {
     @Override

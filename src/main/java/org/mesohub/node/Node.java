@@ -69,9 +69,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running node: the one place where parts are made and wired. They start in the order in which
- * data needs them (store and log, then what reads and writes, then the public port) and stop in the
- * opposite one.
+ * A running node, and the composition root that creates and wires its components. They start in
+ * dependency order (store and log, then the read and write paths, then the public port) and stop in
+ * reverse.
  */
 public final class Node {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
@@ -79,13 +79,13 @@ public final class Node {
   /** One task reads a whole archive, so Vert.x must not report it as blocked after a minute. */
   private static final int PUT_WARN_HOURS = 6;
 
-  /** Longest time a worker may compute one piece of a query or put before Vert.x warns, seconds. */
+  /** How long a worker may run one task of a query before Vert.x reports it as blocked. */
   private static final long WORKER_WARN_SECONDS = 60;
 
-  /** Longest wait for one part to close, milliseconds. */
+  /** Longest wait for one component to close. */
   private static final long CLOSE_STEP_MS = 15_000;
 
-  /** Pieces of a query computed ahead of its reader. */
+  /** Scan tasks of a query that may run ahead of its reader. */
   private static final int LOOK_AHEAD = 2;
 
   private final NodeConfig config;
@@ -94,7 +94,7 @@ public final class Node {
   private final NodeRegistry registry = new NodeRegistry(Version.TEXT);
   private final CatalogueMachine machine = new CatalogueMachine();
   private final @Nullable Membership membership;
-  private final NodeEnvironment surroundings;
+  private final NodeEnvironment environment;
   private final LongSupplier clockMicros;
   private final ExecutorService lookAhead;
   private final Ports ports;
@@ -102,7 +102,7 @@ public final class Node {
   private @Nullable ClusterBus bus;
   private volatile @Nullable RaftVerticle raft;
   private @Nullable LogGuard guard;
-  private @Nullable ClusterModule side;
+  private @Nullable ClusterModule cluster;
   private @Nullable Ingest ingest;
   private @Nullable Upkeep upkeep;
   private @Nullable TileCache tiles;
@@ -111,10 +111,10 @@ public final class Node {
   private @Nullable LocalNode api;
   private volatile @Nullable NodeSecurity security;
 
-  private Node(NodeConfig config, NodeEnvironment surroundings) {
+  private Node(NodeConfig config, NodeEnvironment environment) {
     this.config = config;
-    this.surroundings = surroundings;
-    this.clockMicros = surroundings.clockMicros();
+    this.environment = environment;
+    this.clockMicros = environment.clockMicros();
     this.identity = NodeIdentity.of(config.data(), config.cluster().id(), config.nodeId());
     this.vertx =
         Vertx.vertx(
@@ -129,28 +129,28 @@ public final class Node {
     this.lookAhead = IdleThreads.pool(Ports.cores(), "mesohub-scan");
   }
 
-  /** What would stop a valid configuration from starting, as far as is known without I/O. */
+  /** Why a valid configuration cannot start, as far as that is known without I/O. */
   public static Optional<String> startupProblem(NodeConfig config) {
     return Optional.ofNullable(config.mongoUri()).flatMap(MongoVerticle::uriProblem);
   }
 
-  /** Starts a node; fails with a clear text and nothing left behind when a part does not start. */
+  /** Starts a node. If a component fails to start, closes the others and fails with its error. */
   public static Future<Node> start(NodeConfig config) {
     return start(config, NodeEnvironment.of(SystemClock::micros));
   }
 
-  /** Starts a node in surroundings of its own. */
-  static Future<Node> start(NodeConfig config, NodeEnvironment surroundings) {
+  /** Starts a node with injected clocks and hooks. */
+  static Future<Node> start(NodeConfig config, NodeEnvironment environment) {
     Node node;
     try {
-      node = new Node(config, surroundings);
+      node = new Node(config, environment);
     } catch (RuntimeException e) {
       return Future.failedFuture(e);
     }
-    // Joined: a part that comes up late must be known when the other's failure closes all.
+    // Wait for both: if one fails, close() must also see the one that finishes later.
     return Future.join(node.startStore(), node.startBus())
         .compose(ignored -> node.startLog())
-        .compose(ignored -> node.nameCluster())
+        .compose(ignored -> node.initClusterId())
         .compose(ignored -> node.emptySpill())
         .compose(ignored -> node.restrictFolders())
         .compose(ignored -> node.startService())
@@ -158,7 +158,7 @@ public final class Node {
         .recover(failure -> node.close().transform(closed -> Future.failedFuture(failure)));
   }
 
-  /** Opens the store, and reads what the log will be checked against. */
+  /** Opens and claims the store, and reads the evidence that the log will be checked against. */
   private Future<?> startStore() {
     RaftConfig log = RaftConfig.alone(identity.nodeId(), identity.clusterId(), config.data());
     return NodeStore.start(vertx, config)
@@ -193,7 +193,7 @@ public final class Node {
         new RaftVerticle(
             membership == null
                 ? RaftConfig.alone(identity.nodeId(), identity.clusterId(), config.data())
-                : started(bus).log(identity.clusterId(), membership, config.data()),
+                : started(bus).raftConfig(identity.clusterId(), membership, config.data()),
             machine,
             started(guard).witness(),
             clockMicros);
@@ -212,8 +212,8 @@ public final class Node {
     return vertx.deployVerticle(verticle);
   }
 
-  /** A member does that when it leads. */
-  private Future<?> nameCluster() {
+  /** Records the cluster id on a single node. In a cluster, the leader does so. */
+  private Future<?> initClusterId() {
     if (membership != null) {
       return Future.succeededFuture();
     }
@@ -240,14 +240,14 @@ public final class Node {
   }
 
   private Future<?> startService() {
-    started(store).takeAlong(started(raft).log());
+    started(store).propagateFailure(started(raft).log());
     CatalogueLog catalogue = catalogue();
     MongoVerticle database = started(store).mongo();
-    ChunkStore all = surroundings.chunks().apply(database.chunks());
-    ChunkStore own = started(guard).guard(all);
-    DiskSpaceMonitor room = started(store).room(config);
+    ChunkStore unguarded = environment.chunks().apply(database.chunks());
+    ChunkStore localStore = started(guard).guard(unguarded);
+    DiskSpaceMonitor disk = started(store).diskMonitor(config);
     var pins = new Pins();
-    ClusterModule among =
+    ClusterModule cluster =
         membership == null
             ? null
             : new ClusterModule(
@@ -256,98 +256,99 @@ public final class Node {
                 membership,
                 started(raft).log(),
                 catalogue,
-                own,
+                localStore,
                 database.rejects(),
                 machine,
                 identity,
                 pins,
-                room,
+                disk,
                 clockMicros);
-    side = among;
-    Future<?> bound = startGuard(among);
-    Engine engine = engine(catalogue, own, pins, room, among);
+    this.cluster = cluster;
+    Future<?> guarded = startGuard(cluster);
+    Engine engine = engine(catalogue, localStore, pins, disk, cluster);
     ingest = ingest(engine);
     ObjectModule objects = objects(engine);
-    startMaintenance(engine, objects, all, among);
+    startMaintenance(engine, objects, unguarded, cluster);
     var metrics = new NodeMetrics(registry);
-    LocalNode local = localNode(engine, objects, room, metrics, among);
+    LocalNode local = localNode(engine, objects, disk, metrics, cluster);
     api = local;
-    if (among != null) {
-      among.measure(metrics, started(bus).watchdog());
-      among.nameCluster(catalogue, identity.clusterId());
-      among.startBackground(machine::state, engine.chunks, engine.leases, started(ingest));
+    if (cluster != null) {
+      cluster.registerMetrics(metrics, started(bus).watchdog());
+      cluster.initClusterId(catalogue, identity.clusterId());
+      cluster.startBackground(machine::state, engine.chunks, engine.leases, started(ingest));
     }
-    FederationModule others = federation(engine, local, among);
-    security = new NodeSecurity(vertx, config, registry, clockMicros, others, bus);
-    Supplier<Future<?>> part = () -> surroundings.takePart(vertx, started(raft), among);
-    return bound
-        .compose(ready -> others.start(vertx, () -> metrics.peers(others.api())))
-        .compose(ready -> ports.open(local, among, others, security().principals(), part));
+    FederationModule federation = federation(engine, local, cluster);
+    security = new NodeSecurity(vertx, config, registry, clockMicros, federation, bus);
+    Supplier<Future<?>> join = () -> environment.join(vertx, started(raft), cluster);
+    return guarded
+        .compose(ready -> federation.start(vertx, () -> metrics.peers(federation.api())))
+        .compose(ready -> ports.open(local, cluster, federation, security().principals(), join));
   }
 
   /**
    * The storage and the read path, which all services share.
    *
    * @param reserve the chunk store for work that may use the disk's reserve
-   * @param level the feature level that all members support
+   * @param featureLevel the highest that all voters support
    */
   private record Engine(
       CatalogueLog catalogue,
-      ChunkStore stored,
+      ChunkStore chunkStore,
       ChunkStore reserve,
       RejectStore rejects,
       CachedChunks chunks,
-      StationRegister listed,
+      StationRegister stations,
       QueryEngine queries,
       Retrieval retrieval,
       WorkerExecutor workers,
       Leases leases,
       Pins pins,
       Space space,
-      IntSupplier level) {}
+      IntSupplier featureLevel) {}
 
   private Engine engine(
       CatalogueLog catalogue,
-      ChunkStore own,
+      ChunkStore localStore,
       Pins pins,
-      DiskSpaceMonitor room,
-      @Nullable ClusterModule among) {
+      DiskSpaceMonitor disk,
+      @Nullable ClusterModule cluster) {
     DamageMonitor.Scope scope =
-        among == null
-            ? new DamageMonitor.Scope(own, own::present, catalogue::linearizable, () -> true)
-            : among.damageScope(catalogue);
+        cluster == null
+            ? new DamageMonitor.Scope(
+                localStore, localStore::present, catalogue::linearizable, () -> true)
+            : cluster.damageScope(catalogue);
     damage = new DamageMonitor(catalogue::rows, pins, scope);
-    ChunkStore stored = new ReportingStore(scope.store(), damage);
+    ChunkStore chunkStore = new ReportingStore(scope.store(), damage);
     RejectStore rejects = started(store).mongo().rejects();
-    var chunks = new CachedChunks(stored, ComponentSettings.cacheBytes(config.limits()));
+    var chunks = new CachedChunks(chunkStore, ComponentSettings.cacheBytes(config.limits()));
     var rank = new VersionRank(config.owned(), identity.clusterId());
-    var listed = new StationRegister(stored, FederationModule.closedNetworks(config));
+    var stations = new StationRegister(chunkStore, FederationModule.closedNetworks(config));
     tiles =
         new TileCache(
             config.data().resolve("tiles"),
             config.cache().tileBytes(),
-            room::freeBytes,
+            disk::freeBytes,
             () -> pins.pin(catalogue::rows),
             System::nanoTime);
     QueryEngine queries =
-        new QueryEngine(chunks, rank, listed, lookAhead, LOOK_AHEAD)
+        new QueryEngine(chunks, rank, stations, lookAhead, LOOK_AHEAD)
             .withTiles(tiles, ComponentSettings.tiles(config.limits()));
     tiles.start(queries::tilePeriods);
     WorkerExecutor workers = vertx.createSharedWorkerExecutor("mesohub-work", 2 * Ports.cores());
     return new Engine(
         catalogue,
-        stored,
-        among == null ? own : among.chunksInReserve(),
-        among == null ? rejects : among.rejects(rejects),
+        chunkStore,
+        cluster == null ? localStore : cluster.chunksInReserve(),
+        cluster == null ? rejects : cluster.rejects(rejects),
         chunks,
-        listed,
+        stations,
         queries,
         new Retrieval(catalogue, queries, pins, workers, config.limits().queriesMax()),
         workers,
         new Leases(),
         pins,
-        room.space(among == null ? null : among::shortage),
-        among == null ? () -> Snapshots.FEATURE_LEVEL : among::featureLevel);
+        disk.space(cluster == null ? null : cluster::shortage),
+        cluster == null ? () -> Snapshots.FEATURE_LEVEL : cluster::featureLevel);
   }
 
   private Ingest ingest(Engine engine) {
@@ -358,7 +359,7 @@ public final class Node {
             "mesohub-put", 2 * Ports.cores(), PUT_WARN_HOURS, TimeUnit.HOURS),
         engine.catalogue,
         engine.queries,
-        engine.stored,
+        engine.chunkStore,
         engine.rejects,
         engine.leases,
         engine.pins,
@@ -375,19 +376,19 @@ public final class Node {
         new ObjectParts(
             vertx,
             engine.catalogue,
-            engine.stored,
+            engine.chunkStore,
             engine.reserve,
             engine.chunks,
             engine.leases,
             engine.pins,
             engine.space,
-            engine.level,
+            engine.featureLevel,
             clockMicros),
         config.objects());
   }
 
   private void startMaintenance(
-      Engine engine, ObjectModule objects, ChunkStore unguarded, @Nullable ClusterModule among) {
+      Engine engine, ObjectModule objects, ChunkStore unguarded, @Nullable ClusterModule cluster) {
     started(ingest).committer().yieldTo(engine.retrieval::queueDelayNanos);
     upkeep =
         new Upkeep(
@@ -397,15 +398,15 @@ public final class Node {
             engine.reserve,
             engine.leases,
             engine.pins,
-            among == null ? ClusterView.alone(engine.pins, engine.space) : among.view(),
+            cluster == null ? ClusterView.alone(engine.pins, engine.space) : cluster.view(),
             started(ingest).committer(),
             new Rests(() -> started(ingest).isBusy() || engine.retrieval.running() > 0),
             Runtime.getRuntime().maxMemory(),
             ComponentSettings.upkeep(config),
             objects.keeper()::look,
-            ExpiryClock.of(surroundings, machine.state(), among));
+            ExpiryClock.of(environment, machine.state(), cluster));
     upkeep.start();
-    scrub = scrub(unguarded, among, started(damage));
+    scrub = scrub(unguarded, cluster, started(damage));
     started(damage).start();
     scrub.start();
   }
@@ -413,12 +414,12 @@ public final class Node {
   private LocalNode localNode(
       Engine engine,
       ObjectModule objects,
-      DiskSpaceMonitor room,
+      DiskSpaceMonitor disk,
       NodeMetrics metrics,
-      @Nullable ClusterModule among) {
+      @Nullable ClusterModule cluster) {
     Repairer repairer = repairer(engine);
     LocalBackups backups = backups(engine, repairer);
-    metrics.node(started(raft).log(), room, started(upkeep), started(scrub), backups);
+    metrics.node(started(raft).log(), disk, started(upkeep), started(scrub), backups);
     registry.measureFreshness(
         engine.chunks, () -> engine.pins.pin(engine.catalogue::rows), clockMicros);
     metrics.tiles(started(tiles));
@@ -429,23 +430,23 @@ public final class Node {
             vertx,
             engine.catalogue,
             engine.chunks,
-            engine.stored,
+            engine.chunkStore,
             engine.rejects,
             started(ingest),
             engine.retrieval,
-            new StationDirectory(engine.chunks, engine.listed),
+            new StationDirectory(engine.chunks, engine.stations),
             new Deletion(engine.catalogue, engine.queries, engine.pins, repairer),
             started(upkeep),
             started(scrub),
             started(damage),
-            among == null
+            cluster == null
                 ? LocalNode.Place.alone(identity.nodeId(), config.nodeNumber())
-                : among.place(),
+                : cluster.place(),
             backups,
             objects,
             ComponentSettings.networks(config.networks()),
-            room::usedBytes,
-            started(ingest).commits(engine.level)),
+            disk::usedBytes,
+            started(ingest).commits(engine.featureLevel)),
         new LocalNode.Self(
             identity,
             config.nodeNumber(),
@@ -463,7 +464,7 @@ public final class Node {
             engine.leases,
             engine.pins,
             started(ingest).committer(),
-            engine.level),
+            engine.featureLevel),
         started(damage));
   }
 
@@ -473,19 +474,19 @@ public final class Node {
             vertx,
             engine.catalogue,
             engine.chunks,
-            engine.stored,
+            engine.chunkStore,
             engine.leases,
             engine.pins,
             started(ingest).committer(),
             engine.space,
-            engine.level),
+            engine.featureLevel),
         new LocalRepairs(vertx, repairer, started(upkeep)),
         started(damage));
   }
 
   private FederationModule federation(
-      Engine engine, LocalNode local, @Nullable ClusterModule among) {
-    BooleanSupplier leads = () -> among == null || among.passesOn(machine.state());
+      Engine engine, LocalNode local, @Nullable ClusterModule cluster) {
+    BooleanSupplier mayReplicate = () -> cluster == null || cluster.mayReplicate(machine.state());
     var commits =
         new LocalCommitsAdapter(
             vertx,
@@ -494,46 +495,47 @@ public final class Node {
             engine.queries,
             engine.pins,
             started(ingest),
-            leads,
-            engine.level);
-    var others =
+            mayReplicate,
+            engine.featureLevel);
+    var federation =
         new FederationModule(
-            vertx, config, identity.clusterId(), among, clockMicros, local, commits);
-    started(ingest).overflowTo(others.overflow());
-    started(upkeep).keep(others::owes);
-    return others;
+            vertx, config, identity.clusterId(), cluster, clockMicros, local, commits);
+    started(ingest).overflowTo(federation.overflow());
+    started(upkeep).keep(federation::owes);
+    return federation;
   }
 
-  /** A scrub that reports corrupt chunks and ends each round with a look for missing ones. */
-  private static Scrub scrub(ChunkStore own, @Nullable ClusterModule among, DamageMonitor monitor) {
+  /** A scrub that reports and heals corrupt chunks, and checks for missing ones after a round. */
+  private static Scrub scrub(
+      ChunkStore unguarded, @Nullable ClusterModule cluster, DamageMonitor monitor) {
     return new Scrub(
-        own,
+        unguarded,
         id -> {
           monitor.suspect(id);
-          return among == null ? Future.succeededFuture(false) : among.heal(id);
+          return cluster == null ? Future.succeededFuture(false) : cluster.heal(id);
         },
         () -> {
           monitor.check();
-          if (among != null) {
-            among.removeSurplus();
+          if (cluster != null) {
+            cluster.removeSurplus();
           }
         });
   }
 
-  private Future<?> startGuard(@Nullable ClusterModule among) {
-    if (among == null) {
+  private Future<?> startGuard(@Nullable ClusterModule cluster) {
+    if (cluster == null) {
       return started(guard).start(null);
     }
-    started(guard).mark().ifPresent(among.leadership()::resume);
-    return started(guard).start(among.leadership()::freshAsOfMicros);
+    started(guard).mark().ifPresent(cluster.leadership()::resume);
+    return started(guard).start(cluster.leadership()::freshAsOfMicros);
   }
 
-  /** Completes when its log or its store has stopped; with the store's reason if both have. */
+  /** Completes when the log or the store has stopped; with the store's reason if both have. */
   CompletableFuture<LogStop> stopped() {
     return started(store).stopped().applyToEither(started(raft).log().stopped(), stop -> stop);
   }
 
-  /** What this node does for its clients, without other clusters. */
+  /** The API of this cluster alone, without federation or access control. */
   NodeApi api() {
     return started(api);
   }
@@ -547,7 +549,7 @@ public final class Node {
     return ports.port();
   }
 
-  /** One line for people: what listens where, and where the data is. */
+  /** A human-readable line with the version, the listening addresses and the data folder. */
   public String listening() {
     return "mesohub "
         + Version.TEXT
@@ -558,9 +560,9 @@ public final class Node {
         + config.data();
   }
 
-  /** Stops in order: no new calls, running ones end, commits end, then log and store close. */
+  /** Shuts down gracefully: refuses new calls, drains calls and commits, closes log and store. */
   public Future<Void> close() {
-    // A thread of its own: the last steps come after Vert.x and its threads are gone.
+    // A dedicated thread: the last steps run after Vert.x and its threads are gone.
     var done = new CompletableFuture<Void>();
     new Thread(
             () -> {
@@ -583,9 +585,10 @@ public final class Node {
     if (upkeep != null) {
       step("background work", upkeep::close);
     }
-    ClusterModule among = side;
-    if (among != null) {
-      step("leadership", () -> Blocking.await(among.handOver(), CLOSE_STEP_MS, "the next leader"));
+    ClusterModule cluster = this.cluster;
+    if (cluster != null) {
+      step(
+          "leadership", () -> Blocking.await(cluster.handOver(), CLOSE_STEP_MS, "the next leader"));
     }
     step("the public port", () -> Blocking.await(ports.close(), CLOSE_STEP_MS, "the public port"));
     if (ingest != null) {
@@ -602,8 +605,8 @@ public final class Node {
     if (guard != null) {
       step("the checkpoint", guard::close);
     }
-    if (among != null) {
-      step("the other members", among::close);
+    if (cluster != null) {
+      step("the other members", cluster::close);
     }
     step("the event loops", () -> Blocking.await(vertx.close(), CLOSE_STEP_MS, "the event loops"));
     ClusterBus opened = bus;
@@ -616,23 +619,23 @@ public final class Node {
     }
   }
 
-  /** One step of closing; a part that does not close keeps none behind it open. */
-  private static void step(String part, Runnable close) {
+  /** Runs one step of the shutdown. A failure is logged, so that the later steps still run. */
+  private static void step(String name, Runnable close) {
     try {
       close.run();
     } catch (RuntimeException e) {
-      LOG.warn("{} did not close cleanly; acknowledged writes are safe", part, e);
+      LOG.warn("{} did not close cleanly; acknowledged writes are safe", name, e);
     }
   }
 
   private CatalogueLog catalogue() {
-    return new CatalogueLog(surroundings.log().apply(started(raft).log()), machine);
+    return new CatalogueLog(environment.log().apply(started(raft).log()), machine);
   }
 
-  private static <T> T started(@Nullable T part) {
-    if (part == null) {
+  private static <T> T started(@Nullable T component) {
+    if (component == null) {
       throw new IllegalStateException("this component is not started yet");
     }
-    return part;
+    return component;
   }
 }

@@ -21,111 +21,113 @@ import org.slf4j.LoggerFactory;
  * warm-up that gates the opening of the client port.
  *
  * @param clockMicros wall clock, microseconds since 1970
- * @param steadyNanos a clock that nobody sets, nanoseconds since whenever
- * @param chunks the store as the node uses it, given the one it opened
- * @param log the log as the node uses it, given the one it opened
- * @param practice done before clients are let in, where others serve them meanwhile; else beside
- *     them, when the log is replayed
- * @param entering told before the node takes part in a cluster, and can come to lead it
+ * @param steadyNanos monotonic clock
+ * @param chunks decorates the chunk store
+ * @param log decorates the replicated log
+ * @param warmUp runs before the client port opens if other members serve clients meanwhile;
+ *     otherwise in the background, once the log is replayed
+ * @param onJoin called before the node joins its cluster, and so before it can become leader
  */
 record NodeEnvironment(
     LongSupplier clockMicros,
     LongSupplier steadyNanos,
     UnaryOperator<ChunkStore> chunks,
     UnaryOperator<ReplicatedLog> log,
-    Supplier<Future<?>> practice,
-    Consumer<ClusterModule> entering) {
+    Supplier<Future<?>> warmUp,
+    Consumer<ClusterModule> onJoin) {
   private static final Logger LOG = LoggerFactory.getLogger(NodeEnvironment.class);
 
   /**
-   * A node that starts leaves clients to the others for no longer, milliseconds. It takes more than
-   * ten seconds beside a load on two cores; and once the port is open, a rolling restart goes on,
-   * and every commit waits for this node.
+   * Longest time that warm-up keeps the client port closed. It takes over ten seconds under load on
+   * two cores; once the port opens, a rolling restart proceeds and commits wait for this node.
    */
   private static final long WARM_UP_MS = 30_000;
 
   /**
-   * Nor does it keep them waiting longer than this for hearing who leads: there may be no majority.
-   * On a busy machine it took more than four seconds.
+   * Longest wait to learn the leader before the client port opens: there may be no majority. On a
+   * busy machine it has taken more than four seconds.
    */
-  private static final Duration UNLED_MAX = Duration.ofSeconds(10);
+  private static final Duration LEADER_WAIT_MAX = Duration.ofSeconds(10);
 
-  /** Pause between two looks whether they still have a leader, milliseconds. */
-  private static final long LOOK_MS = 100;
+  /** How often warm-up checks that the cluster still has a leader. */
+  private static final long POLL_MS = 100;
 
   NodeEnvironment(
       LongSupplier clockMicros,
       UnaryOperator<ChunkStore> chunks,
       UnaryOperator<ReplicatedLog> log) {
-    this(clockMicros, System::nanoTime, chunks, log, Future::succeededFuture, side -> {});
+    this(clockMicros, System::nanoTime, chunks, log, Future::succeededFuture, cluster -> {});
   }
 
-  /** The store and the log as they are. */
+  /** An environment without hooks or warm-up. */
   static NodeEnvironment of(LongSupplier clockMicros) {
     return new NodeEnvironment(clockMicros, UnaryOperator.identity(), UnaryOperator.identity());
   }
 
-  /** With a steady clock of its own, nanoseconds. */
+  /** Returns a copy with another monotonic clock. */
   NodeEnvironment steadyBy(LongSupplier nanos) {
-    return new NodeEnvironment(clockMicros, nanos, chunks, log, practice, entering);
+    return new NodeEnvironment(clockMicros, nanos, chunks, log, warmUp, onJoin);
   }
 
-  NodeEnvironment practising(Supplier<Future<?>> some) {
-    return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, some, entering);
+  NodeEnvironment practising(Supplier<Future<?>> task) {
+    return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, task, onJoin);
   }
 
-  NodeEnvironment telling(Consumer<ClusterModule> listener) {
-    return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, practice, listener);
+  NodeEnvironment withJoinListener(Consumer<ClusterModule> listener) {
+    return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, warmUp, listener);
   }
 
   /**
-   * Begins when the other nodes can reach this one, and completes when clients may come. They take
-   * their turns with the nodes, and each would wait for one whose code has never run; so one that
-   * comes back to others that serve practises first, on rows of its own and on the days that were
-   * put to last, as long as these have a leader. Before it has heard who that is it could only hold
-   * calls.
+   * Joins the cluster. Call it when other members can reach this node; completes when the client
+   * port may open. Clients rotate among the nodes, so a cold JVM would delay each of them. A node
+   * that rejoins a serving cluster therefore warms up first, on synthetic rows and on the most
+   * recently written days, unless the cluster loses its leader. Until it knows the leader, it could
+   * only queue calls.
    */
-  Future<?> takePart(Vertx vertx, RaftVerticle raft, @Nullable ClusterModule among) {
-    if (among != null) {
-      entering.accept(among);
+  Future<?> join(Vertx vertx, RaftVerticle raft, @Nullable ClusterModule cluster) {
+    if (cluster != null) {
+      onJoin.accept(cluster);
     }
     raft.takePart();
-    return among == null
+    return cluster == null
         ? Future.succeededFuture()
-        : among
+        : cluster
             .leadership()
-            .awaitKnown(UNLED_MAX)
+            .awaitKnown(LEADER_WAIT_MAX)
             .otherwiseEmpty()
-            .compose(known -> among.isServed())
-            .compose(served -> served ? practise(vertx, among) : practiseLater(among));
+            .compose(known -> cluster.hasEstablishedLeader())
+            .compose(
+                established ->
+                    established ? warmUpFirst(vertx, cluster) : warmUpAfterReplay(cluster));
   }
 
-  /** Clients wait for the replay of the log, which is not to share the processors with practice. */
-  private Future<Void> practiseLater(ClusterModule among) {
-    among.leadership().replayed().compose(replayed -> practice.get());
+  /** Clients wait for the log to be replayed, so warm-up must not compete with that for CPU. */
+  private Future<Void> warmUpAfterReplay(ClusterModule cluster) {
+    cluster.leadership().replayed().compose(replayed -> warmUp.get());
     return Future.succeededFuture();
   }
 
-  private Future<Void> practise(Vertx vertx, ClusterModule among) {
-    Promise<Void> over = Promise.promise();
+  private Future<Void> warmUpFirst(Vertx vertx, ClusterModule cluster) {
+    Promise<Void> finished = Promise.promise();
     long timer =
         vertx.setPeriodic(
-            LOOK_MS,
+            POLL_MS,
             id -> {
-              if (among.leadership().leader().isEmpty()) {
-                over.tryComplete();
+              if (cluster.leadership().leader().isEmpty()) {
+                finished.tryComplete();
               }
             });
-    Future.fromCompletionStage(practice.get().toCompletionStage(), vertx.getOrCreateContext())
-        .compose(practised -> among.info().prepare())
+    Future.fromCompletionStage(warmUp.get().toCompletionStage(), vertx.getOrCreateContext())
+        .compose(warm -> cluster.info().prepare())
         .onFailure(
             failure ->
                 LOG.info("warm-up for leadership failed; the first puts may be slow", failure))
-        .onComplete(done -> over.tryComplete());
-    return over.future()
+        .onComplete(done -> finished.tryComplete());
+    return finished
+        .future()
         .timeout(WARM_UP_MS, TimeUnit.MILLISECONDS)
         .onFailure(
-            late -> LOG.info("JVM warm-up has not finished in time; accepting clients anyway"))
+            timeout -> LOG.info("JVM warm-up has not finished in time; accepting clients anyway"))
         .otherwiseEmpty()
         .onComplete(done -> vertx.cancelTimer(timer));
   }

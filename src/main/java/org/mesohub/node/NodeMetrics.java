@@ -40,21 +40,19 @@ import org.mesohub.retrieval.TileCache;
 import org.mesohub.upkeep.Upkeep;
 import org.mesohub.upkeep.damage.DamageMonitor;
 
-/**
- * Registers a node's metrics about itself, other members and peers. Calls are measured elsewhere.
- */
+/** Registers the metrics of a node, its fellow members and its peers, except those of calls. */
 final class NodeMetrics {
   private static final double MILLIS = 1e3;
   private static final double MICROS = 1e6;
 
-  /** Where the names of all that is told of other clusters begin. */
+  /** Prefixes of the metrics that are tagged with a peer cluster. */
   private static final String PEERS = "mesohub.peer.";
 
   private static final String PUSHES = "mesohub.push.";
   private static final String PULLS = "mesohub.pull.";
   private static final String OVERFLOWS = "mesohub.overflow.";
 
-  /** Most time series of lost chunks by day and network. */
+  /** Limit on the time series of lost chunks by day and network. */
   private static final int DAMAGE_SERIES_MAX = 1_000;
 
   private final MeterRegistry registry;
@@ -63,16 +61,16 @@ final class NodeMetrics {
     this.registry = registry;
   }
 
-  /** Every node's own. */
-  void node(RatisLog log, DiskSpaceMonitor room, Upkeep upkeep, Scrub scrub, LocalBackups backups) {
+  /** Registers the metrics that every node has, single or clustered. */
+  void node(RatisLog log, DiskSpaceMonitor disk, Upkeep upkeep, Scrub scrub, LocalBackups backups) {
     log(log);
-    room(room);
+    disk(disk);
     upkeep(upkeep);
     scrub(scrub);
     backups(backups);
   }
 
-  /** What protects the node against the loss of its log. */
+  /** Registers the checkpoint's lag and the number of logs that recovery has set aside. */
   void recovery(LogGuard guard) {
     gauge("mesohub.checkpoint.lag.seconds", guard, LogGuard::checkpointLagSeconds);
     gauge("mesohub.set.aside.logs", guard, g -> g.setAside().size());
@@ -93,10 +91,10 @@ final class NodeMetrics {
     gauge("mesohub.raft.trouble", log, l -> l.trouble().isPresent() ? 1 : 0);
   }
 
-  private void room(DiskSpaceMonitor room) {
-    gauge("mesohub.data.used.bytes", room, DiskSpaceMonitor::usedBytes);
-    gauge("mesohub.data.disk.free.bytes", room, DiskSpaceMonitor::diskFreeBytes);
-    gauge("mesohub.data.full", room, r -> r.now().full() ? 1 : 0);
+  private void disk(DiskSpaceMonitor disk) {
+    gauge("mesohub.data.used.bytes", disk, DiskSpaceMonitor::usedBytes);
+    gauge("mesohub.data.disk.free.bytes", disk, DiskSpaceMonitor::diskFreeBytes);
+    gauge("mesohub.data.full", disk, r -> r.now().full() ? 1 : 0);
   }
 
   private void upkeep(Upkeep upkeep) {
@@ -115,7 +113,7 @@ final class NodeMetrics {
     counter("mesohub.scrub.healed", scrub, s -> s.total().healed());
   }
 
-  /** Lost chunks in all, and by day and network. */
+  /** Registers the counts of lost chunks, in total and by day and network. */
   void damage(DamageMonitor monitor) {
     gauge("mesohub.damage.checked", monitor, m -> m.latest().checked() ? 1 : 0);
     gauge("mesohub.damage.missing.chunks", monitor, m -> m.latest().missing());
@@ -151,7 +149,6 @@ final class NodeMetrics {
     gauge("mesohub.restore.running", backups, b -> b.isRestoring() ? 1 : 0);
   }
 
-  /** Answers that are shared and kept. */
   void results(ResultCache results) {
     counter("mesohub.cache.hits", results, r -> r.counts().hits());
     counter("mesohub.cache.misses", results, r -> r.counts().misses());
@@ -163,20 +160,19 @@ final class NodeMetrics {
     gauge("mesohub.cache.held.bytes", results, r -> r.counts().held().bytes());
   }
 
-  /** What clients take over plain HTTP. */
   void web(WebGuard guard) {
     gauge("mesohub.http.held.bytes", guard, WebGuard::heldBytes);
     gauge("mesohub.http.listeners", guard, WebGuard::listening);
   }
 
-  /** Whether somebody waits for others to end, over gRPC or plain HTTP. */
+  /** Registers whether the node is saturated: a gRPC or HTTP request is waiting for capacity. */
   void crowded(BooleanSupplier crowded) {
-    gauge("mesohub.crowded", crowded, now -> now.getAsBoolean() ? 1 : 0);
+    gauge("mesohub.crowded", crowded, c -> c.getAsBoolean() ? 1 : 0);
   }
 
-  void repair(Repair repair, Surplus surplus, RepairScheduler rounds) {
-    gauge("mesohub.repair.chunks.short", rounds, r -> known(r.lacking()));
-    gauge("mesohub.repair.whole", rounds, r -> r.isWhole() ? 1 : 0);
+  void repair(Repair repair, Surplus surplus, RepairScheduler repairs) {
+    gauge("mesohub.repair.chunks.short", repairs, r -> orNaN(r.lacking()));
+    gauge("mesohub.repair.whole", repairs, r -> r.isWhole() ? 1 : 0);
     counter("mesohub.replication.surplus.removed", surplus, Surplus::removed);
     counter("mesohub.repair.copies", repair, Repair::copies);
     gauge("mesohub.repair.round.checked", repair, r -> r.progress().checked());
@@ -188,7 +184,7 @@ final class NodeMetrics {
     gauge("mesohub.repair.round.unheard", repair, r -> r.progress().unheard());
   }
 
-  private static double known(long number) {
+  private static double orNaN(long number) {
     return number == ClusterApi.UNKNOWN ? Double.NaN : number;
   }
 
@@ -199,56 +195,57 @@ final class NodeMetrics {
     counter("mesohub.replication.remote.reads", counters, c -> c.remoteReads().sum());
   }
 
-  /** The other members, who may change. */
+  /** Registers metrics by member, and updates their set whenever the membership changes. */
   void members(Membership membership, RatisLog log, ReplicationCounters counters) {
     MultiGauge lag = MultiGauge.builder("mesohub.raft.follower.lag").register(registry);
     MultiGauge failures = MultiGauge.builder("mesohub.replication.failures").register(registry);
     MultiGauge leaving = MultiGauge.builder("mesohub.member.leaving").register(registry);
     membership.onChange(
-        now -> {
-          lag.register(rows(now.others(), id -> lag(log, id)), true);
+        members -> {
+          lag.register(rows(members.others(), id -> lag(log, id)), true);
           failures.register(
               rows(
-                  now.others(),
+                  members.others(),
                   id -> {
                     var failed = counters.failures().get(id);
                     return failed == null ? 0 : failed.sum();
                   }),
               true);
-          leaving.register(rows(now.all(), id -> now.leaving().contains(id) ? 1 : 0), true);
+          leaving.register(rows(members.all(), id -> members.leaving().contains(id) ? 1 : 0), true);
         });
   }
 
   void clocks(Membership membership, MemberClockSkew clocks) {
     MultiGauge ahead = MultiGauge.builder("mesohub.member.clock.ahead.seconds").register(registry);
-    membership.onChange(now -> ahead.register(rows(now.others(), clocks::seconds), true));
+    membership.onChange(members -> ahead.register(rows(members.others(), clocks::seconds), true));
   }
 
   void bus(Membership membership, BusWatchdog bus) {
     MultiGauge up = MultiGauge.builder("mesohub.bus.up").register(registry);
-    MultiGauge round = MultiGauge.builder("mesohub.bus.round.trip.seconds").register(registry);
+    MultiGauge roundTrip = MultiGauge.builder("mesohub.bus.round.trip.seconds").register(registry);
     MultiGauge silent = MultiGauge.builder("mesohub.bus.silent.seconds").register(registry);
     MultiGauge late = MultiGauge.builder("mesohub.bus.late.frames").register(registry);
     membership.onChange(
-        now -> {
-          List<Member> others = now.others();
+        members -> {
+          List<Member> others = members.others();
           up.register(rows(others, id -> bus.peer(id).up() ? 1 : 0), true);
-          round.register(rows(others, id -> known(bus.peer(id).roundTripMicros(), MICROS)), true);
-          silent.register(rows(others, id -> known(bus.peer(id).silentMillis(), MILLIS)), true);
+          roundTrip.register(
+              rows(others, id -> orNaN(bus.peer(id).roundTripMicros(), MICROS)), true);
+          silent.register(rows(others, id -> orNaN(bus.peer(id).silentMillis(), MILLIS)), true);
           late.register(rows(others, id -> bus.peer(id).lateFrames()), true);
         });
   }
 
-  /** Other clusters, as they are now; those that were told before and are gone are told no more. */
+  /** Registers the metrics of the current peers, and removes those of former ones. */
   void peers(FederationApi federation) {
-    List<String> now = federation.peers().stream().map(PeerState::cluster).toList();
+    List<String> clusters = federation.peers().stream().map(PeerState::cluster).toList();
     registry.getMeters().stream()
         .map(Meter::getId)
         .filter(id -> Stream.of(PEERS, PUSHES, PULLS, OVERFLOWS).anyMatch(id.getName()::startsWith))
-        .filter(id -> !now.contains(id.getTag("peer")))
+        .filter(id -> !clusters.contains(id.getTag("peer")))
         .toList()
         .forEach(registry::remove);
-    for (String cluster : now) {
+    for (String cluster : clusters) {
       Tags peer = Tags.of("peer", cluster);
       Gauge.builder(
               PEERS + "current",
@@ -257,18 +254,20 @@ final class NodeMetrics {
           .tags(peer)
           .strongReference(true)
           .register(registry);
-      count("asked", peer, federation, cluster, Counts::asked);
-      count("avoided", peer, federation, cluster, Counts::avoided);
-      count("in.vain", peer, federation, cluster, Counts::inVain);
-      count("failed", peer, federation, cluster, Counts::failed);
-      count("rows", peer, federation, cluster, Counts::rows);
-      count("repeated", peer, federation, cluster, Counts::repeated);
-      count("hedged", peer, federation, cluster, Counts::hedged);
-      passed(PUSHES, peer, federation, cluster, PeerState::push);
-      passed(PULLS, peer, federation, cluster, PeerState::pull);
-      told(OVERFLOWS + "puts", peer, federation, cluster, PeerState::overflow, Overflowing::puts);
-      told(OVERFLOWS + "rows", peer, federation, cluster, PeerState::overflow, Overflowing::rows);
-      told(
+      peerCounter("asked", peer, federation, cluster, Counts::asked);
+      peerCounter("avoided", peer, federation, cluster, Counts::avoided);
+      peerCounter("in.vain", peer, federation, cluster, Counts::inVain);
+      peerCounter("failed", peer, federation, cluster, Counts::failed);
+      peerCounter("rows", peer, federation, cluster, Counts::rows);
+      peerCounter("repeated", peer, federation, cluster, Counts::repeated);
+      peerCounter("hedged", peer, federation, cluster, Counts::hedged);
+      syncGauges(PUSHES, peer, federation, cluster, PeerState::push);
+      syncGauges(PULLS, peer, federation, cluster, PeerState::pull);
+      peerGauge(
+          OVERFLOWS + "puts", peer, federation, cluster, PeerState::overflow, Overflowing::puts);
+      peerGauge(
+          OVERFLOWS + "rows", peer, federation, cluster, PeerState::overflow, Overflowing::rows);
+      peerGauge(
           OVERFLOWS + "days",
           peer,
           federation,
@@ -278,47 +277,52 @@ final class NodeMetrics {
     }
   }
 
-  private void passed(
+  private void syncGauges(
       String name,
       Tags peer,
-      FederationApi of,
+      FederationApi federation,
       String cluster,
-      Function<PeerState, @Nullable Passed> way) {
-    told(name + "behind", peer, of, cluster, way, Passed::behind);
-    told(name + "waiting", peer, of, cluster, way, p -> p.trouble().isEmpty() ? 0 : 1);
-    told(name + "rows", peer, of, cluster, way, Passed::rows);
+      Function<PeerState, @Nullable Passed> direction) {
+    peerGauge(name + "behind", peer, federation, cluster, direction, Passed::behind);
+    peerGauge(
+        name + "waiting", peer, federation, cluster, direction, p -> p.trouble().isEmpty() ? 0 : 1);
+    peerGauge(name + "rows", peer, federation, cluster, direction, Passed::rows);
   }
 
-  /** A part of what is told of a peer, which may be absent. */
-  private <T> void told(
+  /** Registers a gauge of an optional part of a peer's state; NaN while the part is absent. */
+  private <T> void peerGauge(
       String name,
       Tags peer,
-      FederationApi of,
+      FederationApi federation,
       String cluster,
       Function<PeerState, @Nullable T> part,
       ToDoubleFunction<T> value) {
     Gauge.builder(
             name,
-            of,
+            federation,
             f ->
                 value(
                     f,
                     cluster,
                     state -> {
-                      T told = part.apply(state);
-                      return told == null ? Double.NaN : value.applyAsDouble(told);
+                      T present = part.apply(state);
+                      return present == null ? Double.NaN : value.applyAsDouble(present);
                     }))
         .tags(peer)
         .strongReference(true)
         .register(registry);
   }
 
-  private void count(
-      String name, Tags peer, FederationApi of, String cluster, ToDoubleFunction<Counts> counted) {
+  private void peerCounter(
+      String name,
+      Tags peer,
+      FederationApi federation,
+      String cluster,
+      ToDoubleFunction<Counts> field) {
     FunctionCounter.builder(
             PEERS + name,
-            of,
-            f -> value(f, cluster, state -> counted.applyAsDouble(state.counts())))
+            federation,
+            f -> value(f, cluster, state -> field.applyAsDouble(state.counts())))
         .tags(peer)
         .register(registry);
   }
@@ -332,13 +336,13 @@ final class NodeMetrics {
         .orElse(0);
   }
 
-  /** Known at the leader only. */
+  /** A follower's replication lag; NaN except on the leader. */
   private static double lag(RatisLog log, String id) {
     var follower = log.progress().followers().get(id);
     return follower == null ? Double.NaN : follower.lag();
   }
 
-  private static double known(long value, double unit) {
+  private static double orNaN(long value, double unit) {
     return value < 0 ? Double.NaN : value / unit;
   }
 
@@ -350,11 +354,11 @@ final class NodeMetrics {
         .toList();
   }
 
-  private <T> void gauge(String name, T of, ToDoubleFunction<T> value) {
-    Gauge.builder(name, of, value).strongReference(true).register(registry);
+  private <T> void gauge(String name, T source, ToDoubleFunction<T> value) {
+    Gauge.builder(name, source, value).strongReference(true).register(registry);
   }
 
-  private <T> void counter(String name, T of, ToDoubleFunction<T> value) {
-    FunctionCounter.builder(name, of, value).register(registry);
+  private <T> void counter(String name, T source, ToDoubleFunction<T> value) {
+    FunctionCounter.builder(name, source, value).register(registry);
   }
 }

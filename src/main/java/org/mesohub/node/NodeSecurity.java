@@ -23,7 +23,7 @@ import org.mesohub.retrieval.Blocking;
 import org.mesohub.tls.PeerTls;
 import org.mesohub.tls.PublicTls;
 
-/** The tokens and certificates of a running node, and their replacement. */
+/** The tokens and certificates of a running node, which a reload replaces. */
 final class NodeSecurity {
   private static final long REFUSALS_FLUSH_MS = 10_000;
   private static final long BUS_TIMEOUT_MS = 15_000;
@@ -70,13 +70,13 @@ final class NodeSecurity {
       rotation = secure.prepareRotation(Objects.requireNonNull(next.secure()));
     }
     List<NodeConfig.Peer> peers = FederationModule.withLoadedAuthorities(next.federation().peers());
-    PeerTls members = initial.cluster().tls();
-    if (members != null && bus != null) {
-      Consumer<Vertx> ofMembers =
-          members.prepareRotation(Objects.requireNonNull(next.cluster().tls()));
-      ofMembers.accept(bus.vertx());
-      Blocking.await(BusTls.followRotations(bus.vertx(), members), BUS_TIMEOUT_MS, "the bus");
-      ofMembers.accept(vertx);
+    PeerTls memberTls = initial.cluster().tls();
+    if (memberTls != null && bus != null) {
+      Consumer<Vertx> memberRotation =
+          memberTls.prepareRotation(Objects.requireNonNull(next.cluster().tls()));
+      memberRotation.accept(bus.vertx());
+      Blocking.await(BusTls.followRotations(bus.vertx(), memberTls), BUS_TIMEOUT_MS, "the bus");
+      memberRotation.accept(vertx);
     }
     rotation.accept(vertx);
     federation.reconfigure(peers);

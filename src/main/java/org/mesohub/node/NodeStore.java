@@ -18,9 +18,9 @@ import org.mesohub.store.MongoOptions;
 import org.mesohub.store.MongoVerticle;
 
 /**
- * The MongoDB of this node, a configured one or the embedded engine, and its verticle.
+ * This node's MongoDB, external or embedded, and the verticle that accesses it.
  *
- * @param engine null where MongoDB is configured
+ * @param engine null with an external MongoDB
  */
 record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
   private static final Duration COMPACTION = Duration.ofSeconds(60);
@@ -70,8 +70,8 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
         false);
   }
 
-  /** Room for this node's data: in its folder, and in the database where that is elsewhere. */
-  DiskSpaceMonitor room(NodeConfig config) {
+  /** Creates a monitor of the space in the data folder and, if it is external, in the database. */
+  DiskSpaceMonitor diskMonitor(NodeConfig config) {
     return new DiskSpaceMonitor(
         config.data(),
         config.capacityBytes(),
@@ -80,7 +80,7 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
             : () -> Future.succeededFuture(DatabaseSpace.NOTHING_ELSEWHERE));
   }
 
-  /** Where the embedded engine listens on loopback. */
+  /** The embedded engine's loopback port; empty with an external MongoDB. */
   OptionalInt enginePort() {
     return engine == null ? OptionalInt.empty() : OptionalInt.of(engine.port());
   }
@@ -92,8 +92,8 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
         : engine.failure().thenApply(NodeStore::stopped);
   }
 
-  /** Stops the log when the store stays closed: a node without one must neither lead nor vote. */
-  void takeAlong(RatisLog log) {
+  /** Fails the log if the store stops for good: a node without one must neither lead nor vote. */
+  void propagateFailure(RatisLog log) {
     stopped()
         .thenAcceptAsync(
             stop -> {
@@ -104,21 +104,21 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
   }
 
   /**
-   * Opening it anew helps, for what it has acknowledged is on the disk; unless that has failed. The
-   * system may still have in memory what the disk did not take, and shows it as if it were there:
-   * what is written next would build on it, and be lost with it when the machine is restarted.
+   * Classifies a failure of the embedded engine. Reopening is safe, because acknowledged writes are
+   * on disk, unless the disk has failed. The page cache may then show data that the disk never
+   * stored: later writes would build on it, and be lost with it at the next reboot.
    */
   static LogStop stopped(Throwable failure) {
-    String what = "the embedded store has closed itself after " + failure;
-    LogStop stop = LogStop.of(what, failure);
+    String message = "the embedded store has closed itself after " + failure;
+    LogStop stop = LogStop.of(message, failure);
     if (stop.kind() != LogStop.Kind.OTHER) {
       return stop;
     }
     return hasDiskFailed(failure)
         ? new LogStop(
             LogStop.Kind.OTHER,
-            what + ": check its disk, and restart the machine before the node is started again")
-        : new LogStop(LogStop.Kind.SHUT_DOWN, what);
+            message + ": check its disk, and restart the machine before the node is started again")
+        : new LogStop(LogStop.Kind.SHUT_DOWN, message);
   }
 
   private static boolean hasDiskFailed(Throwable failure) {
@@ -130,7 +130,7 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
     return false;
   }
 
-  /** Closes the embedded engine; its verticle ends with Vert.x. */
+  /** Closes the embedded engine. The verticle is undeployed when Vert.x closes. */
   void close() {
     if (engine != null) {
       engine.close();

@@ -12,8 +12,8 @@ import org.mesohub.config.NodeConfig;
 
 /** Creates the configured result cache. */
 final class ResultCacheFactory {
-  /** Share of the heap for answers that are kept, at most. */
-  private static final int HEAP_PART = 8;
+  /** Cached responses may use at most the heap divided by this. */
+  private static final int HEAP_DIVISOR = 8;
 
   private ResultCacheFactory() {}
 
@@ -22,12 +22,11 @@ final class ResultCacheFactory {
     return new ResultCache(
         vertx,
         new ResultCache.Settings(
-            // What memcached has may be of another build, which made other messages of the same
-            // rows.
+            // Memcached is shared with other builds, which may encode the same rows differently.
             config.cache().memcached().isEmpty() ? Version.TEXT : Version.build(),
             config.cache().answerBytesMax(),
             ResultCache.sharedBytesMax(heapBytes, config.limits().queriesMax()),
-            heapBytes / HEAP_PART),
+            heapBytes / HEAP_DIVISOR),
         store(config.cache(), heapBytes));
   }
 
@@ -37,9 +36,9 @@ final class ResultCacheFactory {
     }
     List<MemcachedParts.Address> servers =
         cache.memcached().stream()
-            .map(at -> new MemcachedParts.Address(at.host(), at.port()))
+            .map(server -> new MemcachedParts.Address(server.host(), server.port()))
             .toList();
-    var near = new HeapParts(Math.min(cache.memoryBytes(), heapBytes / HEAP_PART));
-    return servers.isEmpty() ? near : new LayeredParts(near, new MemcachedParts(servers));
+    var heap = new HeapParts(Math.min(cache.memoryBytes(), heapBytes / HEAP_DIVISOR));
+    return servers.isEmpty() ? heap : new LayeredParts(heap, new MemcachedParts(servers));
   }
 }

@@ -23,21 +23,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a node, and starts it anew within this process when its log or its store had to stop for
- * something that has passed: a disk that was full, or could not be written to, and can again.
- * Nothing that was acknowledged hangs on that: the node comes back as it would after a kill.
+ * Runs a node, and restarts it within this process when its log or store has stopped for a
+ * transient reason, such as a disk that was full or read-only. Acknowledged writes do not depend on
+ * this: the node recovers as it would after a kill.
  */
 public final class Supervisor {
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
-  private static final long LOOK_MS = 1_000;
+  private static final long POLL_MS = 1_000;
 
-  /** Pause before a node is started anew that has stopped for something else, or did not start. */
-  private static final long PAUSE_MS = 10_000;
+  /** Delay before a restart after a failed start, or after a stop for any reason but the disk. */
+  private static final long RETRY_MS = 10_000;
 
-  /**
-   * What is written to find out whether the disk takes it; as much as the log allocates at once.
-   */
+  /** Size of the write that tests the disk: as much as the log preallocates at once. */
   private static final int PROBE_BYTES = 64 << 10;
 
   private volatile NodeConfig config;
@@ -46,12 +44,12 @@ public final class Supervisor {
   private @Nullable Runnable deferredReload;
 
   /** Null while the first node starts. */
-  private @Nullable BallastFile spare;
+  private @Nullable BallastFile ballast;
 
   private @Nullable Node node;
 
-  /** Where a node takes part that has not started wholly; null: nowhere. */
-  private @Nullable ClusterModule entered;
+  /** Set while a starting node has joined its cluster, and may therefore be the leader. */
+  private @Nullable ClusterModule joining;
 
   private boolean closed;
 
@@ -62,39 +60,39 @@ public final class Supervisor {
   /** Starts the first node; fails as {@link Node#start} does. */
   public Future<Node> start() {
     if (config.cluster().members() == null) {
-      return Node.start(config).map(this::runs);
+      return Node.start(config).map(this::supervise);
     }
     return start(
-        surroundings ->
-            Node.start(config, surroundings.practising(() -> JvmWarmup.begin(config.data()))));
+        environment ->
+            Node.start(config, environment.practising(() -> JvmWarmup.begin(config.data()))));
   }
 
   /**
    * Starts the first node of a cluster member; it counts as starting until the future completes.
    */
   Future<Node> start(Function<NodeEnvironment, Future<Node>> launch) {
-    return launch.apply(surroundings()).map(this::runs).onFailure(failure -> enters(null));
+    return launch.apply(environment()).map(this::supervise).onFailure(failure -> setJoining(null));
   }
 
-  private NodeEnvironment surroundings() {
-    return NodeEnvironment.of(SystemClock::micros).telling(this::enters);
+  private NodeEnvironment environment() {
+    return NodeEnvironment.of(SystemClock::micros).withJoinListener(this::setJoining);
   }
 
-  private synchronized void enters(@Nullable ClusterModule side) {
-    entered = side;
+  private synchronized void setJoining(@Nullable ClusterModule cluster) {
+    joining = cluster;
   }
 
   /**
-   * Stops the node, and starts none any more. One that has not started wholly is left as it is, for
-   * the process is to end, but leads no more.
+   * Stops the node and prevents restarts. A node that is still starting only gives up leadership,
+   * since the process is about to exit.
    */
   public synchronized Future<Void> close() {
     closed = true;
-    if (spare != null) {
-      spare.close();
+    if (ballast != null) {
+      ballast.close();
     }
-    if (entered != null) {
-      return entered.handOver().mapEmpty();
+    if (joining != null) {
+      return joining.handOver().mapEmpty();
     }
     return node == null ? Future.succeededFuture() : node.close();
   }
@@ -125,14 +123,14 @@ public final class Supervisor {
         .stopped()
         .thenAccept(
             stop -> {
-              if (mayStartAnew(stop)) {
-                // No daemon: between two nodes it is all that keeps the process.
-                new Thread(() -> startAnew(running, stop), "mesohub-supervisor").start();
+              if (mayRestart(stop)) {
+                // Not a daemon: between two nodes, only this thread keeps the JVM alive.
+                new Thread(() -> restart(running, stop), "mesohub-supervisor").start();
               }
             });
   }
 
-  private static boolean mayStartAnew(LogStop stop) {
+  private static boolean mayRestart(LogStop stop) {
     if (stop.kind() == LogStop.Kind.OTHER) {
       LOG.error("the node will not restart automatically: {}", stop.why());
       return false;
@@ -140,17 +138,17 @@ public final class Supervisor {
     return true;
   }
 
-  private void startAnew(Node stopped, LogStop stop) {
+  private void restart(Node stopped, LogStop stop) {
     if (stop.kind() == LogStop.Kind.NO_ROOM) {
       LOG.warn("the node will restart when its disk is writable again");
-      while (!isClosed() && !hasRoom(config.data())) {
-        pause(LOOK_MS);
+      while (!isClosed() && !isWritable(config.data())) {
+        pause(POLL_MS);
       }
     } else {
-      pause(PAUSE_MS);
+      pause(RETRY_MS);
     }
     // The disk may have failed under the store since the log stopped.
-    if (isClosed() || !mayStartAnew(stopped.stopped().getNow(stop))) {
+    if (isClosed() || !mayRestart(stopped.stopped().getNow(stop))) {
       return;
     }
     LOG.warn("restarting the node after it stopped: {}", stop.why());
@@ -162,9 +160,9 @@ public final class Supervisor {
     while (!isClosed()) {
       try {
         Node started =
-            runs(
-                Node.start(config, surroundings())
-                    .onFailure(failure -> enters(null))
+            supervise(
+                Node.start(config, environment())
+                    .onFailure(failure -> setJoining(null))
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join());
@@ -172,20 +170,20 @@ public final class Supervisor {
         return;
       } catch (CompletionException e) {
         LOG.error("the node failed to start; retrying", e.getCause());
-        pause(PAUSE_MS);
+        pause(RETRY_MS);
       }
     }
   }
 
-  private synchronized Node runs(Node started) {
+  private synchronized Node supervise(Node started) {
     node = started;
-    entered = null;
+    joining = null;
     if (closed) {
       started.close();
       return started;
     }
-    if (spare == null) {
-      spare = BallastFile.in(config.data());
+    if (ballast == null) {
+      ballast = BallastFile.in(config.data());
     }
     watch(started);
     if (deferredReload != null) {
@@ -195,8 +193,8 @@ public final class Supervisor {
     return started;
   }
 
-  /** Whether the disk has the room that a node keeps back, and takes a file. */
-  static boolean hasRoom(Path data) {
+  /** Whether the disk has more free space than a node's reserve, and accepts a synced write. */
+  static boolean isWritable(Path data) {
     DiskSpace disk = DiskSpace.of(data);
     if (Room.of(Long.MAX_VALUE).after(0, disk.usableBytes(), disk.totalBytes()).full()) {
       return false;

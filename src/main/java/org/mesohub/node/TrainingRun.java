@@ -19,16 +19,16 @@ import org.mesohub.placement.Members;
 import org.mesohub.retrieval.Blocking;
 
 /**
- * A whole cluster within this process, on ports of loopback, that is given some rows, changes its
- * leader and ends: everything that nodes load at their start, and the leader's part, for a JVM that
- * archives the classes it has met ({@code -XX:ArchiveClassesAtExit}).
+ * A training run for an AppCDS archive ({@code -XX:ArchiveClassesAtExit}). A three-node cluster in
+ * this process, on loopback, stores some rows, changes its leader and stops. That loads the classes
+ * that a node needs to start and to lead.
  */
 public final class TrainingRun {
   private static final int NODES = 3;
   private static final int PORTS = 4;
-  private static final long PATIENCE_MS = 120_000;
+  private static final long TIMEOUT_MS = 120_000;
 
-  /** Ports below those that systems give to connections. */
+  /** Below the operating systems' ranges of ephemeral ports. */
   private static final int PORT_FIRST = 20_000;
 
   private static final int PORT_END = 30_000;
@@ -37,47 +37,47 @@ public final class TrainingRun {
   private TrainingRun() {}
 
   /**
-   * Blocks until it is over and nothing is left of it.
+   * Blocks until the run has finished and its files are deleted.
    *
-   * @param folder to make its own in
+   * @param folder where it creates its temporary folder
    */
   public static void play(Path folder) throws IOException {
-    Path stage = Files.createTempDirectory(folder, "mesohub-training");
+    Path scratch = Files.createTempDirectory(folder, "mesohub-training");
     Vertx vertx = Vertx.vertx();
     try {
-      play(vertx, stage);
+      play(vertx, scratch);
     } finally {
-      Blocking.await(vertx.close(), PATIENCE_MS, "closing the client");
-      Blocking.await(JvmWarmup.clear(stage), PATIENCE_MS, "the folder");
+      Blocking.await(vertx.close(), TIMEOUT_MS, "closing the client");
+      Blocking.await(JvmWarmup.clear(scratch), TIMEOUT_MS, "the folder");
     }
   }
 
-  private static void play(Vertx vertx, Path stage) throws IOException {
+  private static void play(Vertx vertx, Path scratch) throws IOException {
     GrpcClient client = GrpcClient.client(vertx);
     List<Member> members = members();
     List<Future<Node>> nodes =
-        new ArrayList<>(members.stream().map(self -> start(stage, self, members)).toList());
+        new ArrayList<>(members.stream().map(self -> start(scratch, self, members)).toList());
     try {
-      Blocking.await(Future.all(nodes), PATIENCE_MS, "the nodes");
+      Blocking.await(Future.all(nodes), TIMEOUT_MS, "the nodes");
       int port = nodes.get(NODES - 1).result().port();
-      Blocking.await(JvmWarmup.perform(client, port, "first"), PATIENCE_MS, "the rows");
-      Blocking.await(nodes.remove(0).result().close(), PATIENCE_MS, "stopping a node");
-      Blocking.await(JvmWarmup.perform(client, port, "second"), PATIENCE_MS, "more rows");
-      ElectionWarmup.play(vertx, stage);
+      Blocking.await(JvmWarmup.perform(client, port, "first"), TIMEOUT_MS, "the rows");
+      Blocking.await(nodes.remove(0).result().close(), TIMEOUT_MS, "stopping a node");
+      Blocking.await(JvmWarmup.perform(client, port, "second"), TIMEOUT_MS, "more rows");
+      ElectionWarmup.play(vertx, scratch);
     } finally {
-      // Where one has failed to start, another one may wait for it for ever.
+      // Only those that started: if one failed to start, another may wait for it forever.
       Blocking.await(
           Future.join(
               nodes.stream()
                   .filter(Future::succeeded)
                   .map(node -> node.result().close().otherwiseEmpty())
                   .toList()),
-          PATIENCE_MS,
+          TIMEOUT_MS,
           "stopping the other nodes");
     }
   }
 
-  private static Future<Node> start(Path stage, Member self, List<Member> members) {
+  private static Future<Node> start(Path scratch, Member self, List<Member> members) {
     var cluster =
         new NodeConfig.Cluster(
             "training",
@@ -87,29 +87,29 @@ public final class TrainingRun {
             null);
     int port = Integer.parseInt(self.publicAddress().substring("127.0.0.1:".length()));
     return Node.start(
-        JvmWarmup.config(stage.resolve(self.id()), self.id(), self.number(), cluster, port));
+        JvmWarmup.config(scratch.resolve(self.id()), self.id(), self.number(), cluster, port));
   }
 
   private static List<Member> members() throws IOException {
     List<Integer> ports = freePorts();
     var members = new ArrayList<Member>();
     for (int n = 0; n < NODES; n++) {
-      List<Integer> own = ports.subList(n * PORTS, (n + 1) * PORTS);
+      List<Integer> nodePorts = ports.subList(n * PORTS, (n + 1) * PORTS);
       members.add(
           new Member(
               "node" + (n + 1),
               n + 1,
               "127.0.0.1",
-              own.get(0),
-              own.get(1),
-              own.get(2),
-              "127.0.0.1:" + own.get(3),
+              nodePorts.get(0),
+              nodePorts.get(1),
+              nodePorts.get(2),
+              "127.0.0.1:" + nodePorts.get(3),
               true));
     }
     return members;
   }
 
-  /** Not left to the system: it would give these to the connections that the nodes open, too. */
+  /** Avoids port 0: the system could reuse such a port for one of the nodes' own connections. */
   private static List<Integer> freePorts() throws IOException {
     List<Integer> ports =
         ThreadLocalRandom.current()
@@ -129,7 +129,7 @@ public final class TrainingRun {
   private static boolean isFree(int port) {
     try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       return socket.isBound();
-    } catch (IOException taken) {
+    } catch (IOException inUse) {
       return false;
     }
   }

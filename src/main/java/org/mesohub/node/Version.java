@@ -12,14 +12,12 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.segment.ChunkId;
 
-/** The release that runs. */
+/** The version of the running program. */
 public final class Version {
-  /** As in the jar's manifest; "dev" when run from classes. */
+  /** The version in the jar's manifest; "dev" when run from class files. */
   public static final String TEXT = text(Version.class.getPackage().getImplementationVersion());
 
-  /**
-   * Stands for the build where there is no jar: classes may change from one process to the next.
-   */
+  /** The build id without a jar: random, because class files may change between processes. */
   private static final class Unpacked {
     static final String NAME = UUID.randomUUID().toString();
   }
@@ -30,25 +28,25 @@ public final class Version {
     return manifest == null ? "dev" : manifest;
   }
 
-  /** Tells builds of one release apart: the same wherever the same jar runs. */
+  /** An id that distinguishes builds of one release, and is equal wherever the same jar runs. */
   static String build() {
     try {
       CodeSource source = Version.class.getProtectionDomain().getCodeSource();
-      Path from = source == null ? Path.of("") : Path.of(source.getLocation().toURI());
-      return Files.isRegularFile(from) ? build(from) : Unpacked.NAME;
+      Path location = source == null ? Path.of("") : Path.of(source.getLocation().toURI());
+      return Files.isRegularFile(location) ? build(location) : Unpacked.NAME;
     } catch (IOException | URISyntaxException e) {
       throw new IllegalStateException("the program's own jar cannot be read", e);
     }
   }
 
-  /** By the checksums that the jar has of its files: reading all of it would take a second. */
+  /** Hashes the CRCs in the jar's directory: reading the whole jar would take a second. */
   static String build(Path jar) throws IOException {
     try (ZipFile files = new ZipFile(jar.toFile())) {
-      String sums =
+      String checksums =
           files.stream()
               .map(file -> file.getName() + " " + file.getCrc())
               .collect(Collectors.joining("\n"));
-      return ChunkId.of(sums.getBytes(StandardCharsets.UTF_8)).hex();
+      return ChunkId.of(checksums.getBytes(StandardCharsets.UTF_8)).hex();
     }
   }
 }

@@ -27,9 +27,7 @@ final class DirectMemoryWatch {
 
   private DirectMemoryWatch() {}
 
-  /**
-   * @param exhausted given an error with the stack of the thread that allocates
-   */
+  /** Starts watching; {@code exhausted} receives an error with the allocating thread's stack. */
   static void start(Consumer<OutOfMemoryError> exhausted) {
     for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
       if (collector instanceof NotificationEmitter emitter) {

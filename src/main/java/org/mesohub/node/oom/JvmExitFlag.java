@@ -47,7 +47,7 @@ final class JvmExitFlag {
         lookup.findStatic(loader, "getNativeLibraries", MethodType.methodType(libraries)));
   }
 
-  /** Does nothing when the flag is set; throws when this JVM is not as expected. */
+  /** Does nothing if the flag is set. Throws if this JVM's internals are not as expected. */
   static void enable() throws ReflectiveOperationException {
     if (isEnabled()) {
       return;
@@ -80,9 +80,9 @@ final class JvmExitFlag {
   }
 
   /**
-   * Where a field of the flag type is.
+   * Returns the location of a field of {@code JVMFlag}.
    *
-   * @param column {@code Address} for a static field, {@code Offset} for one of an instance
+   * @param column {@code Address} for a static field, {@code Offset} for an instance field
    */
   private long field(String name, String column) {
     long type = constant("gHotSpotVMStructEntryTypeNameOffset");
@@ -126,7 +126,7 @@ final class JvmExitFlag {
     return memory.getLong(address);
   }
 
-  /** Whether the C string at an address is that text; reads no further than it matches. */
+  /** Whether the C string at an address equals the text. Stops reading at the first mismatch. */
   private boolean isText(long address, String text) {
     if (address == 0) {
       return false;

@@ -28,10 +28,10 @@ import org.slf4j.Marker;
  * Only {@code mesohub serve} installs this, so that nodes inside another program do not halt it.
  */
 public final class OutOfMemoryExit {
-  /** The same as that of {@code -XX:+ExitOnOutOfMemoryError}. */
+  /** The exit code of {@code -XX:+ExitOnOutOfMemoryError}. */
   private static final int EXIT_CODE = 3;
 
-  /** Causes may form a cycle. */
+  /** Bounds the walk along a chain of causes, which may form a cycle. */
   private static final int CAUSES_MAX = 32;
 
   /** Encoded beforehand: there may be no memory for it later. */
@@ -48,19 +48,18 @@ public final class OutOfMemoryExit {
   }
 
   /**
-   * Installs it for the life of the process, in front of the default handler of uncaught
-   * exceptions.
+   * Installs the checks for the life of the process, ahead of any uncaught-exception handler.
    *
-   * @param log takes the last line
+   * @param log receives the last message and its stack trace
    */
   public static void install(PrintStream log) {
     var exit = new OutOfMemoryExit(log);
-    Thread.UncaughtExceptionHandler others = Thread.getDefaultUncaughtExceptionHandler();
+    Thread.UncaughtExceptionHandler previous = Thread.getDefaultUncaughtExceptionHandler();
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, failure) -> {
           exit.check(failure);
-          if (others != null) {
-            others.uncaughtException(thread, failure);
+          if (previous != null) {
+            previous.uncaughtException(thread, failure);
           }
         });
     if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
@@ -90,7 +89,7 @@ public final class OutOfMemoryExit {
     }
   }
 
-  /** Without shutdown hooks, which need memory and may hang. */
+  /** Skips shutdown hooks, which need memory and may hang. */
   private synchronized void halt(OutOfMemoryError error) {
     try {
       log.write(LAST_LINE, 0, LAST_LINE.length);
@@ -120,8 +119,8 @@ public final class OutOfMemoryExit {
       check.accept(failure);
       if (arguments != null) {
         for (Object argument : arguments) {
-          if (argument instanceof Throwable passed) {
-            check.accept(passed);
+          if (argument instanceof Throwable thrown) {
+            check.accept(thrown);
           }
         }
       }

@@ -40,10 +40,10 @@ public final class ElectionWarmup {
 
   private static final List<String> VOTERS = List.of("a", "b", "c");
   private static final int TERMS = 4;
-  private static final long PATIENCE_MS = 30_000;
+  private static final long TIMEOUT_MS = 30_000;
   private static final long ELECTION_MS = 3_000;
 
-  /** Answers with what it is given. */
+  /** A state machine that returns each entry as its result. */
   private static final LogStateMachine ECHO =
       new LogStateMachine() {
         @Override
@@ -60,11 +60,11 @@ public final class ElectionWarmup {
         public void restore(byte[] snapshot) {}
       };
 
-  /** Those that have come into office, in that order. */
+  /** The voters that have become leader, in order. */
   private final BlockingQueue<RatisLog> leaders = new LinkedBlockingQueue<>();
 
   private final List<BusEndpoint> endpoints = new ArrayList<>();
-  private final List<Lifelines> lines = new ArrayList<>();
+  private final List<Lifelines> allLifelines = new ArrayList<>();
   private final Vertx vertx;
   private final Path folder;
 
@@ -74,47 +74,47 @@ public final class ElectionWarmup {
   }
 
   /**
-   * Blocks until it is over.
+   * Runs the elections, and blocks until the voters have stopped.
    *
-   * @param vertx with a bus of its own
-   * @return how often the leader changed: less than was tried on a busy machine
+   * @param vertx an instance with its own event bus
+   * @return the number of leadership transfers, which may be fewer than attempted on a busy machine
    */
   public static int play(Vertx vertx, Path folder) {
-    var scene = new ElectionWarmup(vertx, folder);
-    List<Future<String>> deployed = VOTERS.stream().map(scene::enter).toList();
+    var warmup = new ElectionWarmup(vertx, folder);
+    List<Future<String>> deployed = VOTERS.stream().map(warmup::startVoter).toList();
     try {
-      Blocking.await(Future.all(deployed), PATIENCE_MS, "the voters");
-      return scene.changes();
+      Blocking.await(Future.all(deployed), TIMEOUT_MS, "the voters");
+      return warmup.transferRepeatedly();
     } finally {
       Blocking.await(
           Future.join(deployed.stream().map(voter -> voter.compose(vertx::undeploy)).toList()),
-          PATIENCE_MS,
+          TIMEOUT_MS,
           "stopping the voters");
-      scene.lines.forEach(Lifelines::close);
-      scene.endpoints.forEach(BusEndpoint::close);
+      warmup.allLifelines.forEach(Lifelines::close);
+      warmup.endpoints.forEach(BusEndpoint::close);
     }
   }
 
-  private int changes() {
-    int changes = 0;
-    RatisLog leader = next(PATIENCE_MS);
+  private int transferRepeatedly() {
+    int transfers = 0;
+    RatisLog leader = awaitLeader(TIMEOUT_MS);
     for (int term = 1; leader != null && term < TERMS; term++) {
       try {
-        Blocking.await(leader.submit(new byte[1]), PATIENCE_MS, "an entry");
-        Blocking.await(leader.barrier(), PATIENCE_MS, "a read");
+        Blocking.await(leader.submit(new byte[1]), TIMEOUT_MS, "an entry");
+        Blocking.await(leader.barrier(), TIMEOUT_MS, "a read");
         Blocking.await(
-            Future.fromCompletionStage(leader.admin().transfer("")), PATIENCE_MS, "the successor");
-        changes++;
+            Future.fromCompletionStage(leader.admin().transfer("")), TIMEOUT_MS, "the successor");
+        transfers++;
       } catch (RuntimeException e) {
         LOG.debug("the leader did not change", e);
       }
-      leader = next(ELECTION_MS);
+      leader = awaitLeader(ELECTION_MS);
     }
-    return changes;
+    return transfers;
   }
 
-  /** Who comes into office next; null: nobody within that time. */
-  private @Nullable RatisLog next(long millis) {
+  /** Waits for the next leader; null on timeout or interruption. */
+  private @Nullable RatisLog awaitLeader(long millis) {
     try {
       return leaders.poll(millis, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
@@ -123,13 +123,13 @@ public final class ElectionWarmup {
     }
   }
 
-  private Future<String> enter(String id) {
+  private Future<String> startVoter(String id) {
     var membership =
         new Membership(new Members(id, VOTERS.stream().map(ElectionWarmup::member).toList()));
     var endpoint = new BusEndpoint(vertx, CLUSTER, id, VOTERS);
     var lifelines = new Lifelines(vertx, membership, null);
     endpoints.add(endpoint);
-    lines.add(lifelines);
+    allLifelines.add(lifelines);
     var parameters = new Parameters();
     parameters.put(BusEndpoint.class.getName(), endpoint, BusEndpoint.class);
     var peers = new RaftConfig.Peers(new BusCalls(endpoint, lifelines), membership);
@@ -157,7 +157,7 @@ public final class ElectionWarmup {
             });
   }
 
-  /** Nobody listens at its ports: the local bus needs none. */
+  /** Nothing listens on the member's ports: the local event bus needs none. */
   private static Member member(String id) {
     int number = VOTERS.indexOf(id) + 1;
     return new Member(

@@ -50,22 +50,23 @@ import org.slf4j.LoggerFactory;
 public final class JvmWarmup {
   private static final Logger LOG = LoggerFactory.getLogger(JvmWarmup.class);
 
-  /** Puts of one row: the later ones correct it, and find it in more than one run. */
+  /** Puts of the same row: the later ones correct it, and find it in more than one run. */
   private static final int PUTS = 5;
 
   /**
-   * Clients that put at once, as those do that waited for a leader. With their turns they make more
-   * than the 200 calls after which the JVM compiles a method.
+   * Concurrent writers, as after an election. Their puts together exceed the 200 calls after which
+   * the JVM compiles a method.
    */
-  private static final int CROWD = 16;
+  private static final int WRITERS = 16;
 
-  private static final int TURNS = 20;
-  private static final int CROWD_ROWS = 16;
+  private static final int PUTS_PER_WRITER = 20;
+  private static final int ROWS_PER_PUT = 16;
 
   private static final long BYTES_MAX = 1 << 20;
   private static final List<Column> COLUMNS = VariableDictionary.mesowest().subList(0, 3);
 
-  private static final NodeConfig.Cluster ALONE = NodeConfig.Cluster.alone(ElectionWarmup.CLUSTER);
+  private static final NodeConfig.Cluster SINGLE_NODE =
+      NodeConfig.Cluster.alone(ElectionWarmup.CLUSTER);
 
   /** Threads of a closed node may still log while they exit. */
   private static final long MUTED_AFTER_SECONDS = 10;
@@ -84,21 +85,21 @@ public final class JvmWarmup {
   }
 
   /**
-   * Runs the warm-up on a thread of its own, so that it shares no event loop with the real node.
-   * Completes with whether it succeeded, once nothing is left of it.
+   * Runs the warm-up on its own thread, so that it shares no event loop with the real node.
+   * Completes, after cleaning up, with whether it succeeded.
    *
-   * @param data folder in which it creates its own
+   * @param data the folder in which it creates its scratch folder
    */
   public static Future<Boolean> begin(Path data) {
-    var over = new CompletableFuture<Boolean>();
-    new Thread(() -> over.complete(run(data.resolve("rehearsal"))), "mesohub-rehearsal").start();
-    return Future.fromCompletionStage(over);
+    var result = new CompletableFuture<Boolean>();
+    new Thread(() -> result.complete(run(data.resolve("rehearsal"))), "mesohub-rehearsal").start();
+    return Future.fromCompletionStage(result);
   }
 
-  private static boolean run(Path stage) {
+  private static boolean run(Path scratch) {
     long begin = System.nanoTime();
     try {
-      playMuted(stage);
+      runMuted(scratch);
       LOG.debug("JVM warm-up finished ms={}", (System.nanoTime() - begin) / 1_000_000);
       return true;
     } catch (RuntimeException e) {
@@ -107,12 +108,12 @@ public final class JvmWarmup {
     }
   }
 
-  private static void playMuted(Path stage) {
-    UUID group = RaftConfig.alone("rehearsal", ElectionWarmup.CLUSTER, stage).groupId();
+  private static void runMuted(Path scratch) {
+    UUID group = RaftConfig.alone("rehearsal", ElectionWarmup.CLUSTER, scratch).groupId();
     var filter = new WarmupLogFilter(RaftGroupId.valueOf(group).toString());
     filter.muteCurrentThread();
     try {
-      play(stage).toCompletionStage().toCompletableFuture().join();
+      exercise(scratch).toCompletionStage().toCompletableFuture().join();
     } finally {
       filter.unmuteCurrentThread();
       CompletableFuture.delayedExecutor(MUTED_AFTER_SECONDS, TimeUnit.SECONDS)
@@ -120,29 +121,29 @@ public final class JvmWarmup {
     }
   }
 
-  private static Future<?> play(Path stage) {
+  private static Future<?> exercise(Path scratch) {
     Vertx vertx = Vertx.vertx();
     GrpcClient client = GrpcClient.client(vertx);
-    return clear(stage)
-        .compose(clear -> Node.start(config(stage, "rehearsal", 1, ALONE, 0)))
+    return clear(scratch)
+        .compose(clear -> Node.start(config(scratch, "rehearsal", 1, SINGLE_NODE, 0)))
         .compose(
             node ->
                 perform(client, node.port(), "rehearsal")
-                    .compose(alone -> new JvmWarmup(client, node.port()).crowd())
+                    .compose(performed -> new JvmWarmup(client, node.port()).putConcurrently())
                     .eventually(node::close))
         .compose(
             done ->
                 vertx.executeBlocking(
                     () -> {
-                      ElectionWarmup.play(vertx, stage);
+                      ElectionWarmup.play(vertx, scratch);
                       return done;
                     }))
-        .eventually(() -> clear(stage))
+        .eventually(() -> clear(scratch))
         .eventually(client::close)
         .eventually(vertx::close);
   }
 
-  /** Of a node that is given a few rows. */
+  /** The configuration of a throw-away node on loopback, sized for a few rows. */
   public static NodeConfig config(
       Path data, String nodeId, int number, NodeConfig.Cluster cluster, int port) {
     return new NodeConfig(
@@ -160,7 +161,7 @@ public final class JvmWarmup {
         null,
         new NodeConfig.Networks(null, Map.of(), Map.of()),
         Map.of(),
-        new NodeConfig.Limits(BYTES_MAX, 2 * CROWD, 1, BYTES_MAX, BYTES_MAX),
+        new NodeConfig.Limits(BYTES_MAX, 2 * WRITERS, 1, BYTES_MAX, BYTES_MAX),
         NodeConfig.Cache.HEAP,
         new NodeConfig.Compaction(false, Duration.ofDays(1)),
         new NodeConfig.Metrics(false),
@@ -168,31 +169,32 @@ public final class JvmWarmup {
   }
 
   /**
-   * Puts some rows at a node and asks for them.
+   * Puts a few rows to the node on a loopback port, and queries them.
    *
-   * @param as name of the client in its tokens: what comes under the same again is stored once
+   * @param clientId client of the idempotency keys: a second run with the same one stores nothing
    */
-  public static Future<?> perform(GrpcClient client, int port, String as) {
-    var part = new JvmWarmup(client, port);
-    Future<?> played = Future.succeededFuture();
+  public static Future<?> perform(GrpcClient client, int port, String clientId) {
+    var warmup = new JvmWarmup(client, port);
+    Future<?> chain = Future.succeededFuture();
     for (int put = 1; put <= PUTS; put++) {
-      List<PutRequest> rows = put(as, put, 1, 0);
-      played = played.compose(before -> part.putAndRead(rows));
+      List<PutRequest> rows = put(clientId, put, 1, 0);
+      chain = chain.compose(before -> warmup.putAndRead(rows));
     }
-    return played;
+    return chain;
   }
 
-  private Future<?> crowd() {
-    return Future.all(IntStream.range(0, CROWD).mapToObj(each -> feed("client" + each)).toList());
+  private Future<?> putConcurrently() {
+    return Future.all(
+        IntStream.range(0, WRITERS).mapToObj(i -> putRepeatedly("client" + i)).toList());
   }
 
-  private Future<?> feed(String as) {
-    Future<?> fed = Future.succeededFuture();
-    for (int turn = 1; turn <= TURNS; turn++) {
-      List<PutRequest> rows = put(as, turn, CROWD_ROWS, turn);
-      fed = fed.compose(before -> call(ObservationServiceGrpcClient.Put, rows));
+  private Future<?> putRepeatedly(String clientId) {
+    Future<?> chain = Future.succeededFuture();
+    for (int sequence = 1; sequence <= PUTS_PER_WRITER; sequence++) {
+      List<PutRequest> rows = put(clientId, sequence, ROWS_PER_PUT, sequence);
+      chain = chain.compose(before -> call(ObservationServiceGrpcClient.Put, rows));
     }
-    return fed;
+    return chain;
   }
 
   private Future<?> putAndRead(List<PutRequest> rows) {
@@ -220,21 +222,21 @@ public final class JvmWarmup {
             })
         .compose(
             response -> {
-              response.handler(answer -> {});
+              response.handler(message -> {});
               return response.end();
             });
   }
 
-  /** One row each of so many stations, in a network named as the client. */
-  private static List<PutRequest> put(String as, int number, int stations, long timeMicros) {
+  /** A put of one row for each station, in a network named after the client. */
+  private static List<PutRequest> put(String clientId, int number, int stations, long timeMicros) {
     var header =
         PutHeader.newBuilder()
-            .setToken(PutToken.newBuilder().setClient(as).setSequence(number))
+            .setToken(PutToken.newBuilder().setClient(clientId).setSequence(number))
             .addAllColumns(BatchCodec.columnsOf(COLUMNS));
     var rows = ColumnBatch.newBuilder().setRows(stations);
     var cells = Cells.newBuilder().setState(ByteString.copyFrom(new byte[stations]));
     for (int station = 0; station < stations; station++) {
-      rows.addStations(Station.newBuilder().setNetwork(as).setId("A" + station))
+      rows.addStations(Station.newBuilder().setNetwork(clientId).setId("A" + station))
           .addStation(station)
           .addTimeDeltaUs(station == 0 ? timeMicros : 0);
       cells.addUnscaled(number + station);
@@ -245,7 +247,7 @@ public final class JvmWarmup {
         PutRequest.newBuilder().setBatch(rows).build());
   }
 
-  /** Removes a folder. */
+  /** Deletes a folder recursively, if it exists. Blocks. */
   public static Future<?> clear(Path folder) {
     try {
       if (Files.exists(folder)) {
