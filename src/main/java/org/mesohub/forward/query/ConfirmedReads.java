@@ -19,27 +19,25 @@ import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.forward.digest.DigestBarrier;
 
 /**
- * Keeps a read from reporting "nothing found" on the word of digests that may be behind: an empty
- * read passes the {@link DigestBarrier} and is planned again. Reads with rows make no extra call.
+ * Keeps stale digests from causing a false "nothing found": an empty read passes the {@link
+ * DigestBarrier} and is planned again. Reads with rows make no extra call.
  *
- * <p>A local read is checked when it is prepared, since a cache or an ETag may answer it without
- * beginning it. A read that asks peers is checked when it begins.
+ * <p>A local read is checked when it is prepared, since a cache or an ETag may serve it without
+ * beginning it. A read that queries peers is checked when it begins.
  */
 public final class ConfirmedReads {
-  private static final int NAMES_MAX = 20_000;
+  private static final int KEYS_MAX = 20_000;
 
-  /**
-   * How long a peeked answer holds its query slot for a consumer, who may be waiting for another.
-   */
+  /** How long a peeked result keeps its query slot: its consumer may be waiting for another. */
   private static final long HOLD_MS = 20;
 
   private final Vertx vertx;
   private final WorkerExecutor workers;
   private final DigestBarrier barrier;
 
-  /** By lasting name, whether a result is empty. */
+  /** Whether a result is empty, by its cache key. Only for keys that are valid forever. */
   private final Cache<String, CompletableFuture<Boolean>> emptiness =
-      Caffeine.newBuilder().maximumSize(NAMES_MAX).executor(Runnable::run).build();
+      Caffeine.newBuilder().maximumSize(KEYS_MAX).executor(Runnable::run).build();
 
   public ConfirmedReads(Vertx vertx, WorkerExecutor workers, DigestBarrier barrier) {
     this.vertx = vertx;
@@ -48,9 +46,9 @@ public final class ConfirmedReads {
   }
 
   /**
-   * Takes over a read.
+   * Wraps a read and takes ownership of it.
    *
-   * @param replan prepares the same read with the digests of that moment
+   * @param replan prepares the same read with the digests that are current when it is called
    */
   public Future<PreparedRead> of(
       PreparedRead read, long deadlineNanos, Supplier<Future<PreparedRead>> replan) {
@@ -67,19 +65,20 @@ public final class ConfirmedReads {
   }
 
   private Future<Boolean> isEmpty(Checked read, String name) {
-    var mine = new CompletableFuture<Boolean>();
-    CompletableFuture<Boolean> known = emptiness.asMap().putIfAbsent(name, mine);
-    if (known == null) {
+    var check = new CompletableFuture<Boolean>();
+    CompletableFuture<Boolean> existing = emptiness.asMap().putIfAbsent(name, check);
+    if (existing == null) {
       return read.peek()
           .onComplete(
-              mine::complete,
+              check::complete,
               e -> {
                 emptiness.invalidate(name);
-                mine.completeExceptionally(e);
+                check.completeExceptionally(e);
               });
     }
     // Another caller's failure may be its own, such as its deadline.
-    return Future.fromCompletionStage(known, vertx.getOrCreateContext()).recover(e -> read.peek());
+    return Future.fromCompletionStage(existing, vertx.getOrCreateContext())
+        .recover(e -> read.peek());
   }
 
   private final class Checked implements PreparedRead {
@@ -97,14 +96,14 @@ public final class ConfirmedReads {
 
     Future<Boolean> peek() {
       return read.begin()
-          .compose(answer -> PeekedResult.of(answer, workers))
+          .compose(result -> PeekedResult.of(result, workers))
           .map(
-              answer -> {
-                held.set(answer);
-                if (!answer.isEmpty()) {
-                  vertx.setTimer(HOLD_MS, late -> release());
+              result -> {
+                held.set(result);
+                if (!result.isEmpty()) {
+                  vertx.setTimer(HOLD_MS, timer -> release());
                 }
-                return answer.isEmpty();
+                return result.isEmpty();
               });
     }
 
@@ -112,10 +111,10 @@ public final class ConfirmedReads {
       return confirmed
           .get()
           .map(
-              again -> {
-                boolean same = isSame(again);
-                (same ? again : this).close();
-                return same ? this : again;
+              replanned -> {
+                boolean same = isSame(replanned);
+                (same ? replanned : this).close();
+                return same ? this : replanned;
               });
     }
 
@@ -131,31 +130,31 @@ public final class ConfirmedReads {
         return peeked == null ? read.begin() : Future.succeededFuture(peeked);
       }
       return read.begin()
-          .compose(answer -> unlessClosed(PeekedResult.of(answer, workers), answer::close))
+          .compose(result -> unlessClosed(PeekedResult.of(result, workers), result::close))
           .compose(this::withRows);
     }
 
-    private Future<AnswerStream> withRows(PeekedResult answer) {
-      if (!answer.isEmpty() || answer.peers().stream().anyMatch(PeerOutcome::isIncomplete)) {
-        return Future.succeededFuture(answer);
+    private Future<AnswerStream> withRows(PeekedResult result) {
+      if (!result.isEmpty() || result.peers().stream().anyMatch(PeerOutcome::isIncomplete)) {
+        return Future.succeededFuture(result);
       }
-      answer.close();
+      result.close();
       return confirmed
           .get()
           .compose(
-              again ->
-                  (isSame(again)
-                          ? Future.<AnswerStream>succeededFuture(answer)
-                          : unlessClosed(again.begin(), again::close))
-                      .onComplete(begun -> again.close()));
+              replanned ->
+                  (isSame(replanned)
+                          ? Future.<AnswerStream>succeededFuture(result)
+                          : unlessClosed(replanned.begin(), replanned::close))
+                      .onComplete(begun -> replanned.close()));
     }
 
-    /** A step that was cancelled must fail: its answer would look empty. */
+    /** Fails a step that {@link #close} cancelled, because its result would look empty. */
     private <T extends AnswerStream> Future<T> unlessClosed(Future<T> step, Runnable cancel) {
       var cancelled = new AtomicBoolean();
       Future.fromCompletionStage(closed, vertx.getOrCreateContext())
           .onSuccess(
-              now -> {
+              ignored -> {
                 if (!step.isComplete()) {
                   cancelled.set(true);
                   cancel.run();

@@ -50,11 +50,11 @@ import org.mesohub.segment.Tombstone;
  */
 public final class FanOut {
   /**
-   * A query on its way.
+   * A query in progress, with its routing state.
    *
-   * @param local answers from this cluster alone
-   * @param patience longest wait for each of the others
-   * @param reach deadline of the client, and what happens when it has gone
+   * @param local reads from this cluster alone
+   * @param timeout cumulative wait budget for each peer
+   * @param reach the client's deadline and cancellation hook
    */
   public record Ask(
       NodeApi local,
@@ -62,85 +62,84 @@ public final class FanOut {
       Order order,
       Scope scope,
       Ticket ticket,
-      Duration patience,
+      Duration timeout,
       Reach reach) {
-    /** The same for which somebody else is told what to let go of as well. */
-    Ask untilGone(Consumer<Runnable> whenGone) {
-      var both = reach.cancelledBy(reach.whenGone().andThen(whenGone));
-      return new Ask(local, query, order, scope, ticket, patience, both);
+    /** Returns a copy that also registers its cancellation action with {@code onCancel}. */
+    Ask withCancelHook(Consumer<Runnable> onCancel) {
+      var both = reach.cancelledBy(reach.whenGone().andThen(onCancel));
+      return new Ask(local, query, order, scope, ticket, timeout, both);
     }
 
-    /** Another query for the same caller, under a request id of its own. */
+    /** Another query for the same caller, with a new request id. */
     Ask followUp(Query other, Order otherOrder) {
       return new Ask(
-          local, other, otherOrder, scope, ticket.renamed(RequestIds.random()), patience, reach);
+          local, other, otherOrder, scope, ticket.renamed(RequestIds.random()), timeout, reach);
     }
 
-    /** What this cluster answers, not begun. */
-    Future<PreparedRead> here(Query own) {
-      return local.prepare(own, order == Order.STATIONS);
+    /** Prepares a read of this cluster alone. */
+    Future<PreparedRead> prepareLocal(Query localQuery) {
+      return local.prepare(localQuery, order == Order.STATIONS);
     }
   }
 
   private final Vertx vertx;
   private final FederationSettings settings;
   private final WorkerExecutor workers;
-  private final Function<String, PeerTracker> books;
+  private final Function<String, PeerTracker> peers;
   private final Function<String, PeerClient> clients;
 
-  /**
-   * @param books by name of the cluster
-   * @param clients likewise
-   */
+  /** The functions look a peer up by its cluster id. */
   FanOut(
       Vertx vertx,
       FederationSettings settings,
       WorkerExecutor workers,
-      Function<String, PeerTracker> books,
+      Function<String, PeerTracker> peers,
       Function<String, PeerClient> clients) {
     this.vertx = vertx;
     this.settings = settings;
     this.workers = workers;
-    this.books = books;
+    this.peers = peers;
     this.clients = clients;
   }
 
   /**
-   * The answers of peers are as new as the moment in which they are asked: reads that are to ask
-   * the same at one time, on top of the same rows here, may share one.
+   * Prepares a read that follows the plan. Peers' results are not cacheable, but concurrent reads
+   * with the same sub-queries and the same local rows may share one.
    */
-  Future<PreparedRead> prepare(Ask ask, FanOutPlan asking) {
-    Query query = ask.query();
+  Future<PreparedRead> prepare(Ask request, FanOutPlan plan) {
+    Query query = request.query();
     return prepare(
-        ask,
-        asking,
-        asking.needsVersions(query, ask.order()) ? asking.versions(query, ask.order()) : query);
+        request,
+        plan,
+        plan.needsVersions(query, request.order()) ? plan.versions(query, request.order()) : query);
   }
 
-  /**
-   * @param part what each cluster answers
-   */
-  private Future<PreparedRead> prepare(Ask ask, FanOutPlan asking, Query part) {
+  /** Prepares a read in which each cluster runs {@code part}. */
+  private Future<PreparedRead> prepare(Ask request, FanOutPlan plan, Query part) {
     String name =
         "%s %s %d %b %s"
             .formatted(
-                ask.ticket().origin(),
-                asking.name(),
-                ask.query().limit(),
-                ask.query().stamped(),
-                sums(ask.order(), part));
+                request.ticket().origin(),
+                plan.name(),
+                request.query().limit(),
+                request.query().stamped(),
+                sums(request.order(), part));
     // The merge needs key order.
-    return ask.here(part.hinting(ScanHint.NONE))
+    return request
+        .prepareLocal(part.hinting(ScanHint.NONE))
         .map(
             read ->
                 new FederatedRead(
                     read,
                     name,
-                    ask.reach().deadlineNanos(),
-                    // The turn here comes first: who waits for it must not hold turns elsewhere.
-                    gone ->
+                    request.reach().deadlineNanos(),
+                    // Take the local query slot first: never wait for it while holding a peer's.
+                    onCancel ->
                         read.begin()
-                            .compose(local -> askPeers(ask.untilGone(gone), asking, part, local))));
+                            .compose(
+                                local ->
+                                    queryPeers(
+                                        request.withCancelHook(onCancel), plan, part, local))));
   }
 
   /** The partial sums that clusters may contribute; null if their rows have to be merged first. */
@@ -154,111 +153,113 @@ public final class FanOut {
         : null;
   }
 
-  private Future<AnswerStream> askPeers(
-      Ask ask, FanOutPlan asking, Query part, AnswerStream local) {
-    List<PeerSubquery> asked = new ArrayList<>();
-    Runnable giveUp =
+  private Future<AnswerStream> queryPeers(
+      Ask request, FanOutPlan plan, Query part, AnswerStream local) {
+    List<PeerSubquery> subqueries = new ArrayList<>();
+    Runnable cancel =
         () -> {
           local.close();
-          asked.forEach(PeerSubquery::close);
+          subqueries.forEach(PeerSubquery::close);
         };
     var sources = new AnswerSources();
-    boolean alone = !part.stamped() && ask.order() == Order.KEYS && asking.shares().size() == 1;
+    boolean solePeer =
+        !part.stamped() && request.order() == Order.KEYS && plan.shares().size() == 1;
     try {
-      asked.addAll(asks(ask, part, asking.shares(), alone, sources));
-      Future<?> begun = Future.join(asked.stream().map(PeerSubquery::begin).toList());
-      ask.reach().whenGone().accept(giveUp);
+      subqueries.addAll(subqueries(request, part, plan.shares(), solePeer, sources));
+      Future<?> begun = Future.join(subqueries.stream().map(PeerSubquery::begin).toList());
+      request.reach().whenGone().accept(cancel);
       return begun
           .compose(
-              met ->
+              started ->
                   part.versions() == null
-                      ? Future.succeededFuture(mergeRows(ask, asking, local, asked, sources))
-                      : mergeVersions(ask, asking, local, asked))
-          .onFailure(e -> giveUp.run());
+                      ? Future.succeededFuture(mergeRows(request, plan, local, subqueries, sources))
+                      : mergeVersions(request, plan, local, subqueries))
+          .onFailure(e -> cancel.run());
     } catch (RuntimeException e) {
-      giveUp.run();
+      cancel.run();
       throw e;
     }
   }
 
   private AnswerStream mergeRows(
-      Ask ask,
-      FanOutPlan asking,
+      Ask request,
+      FanOutPlan plan,
       AnswerStream local,
-      List<PeerSubquery> asked,
+      List<PeerSubquery> subqueries,
       AnswerSources sources) {
     var headers = new ArrayList<>(List.of(local.header().columns()));
-    asked.stream().filter(PeerSubquery::hasRows).forEach(peer -> headers.add(peer.columns()));
-    Query query = ask.query();
-    SumGrid sums = sums(ask.order(), query);
+    subqueries.stream().filter(PeerSubquery::hasRows).forEach(sub -> headers.add(sub.columns()));
+    Query query = request.query();
+    SumGrid sums = sums(request.order(), query);
     RowMerge merge =
         sums == null
-            ? new AnswerMerge(ask.order(), headers, query.variables(), asking.owned(), 0)
+            ? new AnswerMerge(request.order(), headers, query.variables(), plan.owned(), 0)
             : new GridMerge(sums, headers, query.selection().range());
     return new FederatedResult(
         new LocalRows(local, settings.cluster()),
-        asked,
+        subqueries,
         merge,
         new AnswerHeader(local.header().commit(), merge.columns()),
         sources,
         query,
-        isOrigin(ask.ticket()),
+        isOrigin(request.ticket()),
         workers);
   }
 
   private Future<AnswerStream> mergeVersions(
-      Ask ask, FanOutPlan asking, AnswerStream local, List<PeerSubquery> asked) {
-    Query query = ask.query();
+      Ask request, FanOutPlan plan, AnswerStream local, List<PeerSubquery> subqueries) {
+    Query query = request.query();
     var merge =
-        new VersionMerge(ask.order(), query, inputs(asking, local.header(), asked), asking.owned());
+        new VersionMerge(
+            request.order(), query, inputs(plan, local.header(), subqueries), plan.owned());
     boolean relays = query.versions() != null;
     var header =
         new AnswerHeader(local.header().commit(), merge.columns(), relays ? merge.context() : null);
-    AnswerStream answer =
+    AnswerStream result =
         new FederatedResult(
             new LocalRows(local, settings.cluster()),
-            asked,
+            subqueries,
             merge,
             header,
             new AnswerSources(),
             query,
-            isOrigin(ask.ticket()),
+            isOrigin(request.ticket()),
             workers);
     if (relays) {
-      return Future.succeededFuture(answer);
+      return Future.succeededFuture(result);
     }
     Future<?> valid =
-        asked.stream().allMatch(PeerSubquery::hasRows)
-            ? checkVariables(ask, merge.columns())
+        subqueries.stream().allMatch(PeerSubquery::hasRows)
+            ? checkVariables(request, merge.columns())
             : Future.succeededFuture();
-    return ask.order() == Order.KEYS
-        ? valid.map(answer)
+    return request.order() == Order.KEYS
+        ? valid.map(result)
         : valid.compose(
-            known -> LatestSearch.of(answer, merge, query, reader(ask, asking), workers));
+            known -> LatestSearch.of(result, merge, query, reader(request, plan), workers));
   }
 
   private List<VersionMerge.Input> inputs(
-      FanOutPlan asking, AnswerHeader local, List<PeerSubquery> asked) {
-    VersionRead.Context own = Objects.requireNonNull(local.context());
+      FanOutPlan plan, AnswerHeader local, List<PeerSubquery> subqueries) {
+    VersionRead.Context localContext = Objects.requireNonNull(local.context());
     var inputs = new ArrayList<VersionMerge.Input>();
     inputs.add(
         new VersionMerge.Input(
             settings.cluster(),
             local.columns(),
-            own.exported(settings.cluster()),
+            localContext.exported(settings.cluster()),
             (day, station) -> true));
-    for (int i = 0; i < asked.size(); i++) {
-      PeerSubquery peer = asked.get(i);
-      if (peer.hasRows()) {
-        FederationSettings.Peer known = books.apply(peer.cluster()).peer();
-        var ownedHere = new NotedDays(asking.shares().get(i).notOf());
+    for (int i = 0; i < subqueries.size(); i++) {
+      PeerSubquery subquery = subqueries.get(i);
+      if (subquery.hasRows()) {
+        FederationSettings.Peer peer = peers.apply(subquery.cluster()).peer();
+        var ownedHere = new NotedDays(plan.shares().get(i).notOf());
         inputs.add(
             new VersionMerge.Input(
-                peer.cluster(),
-                peer.columns(),
-                known.dial() == FederationSettings.Dial.CONTRACT
-                    ? contractContext(known, own)
-                    : peer.context(),
+                subquery.cluster(),
+                subquery.columns(),
+                peer.dial() == FederationSettings.Dial.CONTRACT
+                    ? legacyContext(peer, localContext)
+                    : subquery.context(),
                 (day, station) -> !ownedHere.has(day, station.network())));
       }
     }
@@ -266,14 +267,14 @@ public final class FanOut {
   }
 
   /** Rows of a 2018 cluster have no origin: those of networks pushed to it count as copies. */
-  private static VersionRead.Context contractContext(
-      FederationSettings.Peer peer, VersionRead.Context own) {
+  private static VersionRead.Context legacyContext(
+      FederationSettings.Peer peer, VersionRead.Context localContext) {
     Choice pushed = peer.push();
     var author = new Tombstone.Author(peer.cluster(), Long.MAX_VALUE, Origin.UNKNOWN);
     return new VersionRead.Context(
         pushed == null
             ? List.of()
-            : DeletionExchange.outgoing(own.deletions(), peer.cluster(), pushed)
+            : DeletionExchange.outgoing(localContext.deletions(), peer.cluster(), pushed)
                 .map(
                     t ->
                         new Tombstone(
@@ -282,27 +283,28 @@ public final class FanOut {
         Set.of());
   }
 
-  /** Fails as a local query does for a name that no cluster returned and this one does not know. */
-  private static Future<?> checkVariables(Ask ask, List<Column> columns) {
+  /** Fails like a local query for a variable that no cluster returned and this one lacks. */
+  private static Future<?> checkVariables(Ask request, List<Column> columns) {
     List<String> unknown =
-        ask.query().variables().stream()
+        request.query().variables().stream()
             .filter(name -> VariableDictionary.named(name).isEmpty())
             .filter(name -> columns.stream().noneMatch(column -> column.variable().equals(name)))
             .toList();
     return unknown.isEmpty()
         ? Future.succeededFuture()
-        : ask.local()
-            .relayed(ask.ticket().clusters() + 1)
-            .query(new Query(ask.query().selection(), unknown, "source", 0, false, 1))
+        : request
+            .local()
+            .relayed(request.ticket().clusters() + 1)
+            .query(new Query(request.query().selection(), unknown, "source", 0, false, 1))
             .onSuccess(AnswerStream::close);
   }
 
-  private LatestSearch.Reader reader(Ask ask, FanOutPlan asking) {
-    return (query, order, without) ->
+  private LatestSearch.Reader reader(Ask request, FanOutPlan plan) {
+    return (query, order, excluded) ->
         prepare(
-                ask.followUp(query, order),
-                asking.without(without),
-                order == Order.KEYS ? asking.versions(query, order) : query)
+                request.followUp(query, order),
+                plan.without(excluded),
+                order == Order.KEYS ? plan.versions(query, order) : query)
             .compose(read -> read.begin().onComplete(begun -> read.close()));
   }
 
@@ -311,57 +313,58 @@ public final class FanOut {
   }
 
   /**
-   * Peers and their shares, not yet asked. Those that did not answer lately are not asked, but
-   * tried on the side; others may reach them, and so are not told that they are asked.
+   * Creates the sub-queries, not yet begun. A peer whose circuit breaker is open is probed instead,
+   * and is not listed in the routing header, so that other clusters may still query it.
    */
-  private List<PeerSubquery> asks(
-      Ask ask, Query part, List<Share> shares, boolean alone, AnswerSources sources) {
-    Ticket ticket = ask.ticket();
-    List<Share> answering =
-        shares.stream().filter(share -> !books.apply(share.peer()).breaker().isOpen()).toList();
-    List<Share> possible = answering.subList(0, Math.min(answering.size(), ticket.fanOutMax()));
-    Ticket passed =
-        possible.isEmpty()
+  private List<PeerSubquery> subqueries(
+      Ask request, Query part, List<Share> shares, boolean solePeer, AnswerSources sources) {
+    Ticket ticket = request.ticket();
+    List<Share> available =
+        shares.stream().filter(share -> !peers.apply(share.peer()).breaker().isOpen()).toList();
+    List<Share> permitted = available.subList(0, Math.min(available.size(), ticket.fanOutMax()));
+    Ticket forwarded =
+        permitted.isEmpty()
             ? ticket
-            : ticket.passedOn(settings.cluster(), possible.stream().map(Share::peer).toList());
-    var asked =
+            : ticket.passedOn(settings.cluster(), permitted.stream().map(Share::peer).toList());
+    var template =
         new SubqueryAttempts.Asked(
             vertx,
             settings,
             workers,
             part.of(part.selection(), 0),
-            ask.order(),
-            passed,
-            ask.patience(),
-            alone,
+            request.order(),
+            forwarded,
+            request.timeout(),
+            solePeer,
             sources,
-            sums(ask.order(), part));
-    List<PeerSubquery> asks = new ArrayList<>();
+            sums(request.order(), part));
+    List<PeerSubquery> subqueries = new ArrayList<>();
     for (Share share : shares) {
-      PeerTracker book = books.apply(share.peer());
+      PeerTracker peer = peers.apply(share.peer());
       PeerClient client = clients.apply(share.peer());
-      var waiting = new WaitBudget(vertx, ask.patience(), ask.reach().deadlineNanos());
-      if (!answering.contains(share)) {
-        PeerProbe.tryNow(vertx, settings.cluster(), book, client);
-        asks.add(PeerSubquery.silent(book));
+      var budget = new WaitBudget(vertx, request.timeout(), request.reach().deadlineNanos());
+      if (!available.contains(share)) {
+        PeerProbe.tryNow(vertx, settings.cluster(), peer, client);
+        subqueries.add(PeerSubquery.circuitOpen(peer));
       } else {
-        String why = notAsked(possible.contains(share), waiting);
-        asks.add(
-            why == null
-                ? new PeerSubquery(book, new SubqueryAttempts(asked, share, book, client, waiting))
-                : PeerSubquery.refused(
-                    book,
-                    waiting.isOver() ? State.TIMEOUT : State.REFUSED,
-                    "it was not queried: " + why));
+        String reason = skipReason(permitted.contains(share), budget);
+        subqueries.add(
+            reason == null
+                ? new PeerSubquery(
+                    peer, new SubqueryAttempts(template, share, peer, client, budget))
+                : PeerSubquery.skipped(
+                    peer,
+                    budget.isOver() ? State.TIMEOUT : State.REFUSED,
+                    "it was not queried: " + reason));
       }
     }
-    return asks;
+    return subqueries;
   }
 
-  private static @Nullable String notAsked(boolean possible, WaitBudget waiting) {
-    if (waiting.isOver()) {
+  private static @Nullable String skipReason(boolean permitted, WaitBudget budget) {
+    if (budget.isOver()) {
       return "the deadline had passed";
     }
-    return possible ? null : "the query has reached its forwarding limit";
+    return permitted ? null : "the query has reached its forwarding limit";
   }
 }

@@ -19,10 +19,10 @@ import org.mesohub.routing.Share;
  * overlap.
  *
  * @param overlap days and networks of which several clusters may have rows or deletions
- * @param sharesNetwork whether several may have rows of one network, on whatever days
- * @param soleSource whether one peer is asked, and this cluster adds neither rows nor station lists
+ * @param sharesNetwork whether several clusters may have rows of one network, on any days
+ * @param soleSource whether one peer is queried, and this cluster adds no rows or station lists
  * @param owned (network, cluster) pairs, as in {@code FederationSettings}
- * @param name equal for equal shares
+ * @param name equal for equal shares; part of the key by which concurrent reads are coalesced
  */
 public record FanOutPlan(
     List<Share> shares,
@@ -31,20 +31,20 @@ public record FanOutPlan(
     boolean soleSource,
     Set<String> owned,
     String name) {
-  static final FanOutPlan NOBODY =
+  static final FanOutPlan NO_PEERS =
       new FanOutPlan(List.of(), new VersionRead(List.of()), false, false, Set.of(), "");
 
   /**
-   * Takes time by the day and network: keep it off event loops.
+   * Takes time proportional to days and networks: do not call it on an event loop.
    *
-   * @param own networks of each day that have rows or deletions here
+   * @param local by day, the networks that have rows or deletions in this cluster
    */
   static FanOutPlan of(
       List<Share> shares,
-      SortedMap<Integer, SortedSet<String>> own,
+      SortedMap<Integer, SortedSet<String>> local,
       boolean hasLists,
       Set<String> owned) {
-    List<DaysPart> parts = Copies.of(shares, own).parts();
+    List<DaysPart> parts = Copies.of(shares, local).parts();
     VersionRead overlap =
         parts == null
             ? VersionRead.UNFILTERED
@@ -57,13 +57,13 @@ public record FanOutPlan(
     return new FanOutPlan(
         shares,
         overlap,
-        Copies.shareNetwork(shares, own),
-        shares.size() == 1 && own.isEmpty() && !hasLists,
+        Copies.shareNetwork(shares, local),
+        shares.size() == 1 && local.isEmpty() && !hasLists,
         owned,
         shares.stream().map(Share::name).collect(Collectors.joining(" ")));
   }
 
-  /** Whether the clusters' folded rows would not add up to the result of a query. */
+  /** Whether the merge needs row versions, because each cluster's resolved rows are not enough. */
   boolean needsVersions(Query query, Order order) {
     return query.versions() != null
         || (order == Order.KEYS ? !overlap.unfiltered().isEmpty() : sharesNetwork)
@@ -73,7 +73,7 @@ public record FanOutPlan(
             .anyMatch(variable -> VariableDictionary.named(variable).isEmpty());
   }
 
-  /** The version read that each cluster answers for a query. */
+  /** The version read that each cluster runs for a query. */
   Query versions(Query query, Order order) {
     if (order == Order.STATIONS || !query.selection().hasFilter()) {
       return query.asVersions(VersionRead.UNFILTERED);
@@ -85,7 +85,7 @@ public record FanOutPlan(
     return query.asVersions(new VersionRead(List.copyOf(unfiltered)));
   }
 
-  /** The same without some peers. */
+  /** Returns this plan without the shares of some peers. */
   FanOutPlan without(Set<String> peers) {
     return new FanOutPlan(
         shares.stream().filter(share -> !peers.contains(share.peer())).toList(),

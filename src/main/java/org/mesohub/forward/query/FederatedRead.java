@@ -19,24 +19,26 @@ final class FederatedRead implements PreparedRead {
   private final Function<Consumer<Runnable>, Future<AnswerStream>> begin;
 
   // Guarded by this.
-  private @Nullable Runnable letGo;
+  private @Nullable Runnable cancel;
   private boolean begun;
   private boolean closed;
 
   /**
-   * @param asked what is asked of whom, in words that are the same for the same
-   * @param deadlineNanos until when they are waited for
-   * @param begin is given whom to tell what to let go of, as in {@link org.mesohub.api.Reach}
+   * @param subqueries identifies the peers and their sub-queries; equal for equal plans
+   * @param deadlineNanos when waiting for peers ends, by {@link System#nanoTime}
+   * @param begin starts the read, given a cancellation hook as in {@link org.mesohub.api.Reach}
    */
   FederatedRead(
       PreparedRead local,
-      String asked,
+      String subqueries,
       long deadlineNanos,
       Function<Consumer<Runnable>, Future<AnswerStream>> begin) {
     this.local = local;
-    AnswerName here = local.name();
+    AnswerName localName = local.name();
     this.name =
-        here == null ? null : new AnswerName(here.text() + " " + asked, false, deadlineNanos);
+        localName == null
+            ? null
+            : new AnswerName(localName.text() + " " + subqueries, false, deadlineNanos);
     this.begin = begin;
   }
 
@@ -52,22 +54,24 @@ final class FederatedRead implements PreparedRead {
 
   @Override
   public Future<AnswerStream> begin() {
-    Context own = Vertx.currentContext();
+    Context context = Vertx.currentContext();
     return begin
-        .apply(action -> until(own == null ? action : () -> own.runOnContext(turn -> action.run())))
+        .apply(
+            action ->
+                onCancel(context == null ? action : () -> context.runOnContext(v -> action.run())))
         .andThen(
-            answered -> {
+            result -> {
               synchronized (this) {
                 begun = true;
-                letGo = null;
+                cancel = null;
               }
             });
   }
 
-  private void until(Runnable action) {
+  private void onCancel(Runnable action) {
     synchronized (this) {
       if (!closed) {
-        letGo = begun ? null : action;
+        cancel = begun ? null : action;
         return;
       }
     }
@@ -79,8 +83,8 @@ final class FederatedRead implements PreparedRead {
     @Nullable Runnable action;
     synchronized (this) {
       closed = !begun;
-      action = letGo;
-      letGo = null;
+      action = cancel;
+      cancel = null;
     }
     if (action != null) {
       action.run();

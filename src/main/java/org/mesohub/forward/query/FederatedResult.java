@@ -26,26 +26,26 @@ import org.mesohub.query.grid.GridMerge;
 final class FederatedResult implements AnswerStream {
   private final AnswerSources sources;
   private final LocalRows localRows;
-  private final List<PeerSubquery> asked;
-  private final List<PeerSubquery> answering;
+  private final List<PeerSubquery> subqueries;
+  private final List<PeerSubquery> responding;
   private final RowMerge merge;
   private final AnswerHeader header;
   private final boolean stamped;
   private final boolean origin;
   private final WorkerExecutor workers;
   private @Nullable Future<Void> filling;
-  private long left;
+  private long remaining;
   private boolean ended;
   private boolean closed;
 
   /**
-   * @param asked peers that have begun to answer or have been given up
-   * @param origin whether a client asked this cluster
-   * @param merge its inputs are this cluster and then the peers that have begun to answer
+   * @param subqueries each has begun to respond or has failed
+   * @param merge its inputs are this cluster, then the peers that have begun to respond
+   * @param origin whether the query came from a client of this cluster, not from a peer
    */
   FederatedResult(
       LocalRows localRows,
-      List<PeerSubquery> asked,
+      List<PeerSubquery> subqueries,
       RowMerge merge,
       AnswerHeader header,
       AnswerSources sources,
@@ -53,13 +53,13 @@ final class FederatedResult implements AnswerStream {
       boolean origin,
       WorkerExecutor workers) {
     this.localRows = localRows;
-    this.asked = asked;
-    this.answering = asked.stream().filter(PeerSubquery::hasRows).toList();
+    this.subqueries = subqueries;
+    this.responding = subqueries.stream().filter(PeerSubquery::hasRows).toList();
 
     this.workers = workers;
     this.stamped = query.stamped();
     this.origin = origin;
-    this.left = query.limit() == 0 ? Long.MAX_VALUE : query.limit();
+    this.remaining = query.limit() == 0 ? Long.MAX_VALUE : query.limit();
     this.merge = merge;
     this.header = header;
     this.sources = sources;
@@ -77,13 +77,16 @@ final class FederatedResult implements AnswerStream {
 
   @Override
   public List<PeerOutcome> peers() {
-    for (int i = 0; i < answering.size(); i++) {
-      answering.get(i).taken(merge.taken(i + 1));
+    for (int i = 0; i < responding.size(); i++) {
+      responding.get(i).setMergedRows(merge.taken(i + 1));
     }
     return PeerOutcomes.of(
-        asked.stream().map(PeerSubquery::outcome).toList(),
-        asked.stream().filter(PeerSubquery::isLeftToOthers).map(PeerSubquery::cluster).toList(),
-        asked.stream().flatMap(peer -> peer.others().stream()).toList(),
+        subqueries.stream().map(PeerSubquery::outcome).toList(),
+        subqueries.stream()
+            .filter(PeerSubquery::isLeftToOthers)
+            .map(PeerSubquery::cluster)
+            .toList(),
+        subqueries.stream().flatMap(sub -> sub.others().stream()).toList(),
         origin);
   }
 
@@ -97,7 +100,7 @@ final class FederatedResult implements AnswerStream {
     return promise.future();
   }
 
-  /** One round after another, until there are rows to tell. */
+  /** Fetches and merges until there is a batch to return or the result ends. */
   private <T> void step(Function<AnswerBatch, T> encode, Promise<@Nullable T> promise) {
     Future<Void> filled = filling == null ? fill() : filling;
     filling = null;
@@ -105,14 +108,14 @@ final class FederatedResult implements AnswerStream {
         .compose(full -> workers.executeBlocking(() -> merged(encode), false))
         .onComplete(
             value -> {
-              boolean over = value == null && merge.wants().isEmpty();
-              if (over || left == 0) {
+              boolean exhausted = value == null && merge.wants().isEmpty();
+              if (exhausted || remaining == 0) {
                 ended = true;
                 close();
               } else if (!closed) {
                 filling = fill();
               }
-              if (value != null || over || closed) {
+              if (value != null || exhausted || closed) {
                 promise.tryComplete(value);
               } else {
                 step(encode, promise);
@@ -133,20 +136,20 @@ final class FederatedResult implements AnswerStream {
     if (batch == null) {
       return null;
     }
-    if (batch.rows().rows() > left) {
-      batch = batch.first((int) left);
+    if (batch.rows().rows() > remaining) {
+      batch = batch.first((int) remaining);
     }
-    left -= batch.rows().rows();
+    remaining -= batch.rows().rows();
     sources.add(batch.withoutOrigins());
     return encode.apply(stamped ? batch : batch.withoutOrigins());
   }
 
-  /** Gets rows of all that have none at hand. */
+  /** Fetches the next batch of every input that the merge is waiting for. */
   private Future<Void> fill() {
-    var coming = new ArrayList<Future<?>>();
+    var fetches = new ArrayList<Future<?>>();
     for (int source : merge.wants()) {
       Future<@Nullable AnswerBatch> next = source(source).next();
-      coming.add(
+      fetches.add(
           next.map(
               batch -> {
                 if (batch == null) {
@@ -157,11 +160,11 @@ final class FederatedResult implements AnswerStream {
                 return batch;
               }));
     }
-    return coming.isEmpty() ? Future.succeededFuture() : Future.join(coming).mapEmpty();
+    return fetches.isEmpty() ? Future.succeededFuture() : Future.join(fetches).mapEmpty();
   }
 
   private RowSource source(int number) {
-    return number == 0 ? localRows : answering.get(number - 1);
+    return number == 0 ? localRows : responding.get(number - 1);
   }
 
   @Override
@@ -170,10 +173,10 @@ final class FederatedResult implements AnswerStream {
       return;
     }
     closed = true;
-    for (int i = 0; i < answering.size(); i++) {
-      answering.get(i).taken(merge.taken(i + 1));
+    for (int i = 0; i < responding.size(); i++) {
+      responding.get(i).setMergedRows(merge.taken(i + 1));
     }
     localRows.close();
-    asked.forEach(PeerSubquery::close);
+    subqueries.forEach(PeerSubquery::close);
   }
 }

@@ -22,32 +22,31 @@ import org.mesohub.routing.DaysPart;
  * and collects the sources of the remaining rows.
  */
 final class FilteredResult implements AnswerStream {
-  private final AnswerStream answer;
+  private final AnswerStream result;
   private final AnswerCheck check;
   private final AnswerHeader header;
   private final AnswerSources sources = new AnswerSources();
 
-  /**
-   * @param parts none: everything
-   * @param denied networks that are left out
-   */
-  FilteredResult(AnswerStream answer, Order order, List<DaysPart> parts, Set<String> denied) {
-    this.answer = answer;
-    AnswerHeader all = answer.header();
-    VersionRead.Context context = all.context();
+  /** Empty {@code parts} select everything; {@code denied} networks are removed. */
+  FilteredResult(AnswerStream result, Order order, List<DaysPart> parts, Set<String> denied) {
+    this.result = result;
+    AnswerHeader unfiltered = result.header();
+    VersionRead.Context context = unfiltered.context();
     this.header =
         new AnswerHeader(
-            all.commit(), all.columns(), context == null ? null : context.without(denied));
+            unfiltered.commit(),
+            unfiltered.columns(),
+            context == null ? null : context.without(denied));
     this.check =
         new AnswerCheck(
             order,
             TimeRange.ALL,
             (day, station) ->
-                !denied.contains(station.network()) && has(parts, day, station.network()),
+                !denied.contains(station.network()) && covers(parts, day, station.network()),
             context != null);
   }
 
-  private static boolean has(List<DaysPart> parts, int day, String network) {
+  private static boolean covers(List<DaysPart> parts, int day, String network) {
     if (parts.isEmpty()) {
       return true;
     }
@@ -74,9 +73,9 @@ final class FilteredResult implements AnswerStream {
     return promise.future();
   }
 
-  /** One batch after another, until there are rows of the parts. */
+  /** Reads batches until one has rows that pass the filter, or the result ends. */
   private <T> void step(Function<AnswerBatch, T> encode, Promise<@Nullable T> promise) {
-    answer
+    result
         .next(
             batch -> {
               AnswerBatch wanted = check.wanted(batch);
@@ -103,11 +102,11 @@ final class FilteredResult implements AnswerStream {
 
   @Override
   public List<PeerOutcome> peers() {
-    return answer.peers();
+    return result.peers();
   }
 
   @Override
   public void close() {
-    answer.close();
+    result.close();
   }
 }

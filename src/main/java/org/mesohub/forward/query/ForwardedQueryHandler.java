@@ -33,24 +33,24 @@ import org.mesohub.routing.Visits;
 public final class ForwardedQueryHandler {
   private final FederationSettings settings;
   private final NodeApi local;
-  private final InboundPeerGuard arrivals;
+  private final InboundPeerGuard guard;
   private final SharingPolicies policies;
 
   public ForwardedQueryHandler(
       FederationSettings settings,
       NodeApi local,
-      InboundPeerGuard arrivals,
+      InboundPeerGuard guard,
       SharingPolicies policies) {
     this.policies = policies;
     this.settings = settings;
     this.local = local;
-    this.arrivals = arrivals;
+    this.guard = guard;
   }
 
   /**
-   * Answers a query, as {@link org.mesohub.api.FederationApi#answer} says.
+   * Implements {@link org.mesohub.api.FederationApi#answer}.
    *
-   * @param forwarder asks those behind this cluster
+   * @param forwarder queries this cluster's own peers, if it is a hub
    */
   public Future<AnswerStream> answer(
       RelayedQuery relayed,
@@ -58,9 +58,9 @@ public final class ForwardedQueryHandler {
       Reach reach,
       Forwarder forwarder,
       OwnFilter filter) {
-    Ticket ticket = arrivals.admit(relayed.ticket(), caller);
+    Ticket ticket = guard.admit(relayed.ticket(), caller);
     List<DaysPart> parts = relayed.parts();
-    Visits.Verdict verdict = arrivals.visit(ticket, parts, reach.deadlineNanos());
+    Visits.Verdict verdict = guard.visit(ticket, parts, reach.deadlineNanos());
     Order order = relayed.latest() ? Order.STATIONS : Order.KEYS;
     Query query =
         relayed.query().of(local.canonical(relayed.query().selection()), relayed.query().limit());
@@ -68,18 +68,18 @@ public final class ForwardedQueryHandler {
       query = query.of(within(query.selection(), parts), query.limit());
     }
     SortedSet<String> denied = policies.now().denied(ticket.path());
-    // Clusters that are full and ask each other would else wait for one another.
-    NodeApi here =
+    // A queue for each hop count: saturated clusters that query each other would deadlock.
+    NodeApi node =
         local
             .calledBy(new Caller(ticket.caller(), reach.deadlineNanos()))
             .relayed(ticket.clusters());
     SumGrid sums = relayed.sums();
-    // What is asked for is what the caller wants of this cluster and of those behind it.
-    Future<AnswerStream> answer =
+    // The query covers what the caller wants from this cluster and from those behind it.
+    Future<AnswerStream> result =
         settings.transit() && verdict == Visits.Verdict.FIRST
-            ? forwarder.answer(
+            ? forwarder.execute(
                 new Ask(
-                    here,
+                    node,
                     query,
                     order,
                     Scope.ALL,
@@ -88,15 +88,15 @@ public final class ForwardedQueryHandler {
                     reach),
                 filter)
             : order == Order.KEYS
-                ? here.query(sums == null ? query : unstamped(query))
-                : here.latest(query);
-    boolean whole = parts.isEmpty() || order == Order.STATIONS;
-    if (!whole || !denied.isEmpty()) {
-      answer =
-          answer.map(rows -> new FilteredResult(rows, order, whole ? List.of() : parts, denied));
+                ? node.query(sums == null ? query : unstamped(query))
+                : node.latest(query);
+    boolean allParts = parts.isEmpty() || order == Order.STATIONS;
+    if (!allParts || !denied.isEmpty()) {
+      result =
+          result.map(rows -> new FilteredResult(rows, order, allParts ? List.of() : parts, denied));
     }
     TimeRange range = query.selection().range();
-    return sums == null ? answer : answer.map(rows -> new SummedResult(rows, sums, range));
+    return sums == null ? result : result.map(rows -> new SummedResult(rows, sums, range));
   }
 
   /** Sums carry no stamps, and rows without them are cheaper and can come from tiles. */
@@ -105,7 +105,7 @@ public final class ForwardedQueryHandler {
         .with(query.quality());
   }
 
-  /** The selection cut to the days and networks that some parts have together. */
+  /** Narrows a selection to the range of days and the union of networks that the parts cover. */
   static Selection within(Selection selection, List<DaysPart> parts) {
     var days =
         new TimeRange(

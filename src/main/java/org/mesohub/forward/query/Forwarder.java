@@ -34,82 +34,82 @@ import org.mesohub.routing.Wanted;
  */
 public final class Forwarder {
   private final RoutePlanner planner;
-  private final List<PeerTracker> books;
+  private final List<PeerTracker> peers;
   private final Map<String, PeerClient> clients = new HashMap<>();
   private final FanOut fanOut;
 
-  /**
-   * @param clients by name of the cluster
-   */
+  /** The clients are keyed by cluster id. */
   public Forwarder(
       Vertx vertx,
       FederationSettings settings,
       WorkerExecutor workers,
       RoutePlanner planner,
-      List<PeerTracker> books,
+      List<PeerTracker> peers,
       Map<String, PeerClient> clients) {
     this.planner = planner;
-    this.books = books;
+    this.peers = peers;
     this.clients.putAll(clients);
-    this.fanOut = new FanOut(vertx, settings, workers, this::book, this::client);
+    this.fanOut = new FanOut(vertx, settings, workers, this::peer, this::client);
   }
 
-  /** Filter of this cluster's holdings at some commit or later; null: there is none. */
+  /** Supplies the Bloom filter of this cluster's days as of a commit or later; null if none. */
   public interface OwnFilter {
     @Nullable DayFilter of(long commit);
   }
 
-  /** Answers a query: {@link #prepare} and begin. */
-  Future<AnswerStream> answer(Ask ask, OwnFilter filter) {
-    return prepare(ask, filter).compose(read -> read.begin().onComplete(begun -> read.close()));
+  /** Prepares and begins a query. */
+  Future<AnswerStream> execute(Ask request, OwnFilter filter) {
+    return prepare(request, filter).compose(read -> read.begin().onComplete(begun -> read.close()));
   }
 
   /**
-   * Settles whom a query is asked of, with networks by the names that are stored. Clusters that it
-   * has been at, or that are asked already, are not asked.
+   * Plans which peers to query, skipping those that the routing header lists as visited or already
+   * queried. The query's networks must have their stored names, not aliases.
    */
-  public Future<PreparedRead> prepare(Ask ask, OwnFilter filter) {
-    return prepare(ask, filter, true);
+  public Future<PreparedRead> prepare(Ask request, OwnFilter filter) {
+    return prepare(request, filter, true);
   }
 
-  /** The same for a query that was planned, and counted in the statistics, before. */
-  public Future<PreparedRead> replan(Ask ask, OwnFilter filter) {
-    return prepare(ask, filter, false);
+  /** Like {@link #prepare}, but does not count the query in the peers' statistics again. */
+  public Future<PreparedRead> replan(Ask request, OwnFilter filter) {
+    return prepare(request, filter, false);
   }
 
-  private Future<PreparedRead> prepare(Ask ask, OwnFilter filter, boolean counts) {
-    Wanted wanted = wanted(ask.query().selection(), ask.scope());
+  private Future<PreparedRead> prepare(Ask request, OwnFilter filter, boolean countStats) {
+    Wanted wanted = wanted(request.query().selection(), request.scope());
     if (wanted == null) {
-      return ask.here(ask.query());
+      return request.prepareLocal(request.query());
     }
-    List<PeerTracker> others =
-        books.stream().filter(book -> ask.ticket().mayAsk(book.cluster())).toList();
-    List<PeerView> views = views(others, ask.ticket());
+    List<PeerTracker> candidates =
+        peers.stream().filter(peer -> request.ticket().mayAsk(peer.cluster())).toList();
+    List<PeerView> views = views(candidates, request.ticket());
     Future<FanOutPlan> planned =
-        planner.isRuledOut(wanted, others, views)
-            ? Future.succeededFuture(FanOutPlan.NOBODY)
-            : planner.plan(ask.local(), wanted, others, views, filter);
+        planner.isRuledOut(wanted, candidates, views)
+            ? Future.succeededFuture(FanOutPlan.NO_PEERS)
+            : planner.plan(request.local(), wanted, candidates, views, filter);
     return planned.compose(
-        asking -> {
-          if (counts) {
-            countAvoided(others, asking.shares());
+        plan -> {
+          if (countStats) {
+            countSkipped(candidates, plan.shares());
           }
-          return asking.shares().isEmpty() ? ask.here(ask.query()) : fanOut.prepare(ask, asking);
+          return plan.shares().isEmpty()
+              ? request.prepareLocal(request.query())
+              : fanOut.prepare(request, plan);
         });
   }
 
-  /** What each may have, but for clusters that are asked anyway: it will not ask those. */
-  public static List<PeerView> views(List<PeerTracker> others, Ticket ticket) {
-    Set<String> asked = new HashSet<>(ticket.asked());
-    asked.addAll(ticket.path());
-    others.stream()
-        .filter(book -> !book.breaker().isOpen())
+  /** What each peer may hold, without the clusters behind it that are queried by another route. */
+  public static List<PeerView> views(List<PeerTracker> peers, Ticket ticket) {
+    Set<String> queried = new HashSet<>(ticket.asked());
+    queried.addAll(ticket.path());
+    peers.stream()
+        .filter(peer -> !peer.breaker().isOpen())
         .map(PeerTracker::cluster)
-        .forEach(asked::add);
-    return others.stream().map(book -> book.view().without(asked)).toList();
+        .forEach(queried::add);
+    return peers.stream().map(peer -> peer.view().without(queried)).toList();
   }
 
-  /** Null when nothing can be wanted. */
+  /** The days and networks that a selection needs; null if its time range is empty. */
   public static @Nullable Wanted wanted(Selection selection, Scope scope) {
     TimeRange range = selection.range().intersect(TimeRange.ALL);
     return range.isEmpty()
@@ -118,7 +118,7 @@ public final class Forwarder {
             scope, range.firstDay().epochDay(), range.lastDay().epochDay(), networks(selection));
   }
 
-  /** The networks that can have rows; null: any. */
+  /** The networks that can have matching rows; null for any. */
   static @Nullable SortedSet<String> networks(Selection selection) {
     boolean named =
         !selection.stations().isEmpty()
@@ -134,10 +134,10 @@ public final class Forwarder {
     return networks;
   }
 
-  private static void countAvoided(List<PeerTracker> others, List<Share> shares) {
-    for (PeerTracker book : others) {
-      if (shares.stream().noneMatch(share -> share.peer().equals(book.cluster()))) {
-        book.avoided();
+  private static void countSkipped(List<PeerTracker> peers, List<Share> shares) {
+    for (PeerTracker peer : peers) {
+      if (shares.stream().noneMatch(share -> share.peer().equals(peer.cluster()))) {
+        peer.avoided();
       }
     }
   }
@@ -150,7 +150,7 @@ public final class Forwarder {
     return client;
   }
 
-  private PeerTracker book(String cluster) {
-    return books.stream().filter(book -> book.cluster().equals(cluster)).findFirst().orElseThrow();
+  private PeerTracker peer(String cluster) {
+    return peers.stream().filter(peer -> peer.cluster().equals(cluster)).findFirst().orElseThrow();
   }
 }

@@ -37,19 +37,13 @@ import org.mesohub.segment.Tombstone;
  * earlier days are read in growing steps until every station has a row or no days are left.
  */
 final class LatestSearch {
-  /** Stations that are named at most; of more, all are read. */
+  /** Most stations that a follow-up query lists; with more, it reads all selected stations. */
   private static final int NAMED_MAX = 5_000;
 
-  /**
-   * Reads merged rows in key order, or by station the latest row that matches at any one cluster.
-   */
+  /** Reads merged rows in key order, or each station's latest row that matches in any cluster. */
   interface Reader {
-    /**
-     * Begins to answer.
-     *
-     * @param without clusters that are not asked any more
-     */
-    Future<AnswerStream> read(Query query, AnswerMerge.Order order, Set<String> without);
+    /** Begins a read that skips the {@code excluded} clusters. */
+    Future<AnswerStream> read(Query query, AnswerMerge.Order order, Set<String> excluded);
   }
 
   private final Query query;
@@ -60,10 +54,10 @@ final class LatestSearch {
   private final AnswerSources sources = new AnswerSources();
   private final Map<String, PeerOutcome> peers = new LinkedHashMap<>();
 
-  /** By station that has no row yet the latest time that it can have, microseconds. */
-  private final Map<StationKey, Long> open = new HashMap<>();
+  /** For each station without a row yet, an upper bound of that row's time in microseconds. */
+  private final Map<StationKey, Long> pending = new HashMap<>();
 
-  private long days = 1;
+  private long windowDays = 1;
 
   private LatestSearch(AnswerHeader header, Query query, Reader reader, WorkerExecutor workers) {
     this.header = header;
@@ -74,10 +68,10 @@ final class LatestSearch {
   }
 
   /**
-   * Completes when the rows are found.
+   * Completes when the search has finished.
    *
-   * @param latest the output of {@code merge}; read here
-   * @param query without limit
+   * @param latest the output of {@code merge}; consumed and closed here
+   * @param query must have no limit
    */
   static Future<AnswerStream> of(
       AnswerStream latest, VersionMerge merge, Query query, Reader reader, WorkerExecutor workers) {
@@ -85,54 +79,56 @@ final class LatestSearch {
     return search
         .collect(latest)
         .compose(read -> search.bound(merge))
-        .compose(bounded -> search.back(Long.MAX_VALUE))
+        .compose(bounded -> search.searchBack(Long.MAX_VALUE))
         .map(found -> search.new Found());
   }
 
   /**
-   * Finds out how late a matching row of each unresolved station can be. A merged row satisfies one
-   * condition only if it does so at the cluster that has the winning cell, unless a deletion or
-   * another cluster's station list decides.
+   * Computes an upper bound of the time of each unresolved station's matching row. A merged row
+   * satisfies one condition only if it does so at the cluster that has the winning cell, unless a
+   * deletion or another cluster's station list decides.
    */
   private Future<Void> bound(VersionMerge merge) {
-    Selection all = query.selection();
+    Selection selection = query.selection();
     Map<StationKey, Long> unresolved = merge.unresolved();
-    if (unresolved.isEmpty() || !all.hasFilter()) {
-      open.putAll(unresolved);
+    if (unresolved.isEmpty() || !selection.hasFilter()) {
+      pending.putAll(unresolved);
       return Future.succeededFuture();
     }
-    Selection oneTest =
-        all.filteredBy(all.bbox(), all.bbox() == null ? all.where().subList(0, 1) : List.of());
+    Selection oneCondition =
+        selection.filteredBy(
+            selection.bbox(),
+            selection.bbox() == null ? selection.where().subList(0, 1) : List.of());
     return reader
         .read(
-            new Query(oneTest, Query.KEYS_ONLY, "source", 0, false, 0),
+            new Query(oneCondition, Query.KEYS_ONLY, "source", 0, false, 0),
             AnswerMerge.Order.STATIONS,
             failed())
-        .compose(matches -> drain(matches, this::open))
+        .compose(matches -> drain(matches, this::addPending))
         .compose(
             read ->
                 workers.executeBlocking(
                     () -> {
-                      open.keySet().retainAll(unresolved.keySet());
+                      pending.keySet().retainAll(unresolved.keySet());
                       unresolved.forEach((station, time) -> widen(station, time, merge.context()));
                       return null;
                     },
                     false));
   }
 
-  private void open(AnswerBatch batch) {
+  private void addPending(AnswerBatch batch) {
     for (int row = 0; row < batch.rows().rows(); row++) {
-      open.put(batch.rows().stationAt(row), batch.rows().timeMicros()[row]);
+      pending.put(batch.rows().stationAt(row), batch.rows().timeMicros()[row]);
     }
   }
 
   private void widen(StationKey station, long latestMicros, VersionRead.Context context) {
     if (context.listed().contains(station)) {
-      open.put(station, latestMicros);
+      pending.put(station, latestMicros);
     }
     for (Tombstone deletion : context.deletions()) {
       if (deletion.covers(station)) {
-        open.merge(station, Math.min(latestMicros, deletion.range().toMicros() - 1), Math::max);
+        pending.merge(station, Math.min(latestMicros, deletion.range().toMicros() - 1), Math::max);
       }
     }
   }
@@ -144,78 +140,74 @@ final class LatestSearch {
         .collect(Collectors.toSet());
   }
 
-  private Future<Void> collect(AnswerStream answer) {
-    return drain(answer, batch -> found(batch, answer.header().columns()));
+  private Future<Void> collect(AnswerStream result) {
+    return drain(result, batch -> addRows(batch, result.header().columns()));
   }
 
-  /** Reads an answer to its end, on workers, and closes it. */
-  private Future<Void> drain(AnswerStream answer, Consumer<AnswerBatch> taker) {
-    return ResultDrain.into(answer, taker)
+  /** Reads a result to its end, on workers, and closes it. */
+  private Future<Void> drain(AnswerStream result, Consumer<AnswerBatch> consumer) {
+    return ResultDrain.into(result, consumer)
         .map(
             outcomes -> {
-              outcomes.forEach(this::met);
+              outcomes.forEach(this::addOutcome);
               return null;
             });
   }
 
-  /** What is missing of one answer is missing of all. */
-  private void met(PeerOutcome outcome) {
+  /** A peer that was incomplete in one read is incomplete in the whole search. */
+  private void addOutcome(PeerOutcome outcome) {
     peers.merge(
         outcome.cluster(),
         outcome,
-        (before, now) ->
-            before.isIncomplete() || (before.state() == PeerOutcome.State.OK && !now.isIncomplete())
+        (before, next) ->
+            before.isIncomplete()
+                    || (before.state() == PeerOutcome.State.OK && !next.isIncomplete())
                 ? before
-                : now);
+                : next);
   }
 
-  /**
-   * Reads back from an instant, which is read already.
-   *
-   * @param before microseconds
-   */
-  private Future<Void> back(long before) {
+  /** Searches backwards from {@code beforeMicros}, exclusive, in windows that grow fourfold. */
+  private Future<Void> searchBack(long beforeMicros) {
     TimeRange range = query.selection().range().intersect(TimeRange.ALL);
-    long latest = open.values().stream().mapToLong(Long::longValue).max().orElse(Long.MIN_VALUE);
-    long end = Math.min(before, latest + 1);
-    if (open.isEmpty() || end <= range.fromMicros()) {
+    long latest = pending.values().stream().mapToLong(Long::longValue).max().orElse(Long.MIN_VALUE);
+    long end = Math.min(beforeMicros, latest + 1);
+    if (pending.isEmpty() || end <= range.fromMicros()) {
       return Future.succeededFuture();
     }
-    long first = Day.epochDayOf(end - 1) - days + 1;
+    long first = Day.epochDayOf(end - 1) - windowDays + 1;
     long start = Math.max(range.fromMicros(), first * Day.MICROS);
-    days *= 4;
+    windowDays *= 4;
     return reader
         .read(query.of(within(new TimeRange(start, end)), 0), AnswerMerge.Order.KEYS, failed())
         .compose(this::collect)
-        .compose(read -> back(start));
+        .compose(read -> searchBack(start));
   }
 
   private Selection within(TimeRange range) {
-    Selection all = query.selection();
+    Selection selection = query.selection();
     List<StationSelector> stations =
-        open.entrySet().stream()
+        pending.entrySet().stream()
             .filter(station -> station.getValue() >= range.fromMicros())
             .map(Map.Entry::getKey)
             .map(key -> new StationSelector(key.network(), key.station()))
             .toList();
     return new Selection(
         range,
-        stations.size() > NAMED_MAX ? all.stations() : stations,
-        all.networks(),
-        all.bbox(),
-        all.where());
+        stations.size() > NAMED_MAX ? selection.stations() : stations,
+        selection.networks(),
+        selection.bbox(),
+        selection.where());
   }
 
-  private void found(AnswerBatch batch, List<Column> columns) {
+  private void addRows(AnswerBatch batch, List<Column> columns) {
     fold.add(batch, columns);
     for (int row = 0; row < batch.rows().rows(); row++) {
-      open.remove(batch.rows().stationAt(row));
+      pending.remove(batch.rows().stationAt(row));
     }
   }
 
-  /** The rows that were found. */
   private final class Found implements AnswerStream {
-    private @Nullable Deque<AnswerBatch> left;
+    private @Nullable Deque<AnswerBatch> remaining;
 
     @Override
     public AnswerHeader header() {
@@ -226,8 +218,9 @@ final class LatestSearch {
     public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
       return workers.executeBlocking(
           () -> {
-            Deque<AnswerBatch> rows = left == null ? new ArrayDeque<>(fold.latest()) : left;
-            left = rows;
+            Deque<AnswerBatch> rows =
+                remaining == null ? new ArrayDeque<>(fold.latest()) : remaining;
+            remaining = rows;
             AnswerBatch next = rows.poll();
             if (next == null) {
               return null;
@@ -250,7 +243,7 @@ final class LatestSearch {
 
     @Override
     public void close() {
-      // Nothing is held elsewhere.
+      // The rows are in memory; every underlying read is closed already.
     }
   }
 }

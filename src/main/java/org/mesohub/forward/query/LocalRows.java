@@ -10,37 +10,37 @@ import org.mesohub.query.AnswerBatch;
 
 /** The row source of this cluster; its rows carry the cluster's name. */
 final class LocalRows implements RowSource {
-  private final AnswerStream answer;
+  private final AnswerStream result;
   private final String cluster;
 
-  LocalRows(AnswerStream answer, String cluster) {
-    this.answer = answer;
+  LocalRows(AnswerStream result, String cluster) {
+    this.result = result;
     this.cluster = cluster;
   }
 
   @Override
   public List<Column> columns() {
-    return answer.header().columns();
+    return result.header().columns();
   }
 
   @Override
   public Future<@Nullable AnswerBatch> next() {
-    return answer.next(this::named);
+    return result.next(this::qualify);
   }
 
-  private AnswerBatch named(AnswerBatch batch) {
+  private AnswerBatch qualify(AnswerBatch batch) {
     return batch.origin() == null
         ? batch
         : new AnswerBatch(
             batch.rows(),
             batch.flags(),
-            PeerRows.named(batch.origins(), cluster),
+            PeerRows.qualify(batch.origins(), cluster),
             batch.origin(),
             batch.sources());
   }
 
   @Override
   public void close() {
-    answer.close();
+    result.close();
   }
 }

@@ -13,21 +13,21 @@ import org.mesohub.query.AnswerSources;
 
 /** A result stream whose first batch was read to learn whether it has rows. */
 final class PeekedResult implements AnswerStream {
-  private final AnswerStream answer;
+  private final AnswerStream result;
   private final WorkerExecutor workers;
   private @Nullable AnswerBatch first;
   private boolean empty;
 
-  private PeekedResult(AnswerStream answer, WorkerExecutor workers) {
-    this.answer = answer;
+  private PeekedResult(AnswerStream result, WorkerExecutor workers) {
+    this.result = result;
     this.workers = workers;
   }
 
-  static Future<PeekedResult> of(AnswerStream answer, WorkerExecutor workers) {
-    var peeked = new PeekedResult(answer, workers);
-    return answer
+  static Future<PeekedResult> of(AnswerStream result, WorkerExecutor workers) {
+    var peeked = new PeekedResult(result, workers);
+    return result
         .next(Function.identity())
-        .onFailure(e -> answer.close())
+        .onFailure(e -> result.close())
         .map(
             batch -> {
               peeked.first = batch;
@@ -47,7 +47,7 @@ final class PeekedResult implements AnswerStream {
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
     Future<@Nullable AnswerBatch> next =
-        first != null || empty ? Future.succeededFuture(first) : answer.next(Function.identity());
+        first != null || empty ? Future.succeededFuture(first) : result.next(Function.identity());
     first = null;
     return next.compose(
         batch ->
@@ -60,26 +60,26 @@ final class PeekedResult implements AnswerStream {
 
   @Override
   public AnswerHeader header() {
-    return answer.header();
+    return result.header();
   }
 
   @Override
   public Future<Long> count() {
-    return empty ? Future.succeededFuture(0L) : answer.count(); // an empty one is closed already
+    return empty ? Future.succeededFuture(0L) : result.count(); // an empty one is closed already
   }
 
   @Override
   public AnswerSources sources() {
-    return answer.sources();
+    return result.sources();
   }
 
   @Override
   public List<PeerOutcome> peers() {
-    return answer.peers();
+    return result.peers();
   }
 
   @Override
   public void close() {
-    answer.close();
+    result.close();
   }
 }

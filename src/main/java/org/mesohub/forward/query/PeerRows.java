@@ -43,7 +43,7 @@ import org.mesohub.segment.Origin;
  * Confined to the calling context. Fails with {@code PeerFailure}.
  */
 public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
-  /** Messages that wait here, and bytes of them from which on no more are asked for. */
+  /** No further message is requested while this many, or this many bytes, are buffered. */
   private static final int READ_AHEAD = 3;
 
   private static final long READ_AHEAD_BYTES = 1 << 20;
@@ -55,61 +55,59 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   private final AnswerCheck check;
   private final WorkerExecutor workers;
   private final AnswerSources sources;
-  private final WaitBudget patience;
-  private final Queue<Arrived> arrived = new ArrayDeque<>();
-  private long arrivedBytes;
-  private boolean coming;
+  private final WaitBudget budget;
+  private final Queue<Buffered> buffer = new ArrayDeque<>();
+  private long bufferedBytes;
+  private boolean requested;
   private @Nullable AnswerCall call;
 
-  /** Whether messages may come. */
+  /** Whether the call has started, so that messages may be requested. */
   private boolean begun;
 
   private List<Column> columns = List.of();
   private VersionRead.@Nullable Context context;
-  private List<PeerOutcome> others = List.of();
+  private List<PeerOutcome> downstream = List.of();
   private @Nullable Promise<@Nullable AnswerMessage> waiting;
   private @Nullable PeerFailure failure;
-  private boolean ended;
+  private boolean finished;
 
-  /** Whether the call itself has ended, so that nothing is left to be taken back. */
-  private boolean over;
+  /** Whether the peer has ended the call, so that there is nothing to cancel. */
+  private boolean callEnded;
 
-  /** Whether rows came without their sources, from an older release: all that it names count. */
+  /** Whether an older release sent rows without sources; all that it lists are then credited. */
   private boolean unattributed;
 
   private boolean summed;
-  private boolean whole;
+  private boolean complete;
   private boolean closed;
 
-  private record Arrived(AnswerMessage message, int bytes) {}
+  private record Buffered(AnswerMessage message, int bytes) {}
 
-  /**
-   * @param sources collects the sources of rows that do not carry them
-   */
+  /** The sources of rows that do not carry their own are added to {@code sources}. */
   public PeerRows(
       String peer,
       AnswerCheck check,
       WorkerExecutor workers,
       AnswerSources sources,
-      WaitBudget patience) {
+      WaitBudget budget) {
     this.peer = peer;
     this.check = check;
     this.workers = workers;
     this.sources = sources;
-    this.patience = patience;
+    this.budget = budget;
   }
 
   /**
-   * Asks; completes when the peer begins to answer.
+   * Sends the query; completes when the header of the response has arrived.
    *
-   * @param elsewhere whether another endpoint is asked than the one that others are
+   * @param hedge whether to call the peer's next endpoint instead of its current one
    */
-  public Future<Void> begin(PeerClient client, boolean elsewhere, RelayedQuery query) {
-    return patience
+  public Future<Void> begin(PeerClient client, boolean hedge, RelayedQuery query) {
+    return budget
         .await(
-            client.openQuery(elsewhere).compose(opened -> ask(opened, query)),
+            client.openQuery(hedge).compose(opened -> send(opened, query)),
             "it has not started to respond")
-        .compose(answers -> message())
+        .compose(started -> nextMessage())
         .map(this::header)
         .andThen(
             header -> {
@@ -129,49 +127,49 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
               : "its response has " + header.getColumnsCount() + " columns");
     }
     columns = BatchCodec.columns(header.getColumnsList());
-    others = FederationCodec.outcomes(header.getPeersList());
+    downstream = FederationCodec.outcomes(header.getPeersList());
     context = header.hasVersions() ? VersionCodec.read(header.getVersions(), peer) : null;
     return header;
   }
 
-  private Future<Void> ask(AnswerCall opened, RelayedQuery query) {
+  private Future<Void> send(AnswerCall opened, RelayedQuery query) {
     call = opened;
     if (closed) {
       opened.cancel();
-      return Future.failedFuture(given());
+      return Future.failedFuture(cancelled());
     }
     return opened
-        .ask(query, patience.millisUntilDeadline(), this)
+        .ask(query, budget.millisUntilDeadline(), this)
         .map(
-            answers -> {
+            started -> {
               begun = true;
-              more();
-              return answers;
+              requestMore();
+              return started;
             });
   }
 
   @Override
   public void ended(@Nullable GrpcStatus status, String text) {
-    over = true;
-    over(PeerClient.ended(status, text));
+    callEnded = true;
+    finish(PeerClient.ended(status, text));
   }
 
   @Override
-  public void broke(Throwable why) {
-    over(PeerClient.failure(why));
+  public void broke(Throwable cause) {
+    finish(PeerClient.failure(cause));
   }
 
-  /** Messages are never compressed between clusters: a few bytes could stand for any number. */
+  /** Rejects compressed messages: a few bytes could expand to any size. */
   @Override
   public void message(Buffer message, boolean compressed) {
     if (compressed) {
-      over(new PeerFailure(State.REFUSED, "its response uses unsupported compression"));
+      finish(new PeerFailure(State.REFUSED, "its response uses unsupported compression"));
       return;
     }
     try {
-      arrived(new Arrived(AnswerMessage.passing(message), message.length()));
+      receive(new Buffered(AnswerMessage.passing(message), message.length()));
     } catch (ApiException e) {
-      over(new PeerFailure(State.PARTIAL, "its response is invalid: " + e.getMessage()));
+      finish(new PeerFailure(State.PARTIAL, "its response is invalid: " + e.getMessage()));
     }
   }
 
@@ -182,7 +180,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
 
   @Override
   public List<PeerOutcome> others() {
-    return others;
+    return downstream;
   }
 
   @Override
@@ -197,23 +195,23 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
     return promise.future();
   }
 
-  /** One message after another, until there are rows that are wanted. */
+  /** Reads messages until one has requested rows, or the response ends. */
   private void step(Promise<@Nullable AnswerBatch> promise) {
-    message()
+    nextMessage()
         .onComplete(
             message -> {
               if (message == null) {
                 end(promise);
-              } else if (whole || message.header() != null) {
+              } else if (complete || message.header() != null) {
                 promise.tryFail(
                     new PeerFailure(State.PARTIAL, "its response is invalid: it has two headers"));
               } else if (message.isBatch()) {
-                rows(message, promise);
+                decode(message, promise);
               } else {
                 if (message.progress() != null) {
-                  others = FederationCodec.outcomes(message.progress().getPeersList());
+                  downstream = FederationCodec.outcomes(message.progress().getPeersList());
                 }
-                take(message.end());
+                acceptEnd(message.end());
                 step(promise);
               }
             },
@@ -221,40 +219,40 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   }
 
   private void end(Promise<@Nullable AnswerBatch> promise) {
-    if (whole) {
+    if (complete) {
       promise.tryComplete(null);
     } else {
       promise.tryFail(new PeerFailure(State.PARTIAL, "its response ended without an end marker"));
     }
   }
 
-  private void take(@Nullable QueryEnd end) {
+  private void acceptEnd(@Nullable QueryEnd end) {
     if (end == null) {
       return;
     }
-    whole = true;
-    others = FederationCodec.outcomes(end.getPeersList());
+    complete = true;
+    downstream = FederationCodec.outcomes(end.getPeersList());
     if (!unattributed) {
       return;
     }
     sources.include(
         end.getSourcesList().stream()
-            .map(s -> new Source(named(s.getCluster()), s.getSource(), s.getLicence()))
+            .map(s -> new Source(qualify(s.getCluster()), s.getSource(), s.getLicence()))
             .toList(),
         end.getLicencesList().stream()
-            .map(l -> new Licensed(named(l.getCluster()), l.getLicence(), l.getNetworksList()))
+            .map(l -> new Licensed(qualify(l.getCluster()), l.getLicence(), l.getNetworksList()))
             .toList(),
         end.getMoreSources());
   }
 
-  /** What nobody asked for takes of the patience, or an answer of it could go on for ever. */
-  private void rows(AnswerMessage message, Promise<@Nullable AnswerBatch> promise) {
+  /** Time spent on unrequested rows is charged to the budget, or a peer could send them forever. */
+  private void decode(AnswerMessage message, Promise<@Nullable AnswerBatch> promise) {
     long began = System.nanoTime();
     var singleRows = new AtomicInteger();
     workers
         .executeBlocking(
             () -> {
-              AnswerBatch batch = named(message.batch(columns));
+              AnswerBatch batch = qualify(message.batch(columns));
               if (batch.sources() == null) {
                 unattributed = true;
                 sources.add(batch);
@@ -269,47 +267,47 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
         .onComplete(
             batch -> {
               if (batch != null) {
-                patience.came(singleRows.get());
+                budget.came(singleRows.get());
                 promise.tryComplete(batch);
-              } else if (patience.spend(System.nanoTime() - began)) {
+              } else if (budget.spend(System.nanoTime() - began)) {
                 step(promise);
               } else {
                 promise.tryFail(
                     new PeerFailure(State.TIMEOUT, "it sent rows that were not requested", true));
               }
             },
-            e -> promise.tryFail(lie(e)));
+            e -> promise.tryFail(decodeFailure(e)));
   }
 
-  private static PeerFailure lie(Throwable e) {
+  private static PeerFailure decodeFailure(Throwable e) {
     return e instanceof ApiException || e instanceof IllegalArgumentException
         ? new PeerFailure(State.PARTIAL, "its response is invalid: " + e.getMessage())
         : new PeerFailure(State.PARTIAL, "its response could not be read: " + e);
   }
 
-  private String named(String cluster) {
+  private String qualify(String cluster) {
     return cluster.isEmpty() ? peer : cluster;
   }
 
-  private AnswerBatch named(AnswerBatch batch) {
-    RowSources ofRows = batch.sources();
+  private AnswerBatch qualify(AnswerBatch batch) {
+    RowSources rowSources = batch.sources();
     return new AnswerBatch(
         batch.rows(),
         batch.flags(),
-        named(batch.origins(), peer),
+        qualify(batch.origins(), peer),
         batch.origin(),
-        ofRows == null ? null : ofRows.named(peer));
+        rowSources == null ? null : rowSources.named(peer));
   }
 
-  /** Origins of the cluster that answers under its name. */
-  static List<Origin> named(List<Origin> origins, String answering) {
+  /** Fills in the responding cluster's id in the origins that name no cluster. */
+  static List<Origin> qualify(List<Origin> origins, String cluster) {
     var named = new ArrayList<Origin>(origins.size());
     for (Origin origin : origins) {
       named.add(
           origin.cluster().isEmpty()
               ? new Origin(
                   origin.commit(),
-                  answering,
+                  cluster,
                   origin.originCommit(),
                   origin.originTimeMicros(),
                   origin.source(),
@@ -320,79 +318,79 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   }
 
   /** The next message; null at the end. */
-  private Future<@Nullable AnswerMessage> message() {
-    Arrived next = arrived.poll();
+  private Future<@Nullable AnswerMessage> nextMessage() {
+    Buffered next = buffer.poll();
     if (next != null) {
-      arrivedBytes -= next.bytes();
-      more();
+      bufferedBytes -= next.bytes();
+      requestMore();
       return Future.succeededFuture(next.message());
     }
     if (failure != null) {
       return Future.failedFuture(failure);
     }
-    if (ended) {
+    if (finished) {
       return Future.succeededFuture(null);
     }
     Promise<@Nullable AnswerMessage> promise = Promise.promise();
     waiting = promise;
-    return patience.await(promise.future(), "no further rows arrived");
+    return budget.await(promise.future(), "no further rows arrived");
   }
 
-  /** One message after the other: a peer decides how long they are. */
-  private void more() {
-    AnswerCall asked = call;
-    if (asked != null
+  /** Requests one message at a time, because the peer decides how large each is. */
+  private void requestMore() {
+    AnswerCall current = call;
+    if (current != null
         && begun
-        && !coming
-        && arrived.size() < READ_AHEAD
-        && arrivedBytes < READ_AHEAD_BYTES) {
-      coming = true;
-      asked.next();
+        && !requested
+        && buffer.size() < READ_AHEAD
+        && bufferedBytes < READ_AHEAD_BYTES) {
+      requested = true;
+      current.next();
     }
   }
 
-  private void arrived(Arrived next) {
-    coming = false;
+  private void receive(Buffered next) {
+    requested = false;
     Promise<@Nullable AnswerMessage> promise = waiting;
     waiting = null;
     if (promise == null) {
-      arrived.add(next);
-      arrivedBytes += next.bytes();
-      more();
+      buffer.add(next);
+      bufferedBytes += next.bytes();
+      requestMore();
     } else {
-      more();
+      requestMore();
       promise.tryComplete(next.message());
     }
   }
 
-  private void over(@Nullable PeerFailure why) {
-    if (ended) {
+  private void finish(@Nullable PeerFailure cause) {
+    if (finished) {
       return;
     }
-    ended = true;
-    failure = why;
+    finished = true;
+    failure = cause;
     Promise<@Nullable AnswerMessage> promise = waiting;
     waiting = null;
     if (promise != null) {
-      if (why == null) {
+      if (cause == null) {
         promise.tryComplete(null);
       } else {
-        promise.tryFail(why);
+        promise.tryFail(cause);
       }
     }
   }
 
-  private static PeerFailure given() {
+  private static PeerFailure cancelled() {
     return new PeerFailure(State.PARTIAL, "the rest of the response was cancelled");
   }
 
   @Override
   public void close() {
     closed = true;
-    arrived.clear();
+    buffer.clear();
     AnswerCall opened = call;
-    over(given()); // before cancelling, which tells of itself
-    if (!over && opened != null) {
+    finish(cancelled()); // first, because cancelling reports a failure of its own
+    if (!callEnded && opened != null) {
       opened.cancel();
     }
   }

@@ -31,11 +31,11 @@ import org.mesohub.segment.RowKey;
 public final class PeerSubquery implements RowSource {
   private static final long MILLI_NANOS = 1_000_000;
 
-  private final PeerTracker book;
+  private final PeerTracker peer;
   private final @Nullable SubqueryAttempts attempts;
 
-  /** Calls that have not begun to be answered. */
-  private final List<Attempt> open = new ArrayList<>();
+  /** Attempts that have not begun to respond. */
+  private final List<Attempt> pending = new ArrayList<>();
 
   private @Nullable RemoteRowSource rows;
   private List<Column> columns = List.of();
@@ -45,57 +45,57 @@ public final class PeerSubquery implements RowSource {
   private boolean leftToOthers;
   private boolean entered;
   private boolean begun;
-  private boolean repeated;
+  private boolean retried;
   private boolean settled;
   private long received;
-  private long taken;
+  private long mergedRows;
 
-  public PeerSubquery(PeerTracker book, SubqueryAttempts attempts) {
-    this(book, attempts, null);
+  public PeerSubquery(PeerTracker peer, SubqueryAttempts attempts) {
+    this(peer, attempts, null);
   }
 
   private PeerSubquery(
-      PeerTracker book, @Nullable SubqueryAttempts attempts, @Nullable PeerFailure notAsked) {
-    this.book = book;
+      PeerTracker peer, @Nullable SubqueryAttempts attempts, @Nullable PeerFailure skipped) {
+    this.peer = peer;
     this.attempts = attempts;
-    this.failure = notAsked;
-    this.settled = notAsked != null;
+    this.failure = skipped;
+    this.settled = skipped != null;
   }
 
-  /** A peer that is not asked. */
-  static PeerSubquery refused(PeerTracker book, State state, String text) {
-    return new PeerSubquery(book, null, new PeerFailure(state, text, false));
+  /** A sub-query that is never sent, and has the given outcome. */
+  static PeerSubquery skipped(PeerTracker peer, State state, String text) {
+    return new PeerSubquery(peer, null, new PeerFailure(state, text, false));
   }
 
-  /** One that is not asked as it did not answer before. */
-  static PeerSubquery silent(PeerTracker book) {
-    String trouble = book.trouble();
-    PeerSubquery ask =
-        refused(
-            book,
+  /** A sub-query that is skipped because the peer's circuit breaker is open. */
+  static PeerSubquery circuitOpen(PeerTracker peer) {
+    String lastError = peer.trouble();
+    PeerSubquery subquery =
+        skipped(
+            peer,
             State.UNREACHABLE,
-            "it has not responded recently" + (trouble.isEmpty() ? "" : ": " + trouble));
-    ask.leftToOthers = true;
-    return ask;
+            "it has not responded recently" + (lastError.isEmpty() ? "" : ": " + lastError));
+    subquery.leftToOthers = true;
+    return subquery;
   }
 
   String cluster() {
-    return book.cluster();
+    return peer.cluster();
   }
 
-  /** Whether it was not asked from here as it did not answer before: others may have a way. */
+  /** Whether the peer was skipped as unreachable from here; another cluster may still reach it. */
   boolean isLeftToOthers() {
     return leftToOthers;
   }
 
-  /** Completes, without failure, when the peer begins to answer or is given up. */
+  /** Completes when the peer has begun to respond or has failed. The future itself never fails. */
   public Future<Void> begin() {
-    SubqueryAttempts ways = attempts;
-    if (settled || ways == null) {
+    SubqueryAttempts attempts = this.attempts;
+    if (settled || attempts == null) {
       return Future.succeededFuture();
     }
-    if (!book.tryEnter()) {
-      book.waitedFor();
+    if (!peer.tryEnter()) {
+      peer.waitedFor();
       fail(
           new PeerFailure(
               State.REFUSED,
@@ -103,15 +103,15 @@ public final class PeerSubquery implements RowSource {
       return Future.succeededFuture();
     }
     entered = true;
-    book.asked();
-    book.waits();
-    return first(ways)
-        .recover(e -> mayRepeat(ways, e) ? repeat(ways) : Future.failedFuture(e))
+    peer.asked();
+    peer.waits();
+    return first(attempts)
+        .recover(e -> mayRetry(attempts, e) ? retry(attempts) : Future.failedFuture(e))
         .map(
             header -> {
               begun = true;
               columns = rows == null ? List.of() : rows.columns();
-              book.answered();
+              peer.answered();
               return header;
             })
         .recover(
@@ -119,88 +119,89 @@ public final class PeerSubquery implements RowSource {
               fail(e);
               return Future.<Void>succeededFuture();
             })
-        .andThen(begun -> book.waited());
+        .andThen(begun -> peer.waited());
   }
 
-  private Future<Void> first(SubqueryAttempts ways) {
-    Promise<Void> answered = Promise.promise();
+  private Future<Void> first(SubqueryAttempts attempts) {
+    Promise<Void> responded = Promise.promise();
     long began = System.nanoTime();
-    ask(ways.first(), answered);
-    long delay = ways.hasElsewhere() ? book.hedging().delayNanos() : Long.MAX_VALUE;
+    send(attempts.first(), responded);
+    long delay = attempts.canHedge() ? peer.hedging().delayNanos() : Long.MAX_VALUE;
     long timer =
         delay == Long.MAX_VALUE
             ? -1
-            : ways.vertx()
+            : attempts
+                .vertx()
                 .setTimer(
                     1 + delay / MILLI_NANOS,
-                    late -> {
+                    id -> {
                       if (!settled
-                          && !answered.future().isComplete()
-                          && book.hedging().tryHedge()) {
-                        book.hedged();
-                        ask(ways.elsewhere(), answered);
+                          && !responded.future().isComplete()
+                          && peer.hedging().tryHedge()) {
+                        peer.hedged();
+                        send(attempts.hedge(), responded);
                       }
                     });
-    return answered
+    return responded
         .future()
-        .onSuccess(header -> book.hedging().answered(System.nanoTime() - began))
-        .onComplete(over -> ways.vertx().cancelTimer(timer));
+        .onSuccess(header -> peer.hedging().answered(System.nanoTime() - began))
+        .onComplete(done -> attempts.vertx().cancelTimer(timer));
   }
 
-  /** Completes {@code answered} when this is the first that begins, fails it when all have. */
-  private void ask(Attempt attempt, Promise<Void> answered) {
-    open.add(attempt);
+  /** The first attempt to respond completes {@code responded}; it fails when all have failed. */
+  private void send(Attempt attempt, Promise<Void> responded) {
+    pending.add(attempt);
     Future.<Void>succeededFuture()
-        .compose(now -> attempt.asking().get())
+        .compose(v -> attempt.send().get())
         .onComplete(
             header -> {
-              open.remove(attempt);
-              if (answered.future().isComplete()) {
+              pending.remove(attempt);
+              if (responded.future().isComplete()) {
                 attempt.rows().close();
               } else {
-                rows = attempt.rows(); // before those who wait look at them
-                answered.complete();
-                closeOpen();
+                rows = attempt.rows(); // before the promise's listeners read it
+                responded.complete();
+                closePending();
               }
             },
             e -> {
-              open.remove(attempt);
+              pending.remove(attempt);
               attempt.rows().close();
-              if (open.isEmpty()) {
-                answered.tryFail(e);
+              if (pending.isEmpty()) {
+                responded.tryFail(e);
               }
             });
   }
 
-  private void closeOpen() {
-    new ArrayList<>(open).forEach(attempt -> attempt.rows().close());
+  private void closePending() {
+    new ArrayList<>(pending).forEach(attempt -> attempt.rows().close());
   }
 
-  private boolean mayRepeat(SubqueryAttempts ways, Throwable e) {
-    return !repeated && !settled && PeerClient.failure(e).isWorthRepeating() && ways.mayRepeat();
+  private boolean mayRetry(SubqueryAttempts attempts, Throwable e) {
+    return !retried && !settled && PeerClient.failure(e).isWorthRepeating() && attempts.mayRetry();
   }
 
-  /** Asks once more, to go on after the last row. */
-  private Future<Void> repeat(SubqueryAttempts ways) {
-    repeated = true;
-    book.repeated();
+  /** Sends the sub-query once more, to resume after the last row received. */
+  private Future<Void> retry(SubqueryAttempts attempts) {
+    retried = true;
+    peer.repeated();
     if (rows != null) {
       rows.close();
     }
-    Promise<Void> answered = Promise.promise();
-    ask(ways.again(last), answered);
-    return answered.future().map(header -> takeUp(ways));
+    Promise<Void> responded = Promise.promise();
+    send(attempts.retry(last), responded);
+    return responded.future().map(header -> resume(attempts));
   }
 
-  private @Nullable Void takeUp(SubqueryAttempts ways) {
-    List<Column> now = rows == null ? List.of() : rows.columns();
+  private @Nullable Void resume(SubqueryAttempts attempts) {
+    List<Column> current = rows == null ? List.of() : rows.columns();
     if (begun) {
-      if (!AnswerRest.fits(columns, now)) {
+      if (!AnswerRest.fits(columns, current)) {
         throw new PeerFailure(
             State.PARTIAL,
             "its response was interrupted and its columns have since changed: try again");
       }
-      rest = new AnswerRest(ways.order(), columns, now, last, ways.readsVersions());
+      rest = new AnswerRest(attempts.order(), columns, current, last, attempts.readsVersions());
     }
     return null;
   }
@@ -222,23 +223,23 @@ public final class PeerSubquery implements RowSource {
   /** The next rows; null at the end, or when the peer fails. */
   @Override
   public Future<@Nullable AnswerBatch> next() {
-    SubqueryAttempts ways = attempts;
-    if (settled || ways == null) {
+    SubqueryAttempts attempts = this.attempts;
+    if (settled || attempts == null) {
       return Future.succeededFuture(null);
     }
-    book.waits();
-    return pull(ways)
+    peer.waits();
+    return pull(attempts)
         .recover(
             e ->
-                mayRepeat(ways, e)
-                    ? repeat(ways).compose(again -> pull(ways))
+                mayRetry(attempts, e)
+                    ? retry(attempts).compose(resumed -> pull(attempts))
                     : Future.failedFuture(e))
-        .transform((batch, e) -> Future.succeededFuture(came(batch, e)))
-        .andThen(came -> book.waited());
+        .transform((batch, e) -> Future.succeededFuture(onBatch(batch, e)))
+        .andThen(done -> peer.waited());
   }
 
-  /** What came of a wait; null at the end, and when nobody wants it any more. */
-  private @Nullable AnswerBatch came(@Nullable AnswerBatch batch, @Nullable Throwable e) {
+  /** Records the result of a fetch. Returns null at the end, on failure and after closing. */
+  private @Nullable AnswerBatch onBatch(@Nullable AnswerBatch batch, @Nullable Throwable e) {
     if (settled) {
       return null;
     }
@@ -246,36 +247,41 @@ public final class PeerSubquery implements RowSource {
       fail(e);
       return null;
     }
-    book.answered();
+    peer.answered();
     if (batch == null) {
-      book.breaker().succeeded(); // not before: it may begin, and then hang
+      peer.breaker().succeeded(); // only at the end: a peer may respond and then hang
       settle(true);
     } else {
-      took(batch.rows());
+      advance(batch.rows());
     }
     return batch;
   }
 
-  private Future<@Nullable AnswerBatch> pull(SubqueryAttempts ways) {
-    RemoteRowSource from = rows;
-    if (from == null) {
+  private Future<@Nullable AnswerBatch> pull(SubqueryAttempts attempts) {
+    RemoteRowSource source = rows;
+    if (source == null) {
       return Future.succeededFuture(null);
     }
-    AnswerRest after = rest;
-    return after == null
-        ? from.next()
-        : from.next()
+    AnswerRest remainder = rest;
+    return remainder == null
+        ? source.next()
+        : source
+            .next()
             .compose(
                 batch ->
                     batch == null
                         ? Future.succeededFuture(null)
-                        : ways.workers()
-                            .executeBlocking(() -> after.of(batch), false)
+                        : attempts
+                            .workers()
+                            .executeBlocking(() -> remainder.of(batch), false)
                             .compose(
-                                left -> left == null ? pull(ways) : Future.succeededFuture(left)));
+                                unseen ->
+                                    unseen == null
+                                        ? pull(attempts)
+                                        : Future.succeededFuture(unseen)));
   }
 
-  private void took(ObservationBatch batch) {
+  private void advance(ObservationBatch batch) {
     int end = batch.rows() - 1;
     received += batch.rows();
     last = new RowKey(batch.stationAt(end), batch.timeMicros()[end]);
@@ -290,30 +296,30 @@ public final class PeerSubquery implements RowSource {
   }
 
   private void closeRows() {
-    RemoteRowSource from = rows;
-    if (from != null) {
-      from.close();
+    RemoteRowSource source = rows;
+    if (source != null) {
+      source.close();
     }
-    closeOpen();
+    closePending();
   }
 
-  private void settle(boolean whole) {
+  private void settle(boolean complete) {
     settled = true;
     if (!entered) {
       return;
     }
-    PeerFailure why = failure;
-    if (why != null && why.isBlamed()) {
-      book.breaker().failed(System.nanoTime());
-    } else if (why != null && why.state() == State.TIMEOUT) {
-      book.waitedFor();
+    PeerFailure cause = failure;
+    if (cause != null && cause.isBlamed()) {
+      peer.breaker().failed(System.nanoTime());
+    } else if (cause != null && cause.state() == State.TIMEOUT) {
+      peer.waitedFor();
     }
-    book.ended(received, whole || (why != null && why.state() == State.DUPLICATE));
+    peer.ended(received, complete || (cause != null && cause.state() == State.DUPLICATE));
   }
 
-  /** How many of its rows the answer has. */
-  void taken(long so) {
-    taken = so;
+  /** Sets how many of this peer's rows the merged result contains. */
+  void setMergedRows(long count) {
+    mergedRows = count;
   }
 
   @Override
@@ -324,20 +330,20 @@ public final class PeerSubquery implements RowSource {
     }
   }
 
-  /** Its outcome so far: OK until it fails. */
+  /** The outcome so far: OK until the peer fails or reports a gap. */
   PeerOutcome outcome() {
-    PeerFailure why = failure == null && rows != null ? rows.knownGap() : failure;
+    PeerFailure cause = failure == null && rows != null ? rows.knownGap() : failure;
     State state =
-        why == null
+        cause == null
             ? State.OK
-            : taken > 0 && why.state() != State.DUPLICATE ? State.PARTIAL : why.state();
+            : mergedRows > 0 && cause.state() != State.DUPLICATE ? State.PARTIAL : cause.state();
     return new PeerOutcome(
-        book.cluster(), state, taken, why == null ? "" : String.valueOf(why.getMessage()));
+        peer.cluster(), state, mergedRows, cause == null ? "" : String.valueOf(cause.getMessage()));
   }
 
-  /** What came of those that it asked. */
+  /** The outcomes of the clusters that the peer queried in turn. */
   List<PeerOutcome> others() {
-    RemoteRowSource from = rows;
-    return from == null ? List.of() : from.others();
+    RemoteRowSource source = rows;
+    return source == null ? List.of() : source.others();
   }
 }

@@ -10,30 +10,26 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
 
-/**
- * A local result that refers the client to other clusters to query.
- *
- * @param peers where they are
- */
-public record RedirectedResult(AnswerStream answer, List<PeerOutcome> peers)
+/** A local result that refers the client to the other clusters in {@code peers}. */
+public record RedirectedResult(AnswerStream result, List<PeerOutcome> peers)
     implements AnswerStream {
   @Override
   public AnswerHeader header() {
-    return answer.header();
+    return result.header();
   }
 
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-    return answer.next(encode);
+    return result.next(encode);
   }
 
   @Override
   public AnswerSources sources() {
-    return answer.sources();
+    return result.sources();
   }
 
   @Override
   public void close() {
-    answer.close();
+    result.close();
   }
 }

@@ -13,34 +13,32 @@ import org.mesohub.query.AnswerBatch;
 public final class ResultDrain {
   private ResultDrain() {}
 
-  /**
-   * Hands each batch to a consumer on a worker, closes the answer, and returns its peers' outcomes.
-   */
+  /** Passes each batch to a consumer on a worker, closes the result and returns peer outcomes. */
   public static Future<List<PeerOutcome>> into(
-      AnswerStream answer, Consumer<AnswerBatch> consumer) {
+      AnswerStream result, Consumer<AnswerBatch> consumer) {
     Promise<List<PeerOutcome>> drained = Promise.promise();
     step(
-        answer,
+        result,
         batch -> {
           consumer.accept(batch);
           return true;
         },
         drained);
-    return drained.future().andThen(over -> answer.close());
+    return drained.future().andThen(done -> result.close());
   }
 
   private static void step(
-      AnswerStream answer,
-      Function<AnswerBatch, Boolean> take,
+      AnswerStream result,
+      Function<AnswerBatch, Boolean> accept,
       Promise<List<PeerOutcome>> drained) {
-    answer
-        .next(take)
+    result
+        .next(accept)
         .onComplete(
             more -> {
               if (more == null) {
-                drained.complete(answer.peers());
+                drained.complete(result.peers());
               } else {
-                step(answer, take, drained);
+                step(result, accept, drained);
               }
             },
             drained::fail);

@@ -27,61 +27,62 @@ import org.mesohub.routing.PeerView;
 import org.mesohub.routing.Share;
 import org.mesohub.routing.Wanted;
 
-/** Plans which peers a read asks, from the catalogue and what is known of them. Thread-safe. */
+/** Plans which peers a read queries, from the catalogue and the peers' state. Thread-safe. */
 public record RoutePlanner(
     FederationSettings settings,
     LocalCommits commits,
     OverflowLocations overflow,
     WorkerExecutor workers) {
-  /** Whether the digests alone show that nobody has any of it; fast enough for an event loop. */
-  public boolean isRuledOut(Wanted wanted, List<PeerTracker> books, List<PeerView> views) {
+  /** Whether the digests alone rule out every peer. Fast enough for an event loop. */
+  public boolean isRuledOut(Wanted wanted, List<PeerTracker> peers, List<PeerView> views) {
     // A follower knows of overflowed rows only after its read barrier.
     return overflow.now().isEmpty()
-        && books.stream().noneMatch(book -> book.peer().overflow())
+        && peers.stream().noneMatch(peer -> peer.peer().overflow())
         && !Forwarding.mayHold(wanted, views, System.nanoTime());
   }
 
   /**
    * Plans after the read barrier of {@code local}.
    *
-   * @param views of the books, by position
+   * @param views one for each of {@code peers}, in the same order
    */
   public Future<FanOutPlan> plan(
       NodeApi local,
       Wanted wanted,
-      List<PeerTracker> books,
+      List<PeerTracker> peers,
       List<PeerView> views,
       Forwarder.OwnFilter filter) {
     return local
         .version()
         .compose(
-            current -> workers.executeBlocking(() -> plan(wanted, books, views, filter), false));
+            current -> workers.executeBlocking(() -> plan(wanted, peers, views, filter), false));
   }
 
   private FanOutPlan plan(
-      Wanted wanted, List<PeerTracker> books, List<PeerView> views, Forwarder.OwnFilter filter) {
+      Wanted wanted, List<PeerTracker> peers, List<PeerView> views, Forwarder.OwnFilter filter) {
     var mirrors = new HashMap<String, Copied>();
-    for (int i = 0; i < books.size(); i++) {
-      Copied mirror = books.get(i).mirrored(views.get(i).version());
+    for (int i = 0; i < peers.size(); i++) {
+      Copied mirror = peers.get(i).mirrored(views.get(i).version());
       if (mirror != null) {
-        mirrors.put(books.get(i).cluster(), mirror);
+        mirrors.put(peers.get(i).cluster(), mirror);
       }
     }
     // Read after the cursors, so that it has the tombstones that they cover.
     CatalogueState state = commits.now();
-    var whole = new HashMap<String, Choice>();
+    var replicated = new HashMap<String, Choice>();
     var gaps = new HashMap<String, List<DaysPart>>();
     mirrors.forEach(
         (peer, mirror) -> {
-          whole.put(peer, mirror.choice());
+          replicated.put(peer, mirror.choice());
           gaps.put(peer, gaps(state, peer, mirror));
         });
-    var relation = new HeldInPart(overflow.now(), NotedDays.NONE, whole, gaps, settings.claimed());
-    NotedDays own = LocalDigest.stored(state, wanted);
-    var held = new Held(filter.of(state.commit()), own.days());
+    var relation =
+        new HeldInPart(overflow.now(), NotedDays.NONE, replicated, gaps, settings.claimed());
+    NotedDays localDays = LocalDigest.stored(state, wanted);
+    var held = new Held(filter.of(state.commit()), localDays.days());
     List<Share> shares = Forwarding.plan(wanted, held, views, relation, System.nanoTime()).shares();
     if (shares.isEmpty()) {
-      return FanOutPlan.NOBODY;
+      return FanOutPlan.NO_PEERS;
     }
     var range =
         new TimeRange(
@@ -89,7 +90,7 @@ public record RoutePlanner(
     NotedDays deleted = new NotedDays(SharedRows.deleted(state, range)).within(wanted);
     return FanOutPlan.of(
         shares,
-        own.with(deleted.days()).days(),
+        localDays.with(deleted.days()).days(),
         !state.stationPages().isEmpty(),
         relation.owned(settings.owned(), settings.cluster(), wanted));
   }

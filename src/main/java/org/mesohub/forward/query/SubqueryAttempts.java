@@ -35,25 +35,25 @@ import org.mesohub.routing.Ticket;
 import org.mesohub.segment.RowKey;
 
 /**
- * Creates the attempts of a sub-query to one peer. Each after the first is a query of its own,
+ * Creates the attempts of a sub-query to one peer. Each retry or hedge has a new request id,
  * because peers deduplicate requests.
  */
 public final class SubqueryAttempts {
   /**
    * One call, not yet made.
    *
-   * @param asking makes it; completes when the peer begins to answer
+   * @param send makes the call; completes when the peer begins to respond
    */
-  record Attempt(RemoteRowSource rows, Supplier<Future<Void>> asking) {}
+  record Attempt(RemoteRowSource rows, Supplier<Future<Void>> send) {}
 
   /**
-   * What all peers are asked.
+   * What the sub-queries to all peers have in common.
    *
-   * @param query without limit
-   * @param ticket as it is passed on
-   * @param alone whether one peer is asked, for nothing that anybody else may have
-   * @param sources is told where rows come from
-   * @param sums what peers may send instead of single rows; null for nothing
+   * @param query has no limit
+   * @param ticket the routing header that peers receive
+   * @param solePeer whether only one peer is queried, for rows that no other cluster may have
+   * @param sources collects the sources of the rows
+   * @param sums the partial sums that peers may send instead of rows; null for none
    */
   public record Asked(
       Vertx vertx,
@@ -62,142 +62,144 @@ public final class SubqueryAttempts {
       Query query,
       Order order,
       Ticket ticket,
-      Duration patience,
-      boolean alone,
+      Duration timeout,
+      boolean solePeer,
       AnswerSources sources,
       @Nullable SumGrid sums) {
-    /** The same as it is passed on. */
-    Asked with(Ticket passed) {
+    /** Returns a copy with another routing header. */
+    Asked with(Ticket forwarded) {
       return new Asked(
-          vertx, settings, workers, query, order, passed, patience, alone, sources, sums);
+          vertx, settings, workers, query, order, forwarded, timeout, solePeer, sources, sums);
     }
   }
 
-  private final Asked asked;
+  private final Asked template;
   private final Share share;
-  private final PeerTracker book;
+  private final PeerTracker peer;
   private final PeerClient client;
-  private final WaitBudget waiting;
+  private final WaitBudget budget;
 
   public SubqueryAttempts(
-      Asked asked, Share share, PeerTracker book, PeerClient client, WaitBudget waiting) {
-    this.asked = asked;
+      Asked template, Share share, PeerTracker peer, PeerClient client, WaitBudget budget) {
+    this.template = template;
     this.share = share;
-    this.book = book;
+    this.peer = peer;
     this.client = client;
-    this.waiting = waiting;
+    this.budget = budget;
   }
 
   Vertx vertx() {
-    return asked.vertx();
+    return template.vertx();
   }
 
   WorkerExecutor workers() {
-    return asked.workers();
+    return template.workers();
   }
 
   Order order() {
-    return asked.order();
+    return template.order();
   }
 
   boolean readsVersions() {
-    return asked.query().versions() != null;
+    return template.query().versions() != null;
   }
 
-  /** Only the cluster that a client asked repeats: all on the way would make many of one. */
-  boolean mayRepeat() {
-    return asked.ticket().clusters() == 1 && !isForeign() && !waiting.isOver();
+  /** Only the originating cluster retries: retries at every hop would multiply the calls. */
+  boolean mayRetry() {
+    return template.ticket().clusters() == 1 && !isLegacy() && !budget.isOver();
   }
 
-  /** Whether another endpoint could be asked at the same time. */
-  boolean hasElsewhere() {
-    return book.peer().endpoints().size() > 1 && !isForeign();
+  /** Whether the peer has another endpoint for a hedged call. */
+  boolean canHedge() {
+    return peer.peer().endpoints().size() > 1 && !isLegacy();
   }
 
-  private boolean isForeign() {
-    return book.peer().dial() == Dial.CONTRACT;
+  private boolean isLegacy() {
+    return peer.peer().dial() == Dial.CONTRACT;
   }
 
   Attempt first() {
-    return isForeign() ? foreign() : attempt(asked.query(), asked.ticket(), waiting, false);
+    return isLegacy() ? legacy() : attempt(template.query(), template.ticket(), budget, false);
   }
 
   /**
-   * Asks again, for what follows.
+   * A retry. In key order it begins at the day of the last row received.
    *
-   * @param last row that came; null: none
+   * @param last null if no row was received
    */
-  Attempt again(@Nullable RowKey last) {
-    Query left = asked.query();
-    if (last != null && asked.order() == Order.KEYS) {
-      Selection all = left.selection();
+  Attempt retry(@Nullable RowKey last) {
+    Query remaining = template.query();
+    if (last != null && template.order() == Order.KEYS) {
+      Selection selection = remaining.selection();
       var days = new TimeRange(Day.of(last.timeMicros()).startMicros(), TimeRange.TIME_END_MICROS);
-      left =
-          left.of(
+      remaining =
+          remaining.of(
               new Selection(
-                  all.range().intersect(days),
-                  all.stations(),
-                  all.networks(),
-                  all.bbox(),
-                  all.where()),
-              left.limit());
+                  selection.range().intersect(days),
+                  selection.stations(),
+                  selection.networks(),
+                  selection.bbox(),
+                  selection.where()),
+              remaining.limit());
     }
-    return attempt(left, asked.ticket().renamed(RequestIds.random()), waiting.rest(), false);
+    return attempt(remaining, template.ticket().renamed(RequestIds.random()), budget.rest(), false);
   }
 
-  /** At another endpoint, which is asked from now on if this one begins to answer first. */
-  Attempt elsewhere() {
+  /** A hedged call to the next endpoint, which becomes the current one if it responds first. */
+  Attempt hedge() {
     Endpoint slow = client.endpoint();
     Attempt attempt =
-        attempt(asked.query(), asked.ticket().renamed(RequestIds.random()), waiting.rest(), true);
+        attempt(
+            template.query(), template.ticket().renamed(RequestIds.random()), budget.rest(), true);
     return new Attempt(
-        attempt.rows(), () -> attempt.asking().get().onSuccess(begun -> client.avoid(slow)));
+        attempt.rows(), () -> attempt.send().get().onSuccess(begun -> client.avoid(slow)));
   }
 
-  private Attempt attempt(Query query, Ticket ticket, WaitBudget patience, boolean elsewhere) {
-    var rows = new PeerRows(share.peer(), check(), asked.workers(), asked.sources(), patience);
+  private Attempt attempt(Query query, Ticket ticket, WaitBudget attemptBudget, boolean hedge) {
+    var rows =
+        new PeerRows(share.peer(), check(), template.workers(), template.sources(), attemptBudget);
     var relayed =
         new RelayedQuery(
             ticket,
             query,
-            asked.order() == Order.STATIONS,
+            template.order() == Order.STATIONS,
             share.parts(),
-            asked.patience().toMillis(),
-            asked.alone(),
-            asked.sums());
-    return new Attempt(rows, () -> rows.begin(client, elsewhere, relayed));
+            template.timeout().toMillis(),
+            template.solePeer(),
+            template.sums());
+    return new Attempt(rows, () -> rows.begin(client, hedge, relayed));
   }
 
-  private Attempt foreign() {
+  private Attempt legacy() {
     var rows =
         new LegacyRows(
             share.peer(),
-            readsVersions() ? VersionRead.fallback(asked.query(), null) : asked.query(),
-            asked.order(),
+            readsVersions() ? VersionRead.fallback(template.query(), null) : template.query(),
+            template.order(),
             check(),
-            asked.workers(),
-            asked.sources(),
-            waiting,
-            asked.settings().aliases());
-    long millis = waiting.millisUntilDeadline();
-    Duration until = millis == WaitBudget.NO_DEADLINE ? null : Duration.ofMillis(millis);
+            template.workers(),
+            template.sources(),
+            budget,
+            template.settings().aliases());
+    long millis = budget.millisUntilDeadline();
+    Duration deadline = millis == WaitBudget.NO_DEADLINE ? null : Duration.ofMillis(millis);
     return new Attempt(
-        rows, () -> rows.begin(client, asked.settings().cluster(), share.parts(), until));
+        rows, () -> rows.begin(client, template.settings().cluster(), share.parts(), deadline));
   }
 
   private AnswerCheck check() {
-    Selection selection = asked.query().selection();
+    Selection selection = template.query().selection();
     SortedSet<String> networks = Forwarder.networks(selection);
-    // Of a part that is more than the share, the latest row of a station may be of the rest.
-    boolean all = asked.order() == Order.STATIONS;
+    // Parts may cover more than the share, and a station's latest row may lie outside the share.
+    boolean latest = template.order() == Order.STATIONS;
     Set<StationSelector> stations = new HashSet<>(selection.stations());
     return new AnswerCheck(
-        asked.order(),
+        template.order(),
         selection.range().intersect(TimeRange.ALL),
         (day, station) ->
             has(networks, station.network())
                 && has(stations, station)
-                && (all || share.has(day, station.network())),
+                && (latest || share.has(day, station.network())),
         readsVersions());
   }
 

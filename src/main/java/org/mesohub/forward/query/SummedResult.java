@@ -18,7 +18,7 @@ import org.mesohub.query.grid.GridSummer;
 
 /** Reduces the result of a forwarded query to the partial sums that its caller has requested. */
 final class SummedResult implements AnswerStream {
-  /** Steps that are worth a message. */
+  /** Least number of grid steps that are worth a message. */
   private static final int STEPS_MIN = 1_024;
 
   /** After this long fewer are sent, so that the caller sees progress. */
@@ -33,9 +33,7 @@ final class SummedResult implements AnswerStream {
   /** Whether a cluster behind this one has sent rows without their sources. */
   private boolean unattributed;
 
-  /**
-   * @param range of the query
-   */
+  /** Sums over {@code range}, the time range of the query. */
   SummedResult(AnswerStream rows, SumGrid grid, TimeRange range) {
     this.rows = rows;
     this.header = new AnswerHeader(rows.header().commit(), grid.columns());
