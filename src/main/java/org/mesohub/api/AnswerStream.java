@@ -16,31 +16,30 @@ public interface AnswerStream {
   AnswerHeader header();
 
   /**
-   * The next batch turned by {@code encode} on a worker thread into what the consumer wants (so
-   * that no event loop encodes), null at the end. The same function must be given every time. It is
-   * applied to one batch at a time, in order, and may run ahead of this call.
+   * Returns the next batch, or null at the end.
+   *
+   * @param encode converts a batch on a worker thread, never on an event loop. It must be the same
+   *     in every call. It is applied to one batch at a time, in order, and may run ahead of this
+   *     call.
    */
   <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode);
 
-  /**
-   * How many rows the whole answer has, counted in the state that it is read from; 0 where that is
-   * not known beforehand.
-   */
+  /** Counts the rows of the whole result in its snapshot; 0 if that is not known in advance. */
   default Future<Long> count() {
     return Future.succeededFuture(0L);
   }
 
-  /** Where the rows come from; complete once {@link #next} gave null. */
+  /** The origins of the rows; complete once {@link #next} has returned null. */
   AnswerSources sources();
 
   /**
-   * What came of other clusters that were asked, each once. It has every failure that affects the
-   * rows returned so far, and is final when {@link #next} gave null.
+   * One outcome for each queried peer. Includes every failure that affects the rows returned so
+   * far, and is final once {@link #next} has returned null.
    */
   default List<PeerOutcome> peers() {
     return List.of();
   }
 
-  /** Stops and lets go of everything; idempotent. */
+  /** Cancels the read and releases its resources; idempotent. */
   void close();
 }

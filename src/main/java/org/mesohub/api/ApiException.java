@@ -9,31 +9,31 @@ import org.jspecify.annotations.Nullable;
 public final class ApiException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  /** The one name of each failure. */
+  /** The kind of failure, independent of the protocol. */
   public enum Reason {
-    /** The request cannot be carried out as written; nothing happened. */
+    /** The request is invalid; it had no effect. */
     INVALID,
-    /** The answer would be larger than any may be; nothing happened, ask for less. */
+    /** The result would exceed a size limit; no effect. Request less. */
     TOO_LARGE,
-    /** No such thing. */
+    /** The requested item does not exist. */
     NOT_FOUND,
     /** No valid credentials. */
     UNAUTHENTICATED,
     /** The caller lacks the right. */
     FORBIDDEN,
-    /** Token used before with other content; nothing happened. */
+    /** The idempotency token was used before with other content; no effect. */
     TOKEN_CONFLICT,
-    /** Token older than the window in which puts are remembered; nothing happened. */
+    /** The idempotency token is older than the deduplication window; no effect. */
     TOKEN_EXPIRED,
-    /** A state older than what is kept was asked for; the message names the oldest readable. */
+    /** The requested commit has expired; the message names the oldest readable one. */
     HISTORY_EXPIRED,
-    /** Too much at once, or no space; nothing happened, try again later. */
+    /** Overload or no free space; no effect. Retry later. */
     OVERLOADED,
-    /** Cannot be served now; nothing happened, try again. */
+    /** Temporarily unavailable; no effect. Retry. */
     UNAVAILABLE,
-    /** May have happened or happen later: repeat with the same token. */
+    /** The request may have taken effect, or may still. Retry with the same token. */
     INDETERMINATE,
-    /** Stored data failed its check. */
+    /** Stored data is missing or failed verification. */
     CORRUPT,
     /** A bug. */
     INTERNAL

@@ -8,17 +8,19 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
 
 /**
- * Copies of everything: out of a running cluster, and into an empty one. Threading and failures as
- * of {@link NodeApi}.
+ * Backs up a running cluster and restores into an empty one. Threading and failures are those of
+ * {@link NodeApi}.
  */
 public interface Backups {
-  /** Format of copies, the only one that is read. */
+  /** The backup format; no other is read. */
   int FORMAT = 1;
 
-  /** Begins a copy of the state as of now. */
+  /** Starts a backup of the current snapshot. */
   Future<Copy> copy();
 
-  /** The same without the content of lost chunks, for which every chunk is read first. */
+  /**
+   * Starts a backup that omits the content of lost chunks. Reads every chunk first to find them.
+   */
   default Future<Copy> copySkippingDamage() {
     return copy();
   }
@@ -28,18 +30,18 @@ public interface Backups {
     throw new ApiException(ApiException.Reason.INVALID, "this node cannot repair lost chunks");
   }
 
-  /** Begins a restore; nothing happens before {@link Restore#header}. */
+  /** Opens a restore, which has no effect before {@link Restore#header}. */
   Restore restore();
 
   /**
-   * What a copy is of.
+   * The metadata of a backup.
    *
-   * @param format {@link #FORMAT}, unless another release made it
-   * @param cluster id of the cluster that was copied
-   * @param commit last commit in the copy
+   * @param format {@link #FORMAT}, unless another release wrote it
+   * @param cluster id of the source cluster
+   * @param commit last commit in the backup
    * @param catalogueBytes length of the catalogue
-   * @param chunks number of chunks that the catalogue names
-   * @param bytes of the chunks whose size is known
+   * @param chunks number of chunks that the catalogue references
+   * @param bytes total size of the chunks whose size is known
    * @param catalogueId SHA-256 of the catalogue
    */
   record Header(
@@ -52,22 +54,22 @@ public interface Backups {
       long bytes,
       ChunkId catalogueId) {}
 
-  /** A state that stays readable until it is closed. */
+  /** A snapshot that stays pinned until it is closed. */
   interface Copy extends AutoCloseable {
     Header header();
 
-    /** What was left out as lost; null when the copy is complete. */
+    /** The lost content that was omitted; null if the backup is complete. */
     default Repairs.@Nullable Dropped leftOut() {
       return null;
     }
 
-    /** The catalogue; nobody may change it. */
+    /** The encoded catalogue; the caller must not modify it. */
     byte[] catalogue();
 
-    /** Sizes in bytes of the chunks that the catalogue names, 0 where not known. */
+    /** The chunks that the catalogue references, with their sizes in bytes; 0 if unknown. */
     Map<ChunkId, Integer> chunks();
 
-    /** The bytes of a chunk, verified; INVALID for one that the catalogue does not name. */
+    /** Reads and verifies a chunk. Fails as INVALID if the catalogue does not reference it. */
     Future<byte[]> chunk(ChunkId id);
 
     /** Idempotent. */
@@ -76,31 +78,31 @@ public interface Backups {
   }
 
   /**
-   * A restore in progress: the header, the whole catalogue, then chunks. Used by one context, one
-   * call at a time: the next is made when the future of the one before has succeeded.
+   * A restore in progress: the header, the whole catalogue, then the chunks. Confined to one
+   * context; each call must succeed before the next is made.
    */
   interface Restore {
-    /** INVALID when there is something already, or the copy is of another format. */
+    /** Fails as INVALID if the cluster is not empty or the backup has another format. */
     Future<Void> header(Header header);
 
-    /** The next bytes of the catalogue. */
+    /** Appends the next bytes of the catalogue. */
     Future<Void> catalogue(byte[] piece);
 
-    /** Stores chunks; INVALID when one is not what its name says. */
+    /** Stores chunks. Fails as INVALID if one does not match its id. */
     Future<Void> chunks(List<Blob> chunks);
 
-    /** Makes the catalogue of the copy this cluster's, if every chunk that it names has come. */
+    /** Commits the catalogue, provided that all its chunks have arrived. */
     Future<Restored> finish();
 
-    /** Forgets everything; idempotent, without effect after {@link #finish}. */
+    /** Aborts the restore. Idempotent; no effect after {@link #finish}. */
     void cancel();
   }
 
   /**
-   * What a catalogue is after a restore.
+   * The outcome of a restore.
    *
-   * @param chunks number of chunks that it names
-   * @param bytes of the chunks whose size is known
+   * @param chunks number of chunks that the catalogue references
+   * @param bytes total size of the chunks whose size is known
    */
   record Restored(long commit, long days, long rows, long chunks, long bytes) {}
 }

@@ -3,18 +3,17 @@ package org.mesohub.api;
 import java.util.function.BooleanSupplier;
 
 /**
- * Who wants something of a node, so that those who wait take turns.
+ * The originator of a request, for access control and fair queueing.
  *
- * @param name a principal, or where calls come from when nobody has to prove who it is
- * @param deadlineNanos until when the answer is waited for, on the clock of {@link
- *     System#nanoTime}; Long.MAX_VALUE: as long as it takes
+ * @param name the principal, or the client's address if it is not authenticated
+ * @param deadlineNanos of the request, by {@link System#nanoTime}; Long.MAX_VALUE for none
  * @param scope the networks that it may read and change
  * @param revoked whether its credentials have been removed or changed since the call began
  */
 public record Caller(String name, long deadlineNanos, NetworkScope scope, BooleanSupplier revoked) {
   private static final BooleanSupplier NEVER = () -> false;
 
-  /** One that is not told from others. */
+  /** An unnamed caller with access to all networks and no deadline. */
   public static final Caller ANYBODY = new Caller("", Long.MAX_VALUE);
 
   /** A caller with access to all networks. */

@@ -5,56 +5,57 @@ import java.util.List;
 import org.mesohub.placement.Member;
 
 /**
- * The cluster as one of its nodes sees it. Threading and failures are those of {@link NodeApi}; no
- * call waits for other nodes but those that change something.
+ * Cluster status and membership, as seen by one node. Threading and failures are those of {@link
+ * NodeApi}. Only calls that change the cluster wait for other nodes.
  */
 public interface ClusterApi {
-  /** What this node knows now; it asks nobody. */
+  /** Returns this node's current view, without contacting other nodes. */
   Future<ClusterStatus> clusterStatus();
 
   /**
-   * Makes another node lead; called at the leader. Fails as UNAVAILABLE when that did not happen in
-   * time or this node does not lead, as INVALID when there is no such voter.
+   * Transfers leadership; call it on the leader. Fails as UNAVAILABLE on a timeout or on another
+   * node, and as INVALID if there is no such voter.
    *
-   * @param nodeId empty: whichever voter has the newest log
+   * @param nodeId empty for the voter with the most recent log
    */
   Future<Reign> transferLeadership(String nodeId);
 
   /**
-   * Makes a node a member, or gives one other addresses; called at the leader, and again until it
-   * is done. Fails as INVALID when it would not do.
+   * Adds a member or changes its addresses. Call it on the leader, and repeat it until the change
+   * is done. Fails as INVALID if the change is not allowed.
    */
   Future<Change> addNode(Member node);
 
   /**
-   * Takes a member out when its chunks are on others; called at the leader, and again until it is
-   * done. Fails as NOT_FOUND when there is none, as INVALID when it must stay.
+   * Removes a member once its chunks are replicated elsewhere. Call it on the leader, and repeat it
+   * until the change is done. Fails as NOT_FOUND for an unknown member, and as INVALID if it must
+   * stay.
    *
-   * @param force at once, whatever becomes of chunks that only it has
+   * @param force whether to remove it at once, even if it has the only replica of a chunk
    */
   Future<Change> removeNode(String nodeId, boolean force);
 
   /**
-   * How far a change of the members is.
+   * The progress of a membership change.
    *
-   * @param text what is so, or what is waited for
+   * @param text the result, or what the change is waiting for
    */
   record Change(boolean done, String text) {}
 
-  /** Number for what is not known. */
+  /** Marks an unknown number. */
   long UNKNOWN = -1;
 
-  /** Most {@link ClusterStatus#leaders} that are told. */
+  /** Maximum size of {@link ClusterStatus#leaders}. */
   int LEADERS_MAX = 32;
 
   /**
-   * A cluster.
+   * The status of a cluster.
    *
-   * @param nodeId the node that answers
-   * @param leaderId empty when it knows none
-   * @param members in the order in which they came
-   * @param leaders terms with a leader that this node has seen, latest first
-   * @param underReplicatedChunks chunks with fewer copies than are wanted; {@link #UNKNOWN}
+   * @param nodeId the responding node
+   * @param leaderId empty if unknown
+   * @param members in the order in which they joined
+   * @param leaders the leaders that this node has observed, latest first
+   * @param underReplicatedChunks may be {@link #UNKNOWN}
    */
   record ClusterStatus(
       String clusterId,
@@ -73,18 +74,17 @@ public interface ClusterApi {
   }
 
   /**
-   * A member, as the node that answers knows it. Numbers are {@link #UNKNOWN} and texts empty where
-   * it does not.
+   * A member, as seen by the responding node. Unknown numbers are {@link #UNKNOWN}, unknown texts
+   * empty.
    *
    * @param publicAddress host:port for clients
    * @param role LEADER, FOLLOWER, CANDIDATE or LISTENER
-   * @param reachable whether it was heard from lately
-   * @param lag entries of the log that it is behind
-   * @param lastContactMillis since it was heard from; 0 of the node itself
-   * @param freeBytes what may still be stored there
+   * @param reachable whether it has responded recently
+   * @param lag replication lag in log entries
+   * @param lastContactMillis time since the last contact; 0 for the responding node
+   * @param freeBytes remaining storage capacity
    * @param contact whether clients can reach it
-   * @param voter whether it votes
-   * @param leaving whether it is to be taken out
+   * @param leaving whether it is being removed
    */
   record MemberStatus(
       String id,
@@ -106,9 +106,9 @@ public interface ClusterApi {
       boolean leaving) {}
 
   /**
-   * A term and who led in it.
+   * A Raft term and its leader.
    *
-   * @param sinceMicros when the node that answers noticed, by its clock
+   * @param sinceMicros when the responding node observed it, by its own clock
    */
   record Reign(long term, String nodeId, long sinceMicros) {}
 }

@@ -10,10 +10,10 @@ import org.mesohub.segment.RevertDiff;
 
 /** Lists and reverts the commits of this cluster. Failures are {@link ApiException}s. */
 public interface Commits {
-  /** Commits of one page. */
+  /** Maximum number of commits in a page. */
   int LIMIT_MAX = 1_000;
 
-  /** Of a node that offers neither. */
+  /** Fails both operations as INVALID. */
   Commits NONE =
       new Commits() {
         @Override
@@ -32,10 +32,10 @@ public interface Commits {
         }
       };
 
-  /** The newest commits that match. */
+  /** Lists the newest commits that match. */
   Future<Page> list(Filter filter);
 
-  /** Undoes something with one new commit; repeating it changes nothing. */
+  /** Undoes a commit, a put or a source with one new commit. Idempotent. */
   Future<Reverted> revert(Revert request);
 
   /**
@@ -82,10 +82,10 @@ public interface Commits {
   record Page(List<Change> changes, long next, long recordedFrom) {}
 
   /**
-   * A commit, or one put of a shared commit.
+   * A commit, or one put of a group commit.
    *
-   * @param reverts of a revert, what it undid
-   * @param revertedBy the revert that undoes it now; 0 for none
+   * @param reverts what it undid, if it is a revert
+   * @param revertedBy the revert that currently undoes it; 0 for none
    */
   record Change(
       long commit,

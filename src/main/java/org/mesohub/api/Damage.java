@@ -17,12 +17,12 @@ import org.mesohub.segment.ChunkId;
  *
  * @param checked false before the first comparison
  * @param losses one for each use of a chunk that no member has intact
- * @param unreachable chunks that were not found while some member did not answer
+ * @param unreachable chunks that were not found while a member was unreachable
  */
 public record Damage(boolean checked, List<Loss> losses, long unreachable) {
   public static final Damage UNCHECKED = new Damage(false, List.of(), 0);
 
-  /** Days or networks that one message names. */
+  /** Maximum number of days, networks or objects that a message names. */
   private static final int NAMED_MAX = 5;
 
   /** What a chunk holds. */
@@ -86,8 +86,8 @@ public record Damage(boolean checked, List<Loss> losses, long unreachable) {
     return count(loss -> loss.kind == kind);
   }
 
-  private long count(Predicate<Loss> which) {
-    return losses.stream().filter(which).map(Loss::id).distinct().count();
+  private long count(Predicate<Loss> filter) {
+    return losses.stream().filter(filter).map(Loss::id).distinct().count();
   }
 
   /** The days that have lost rows. */
@@ -121,7 +121,10 @@ public record Damage(boolean checked, List<Loss> losses, long unreachable) {
       days.values().forEach(day -> networks.addAll(day.networks));
       parts.add(
           "rows of %s (network%s %s)"
-              .formatted(some(days.keySet()), networks.size() == 1 ? "" : "s", some(networks)));
+              .formatted(
+                  abbreviate(days.keySet()),
+                  networks.size() == 1 ? "" : "s",
+                  abbreviate(networks)));
     }
     if (count(Kind.STATION_PAGE) > 0) {
       parts.add("station descriptions");
@@ -130,14 +133,14 @@ public record Damage(boolean checked, List<Loss> losses, long unreachable) {
       parts.add("the object index");
     }
     if (!objects().isEmpty()) {
-      parts.add("object " + some(objects()));
+      parts.add("object " + abbreviate(objects()));
     }
     return parts.isEmpty()
         ? "superseded rows or an unfinished upload"
         : String.join(" and ", parts);
   }
 
-  private static String some(Set<?> all) {
+  private static String abbreviate(Set<?> all) {
     return all.stream().limit(NAMED_MAX).map(Object::toString).collect(Collectors.joining(", "))
         + (all.size() > NAMED_MAX ? " and " + (all.size() - NAMED_MAX) + " more" : "");
   }

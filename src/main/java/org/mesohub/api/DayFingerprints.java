@@ -4,7 +4,7 @@ import java.util.List;
 import org.mesohub.observation.Day;
 
 /**
- * What identifies the content of each day in one snapshot of a cluster.
+ * The content fingerprints of the days in one snapshot of a cluster.
  *
  * @param days ascending, including those whose rows were deleted
  */

@@ -22,149 +22,135 @@ import org.mesohub.routing.Sharing;
 import org.mesohub.segment.VersionBatch;
 
 /**
- * What a cluster does for others that it is federated with. Threading and failures are those of
- * {@link NodeApi}.
+ * The operations that a cluster offers its peers. Threading and failures are those of {@link
+ * NodeApi}. A {@code caller} parameter is the authenticated principal, or null if authentication is
+ * off.
  */
 public interface FederationApi {
-  /** The highest protocol that this release speaks with other clusters. */
+  /** The highest federation protocol version that this release supports. */
   int PROTOCOL = 2;
 
-  /** The lowest: that of the release before. */
+  /** The lowest supported version, which is that of the previous release. */
   int PROTOCOL_MIN = 1;
 
   /** Name of this cluster. */
   String cluster();
 
-  /** What this cluster says of itself. */
+  /** The identity that this cluster advertises. */
   About about();
 
   /**
-   * Networks that are kept from whoever calls by a name, where it is not known what way their rows
-   * go on.
+   * Returns the networks to withhold from a named caller whose request has no routing header.
    *
-   * @param client whether the caller says that it is no cluster; a peer is not believed that
+   * @param client whether the caller claims not to be a cluster; ignored if it has a peer's name
    */
   SortedSet<String> closedTo(String name, boolean client);
 
   /**
-   * Completes, on any thread, when no cluster that speaks the contract of 2018 only is being asked
-   * exactly this.
+   * Completes, on any thread, once no query of exactly this selection is in flight to a legacy peer
+   * (one that supports only the 2018 contract).
    */
   Future<Void> foreignAnswered(Selection selection);
 
-  /** The days and the outcome of each peer that speaks only the 2018 contract. */
+  /** Lists the days of each legacy peer, with the outcome of the request. */
   default Future<List<Listed<Day>>> foreignDays() {
     return Future.succeededFuture(List.of());
   }
 
-  /** Time by the clock of this node, microseconds since 1970. */
+  /** This node's clock, in microseconds since 1970. */
   long timeMicros();
 
-  /** What is wrong between this cluster and others, each in a sentence. */
+  /** Federation diagnostics, one sentence for each problem. */
   List<String> notices();
 
   /**
-   * Answers another cluster's query with stamped rows. Fails as TOKEN_CONFLICT when the same was
-   * asked before or the query comes round, as INVALID when its ticket is not right, as OVERLOADED
-   * when that cluster asks too often.
+   * Runs a peer's query and returns stamped rows. Fails as TOKEN_CONFLICT for a duplicate or
+   * looping request, as INVALID for a bad routing header, and as OVERLOADED above the peer's rate
+   * limit.
    *
-   * @param caller who calls, as it has proved; null where nobody has to
-   * @param reach deadline of the call, and what happens when it ends; who is asked is for the
-   *     ticket to say
+   * @param reach supplies the deadline and cancellation; the routing header decides the scope
    */
   Future<AnswerStream> answer(RelayedQuery query, @Nullable String caller, Reach reach);
 
-  /**
-   * Lists stations for another cluster. Fails as TOKEN_CONFLICT like {@link #answer}.
-   *
-   * @param caller who calls, as it has proved; null where nobody has to
-   * @param reach as for {@link #answer}
-   */
+  /** Lists stations for a peer. TOKEN_CONFLICT and {@code reach} are as in {@link #answer}. */
   Future<Listed<NodeApi.StationInfo>> stations(
-      RelayedList relayed, @Nullable String caller, Reach reach);
+      RelayedList request, @Nullable String caller, Reach reach);
 
-  /** Lists days for another cluster, likewise. */
+  /** Lists days for a peer. TOKEN_CONFLICT and {@code reach} are as in {@link #answer}. */
   Future<Listed<Map.Entry<Day, DayEntry>>> days(
-      RelayedList relayed, @Nullable String caller, Reach reach);
+      RelayedList request, @Nullable String caller, Reach reach);
+
+  /** Finds an object for a peer and reads its blocks. TOKEN_CONFLICT is as in {@link #answer}. */
+  Future<FoundObject> object(RelayedObject request, @Nullable String caller, long deadlineNanos);
 
   /**
-   * Finds an object for another cluster, and reads its blocks. Fails as TOKEN_CONFLICT like {@link
-   * #answer}.
+   * The result of an object lookup.
    *
-   * @param caller who calls, as it has proved; null where nobody has to
-   */
-  Future<FoundObject> object(RelayedObject ask, @Nullable String caller, long deadlineNanos);
-
-  /**
-   * What was found of an object.
-   *
-   * @param blocks null: there is none
-   * @param peers then what came of clusters that were asked
+   * @param blocks null if the object was not found
+   * @param peers in that case, the outcomes of the queried peers
    */
   record FoundObject(ObjectApi.@Nullable Blocks blocks, List<PeerOutcome> peers) {}
 
-  /** Lists objects for another cluster, likewise. */
+  /** Lists objects for a peer. TOKEN_CONFLICT is as in {@link #answer}. */
   Future<ObjectApi.Listing> objects(
-      RelayedObjects ask, @Nullable String caller, long deadlineNanos);
+      RelayedObjects request, @Nullable String caller, long deadlineNanos);
 
   /**
-   * Stores rows that another cluster passes on, under their origins. Fails as UNAVAILABLE when
-   * their commit times are ahead of the clock here.
+   * Stores rows that a peer pushes, preserving their origins. Fails as UNAVAILABLE if their commit
+   * times are ahead of this node's clock.
    *
-   * @param from cluster that passes them on
-   * @param rows in any order; commits of their origins are not known yet
-   * @param sharing who may be told of them
-   * @param caller who calls, as it has proved; null where nobody has to
+   * @param from the pushing cluster
+   * @param rows in any order; the commits of their origins are not known yet
+   * @param sharing their sharing policies
    */
   Future<Taken> take(String from, VersionBatch rows, Sharing sharing, @Nullable String caller);
 
-  /** Who may be told of rows that clusters pass on to each other. */
+  /** The sharing policies of replicated rows. */
   PassedPolicies policies();
 
-  /** Deletions that travel with push and pull. */
+  /** The deletions that push and pull replicate. */
   default PeerDeletions deletions() {
     return PeerDeletions.NONE;
   }
 
   /**
-   * By cluster the last commits of this one and those behind it, as far as they can be confirmed
-   * now.
+   * Returns the last commit of this cluster and of each cluster behind it that can be confirmed
+   * now, by cluster name.
    */
   default Future<Map<String, Long>> confirm(RelayedList request) {
     return Future.succeededFuture(Map.of());
   }
 
-  /** What clusters tell each other of that. */
+  /** Exchanges the sharing policies of replicated rows. */
   interface PassedPolicies {
-    /** Who may be told of rows that are here, as a cluster is told that gets some. */
+    /** Returns the policies to send along with rows that are replicated to a peer. */
     Sharing toldTo(String peer);
 
     /**
-     * Notes who may be told of rows that another cluster gave before; blocks. Fails as FORBIDDEN.
+     * Records the policies of rows that a peer has already replicated here. Blocks; fails as
+     * FORBIDDEN.
      *
-     * @param networks that it tells of; others than it gave rows of are passed by
-     * @param caller who calls, as it has proved; null where nobody has to
-     * @return all networks of which it gave rows
+     * @param networks those that the policies cover; ignored unless the peer has sent rows of them
+     * @return all networks of which the peer has sent rows
      */
     SortedSet<String> keep(
         String from, Collection<String> networks, Sharing allowed, @Nullable String caller);
   }
 
   /**
-   * Rows of this cluster for another one to store.
+   * Serves a peer's pull.
    *
-   * @param to cluster that fetches them
-   * @param at how far it is
-   * @param caller who calls, as it has proved; null where nobody has to
+   * @param to the pulling cluster
+   * @param at its replication cursor
    */
   Future<Given> give(String to, PassCursor at, Choice choice, @Nullable String caller);
 
-  /** The rows of a round, as they are taken. Used by one context. */
+  /** The rows of one replication round. Confined to one context. */
   interface Given {
-    /** Last commit of the round; below that asked for when this cluster has lost commits. */
+    /** Last commit of the round; below the cursor if this cluster has lost commits. */
     long round();
 
-    /** The next part, turned on a worker into what is wanted; null at the end. One at a time. */
+    /** Returns the next part, encoded on a worker thread; null at the end. One call at a time. */
     <T> Future<@Nullable T> next(Function<GivenPart, T> encode);
 
     /** Idempotent. */
@@ -172,38 +158,38 @@ public interface FederationApi {
   }
 
   /**
-   * A part of a round.
+   * A part of a replication round.
    *
-   * @param epochDay day that it is of
-   * @param rows null: the round has no more of this day and those before
+   * @param rows null to mark that this day and all earlier ones are complete
    */
   record GivenPart(int epochDay, @Nullable AnswerBatch rows) {}
 
   /**
-   * What came of rows that were passed on.
+   * The acknowledgement of a push.
    *
    * @param commit last commit of this cluster
    */
   record Taken(long stored, long unchanged, long corrected, long commit) {}
 
   /**
-   * Tells what this cluster holds: at once, whenever it has changed, and twice a second while it
-   * has not. Ends with a failure when this node cannot tell any more.
+   * Subscribes to this cluster's digest. The listener is called at once, after every change, and
+   * otherwise twice a second. {@code end} receives the failure when this node can no longer publish
+   * it.
    *
-   * @param asker name of the cluster that asks
+   * @param subscriber name of the subscribing cluster
    */
-  Subscription digests(String asker, Consumer<Told> listener, Consumer<Throwable> end);
+  Subscription digests(String subscriber, Consumer<Told> listener, Consumer<Throwable> end);
 
   /**
-   * What is told.
+   * A digest update.
    *
    * @param version last commit of this cluster
-   * @param ageMillis since it was asked whether that is confirmed
-   * @param digest right at that version, unless it names an earlier one; null: none is known
-   * @param beyond what the asker may tell others of this cluster, where that is less than the
-   *     digest; null otherwise
-   * @param reachable clusters that this one passes queries on to, but for the one that asks
-   * @param copied what the asker has copies of; null: nothing is passed on to it
+   * @param ageMillis time since the confirmation of that version was requested
+   * @param digest valid at that version, unless it names an earlier one; null if none is available
+   * @param beyond the digest that the subscriber may forward to third parties, if that is more
+   *     restricted; otherwise null
+   * @param reachable the clusters to which this one forwards queries, except the subscriber
+   * @param copied the rows replicated to the subscriber; null for none
    */
   record Told(
       long version,
@@ -214,11 +200,11 @@ public interface FederationApi {
       @Nullable Copied copied) {}
 
   /**
-   * Rows of one cluster that another one has copies of.
+   * The rows of one cluster that are replicated to another.
    *
-   * @param commit all that was chosen up to this commit
-   * @param taker identity of the one that has them; empty: not known
-   * @param gaps days with deletions that it has not applied
+   * @param commit all chosen rows up to this commit are replicated
+   * @param taker identity of the receiver; empty if unknown
+   * @param gaps days with deletions that the receiver has not applied
    */
   record Copied(long commit, Choice choice, String taker, List<DaysPart> gaps) {
     /** Without gaps. */
@@ -228,12 +214,12 @@ public interface FederationApi {
   }
 
   /**
-   * A cluster behind another.
+   * A cluster that is reachable through a peer.
    *
-   * @param hops from the one that tells on
-   * @param ageMillis since it has confirmed that version; -1: never
+   * @param hops distance from the advertising cluster
+   * @param ageMillis time since it confirmed that version; -1 for never
    * @param digest as in {@link Told}
-   * @param about what it says of itself; null: nothing, or nothing new
+   * @param about its identity; null if unknown or unchanged
    */
   record Reachable(
       String cluster,
@@ -243,44 +229,42 @@ public interface FederationApi {
       @Nullable Digest digest,
       @Nullable About about) {}
 
-  /** A listener that can be taken back; idempotent. */
+  /** A handle that cancels a subscription; idempotent. */
   interface Subscription {
     void cancel();
   }
 
   /**
-   * Takes in a connection that another cluster holds open. Fails as NOT_FOUND when none is expected
-   * of it, as FORBIDDEN when the caller is somebody else.
+   * Accepts a reverse tunnel connection. Fails as NOT_FOUND if that cluster is not expected to dial
+   * in, and as FORBIDDEN if the caller is another principal.
    *
-   * @param cluster who holds it
-   * @param node which of its nodes
-   * @param epoch those of lower epochs of that node are gone
-   * @param caller as it has proved; null where nobody has to
-   * @param other where bytes for that cluster go
-   * @return where its bytes go
+   * @param cluster the dialling cluster
+   * @param node the dialling node
+   * @param epoch supersedes that node's connections of lower epochs
+   * @param remote receives the bytes for that cluster
+   * @return the end that receives the bytes from that cluster
    */
-  LinkEnd link(String cluster, String node, long epoch, @Nullable String caller, LinkEnd other);
+  LinkEnd link(String cluster, String node, long epoch, @Nullable String caller, LinkEnd remote);
 
-  /** The other clusters as this node sees them, in the order of the configuration. */
+  /** The peers as seen by this node, in configuration order. */
   List<PeerState> peers();
 
   /**
-   * Another cluster.
+   * The status of a peer.
    *
-   * @param endpoints host:port each
-   * @param endpoint the one in use; empty when none is
-   * @param current whether its "no" counts now
-   * @param trouble what is wrong; empty when nothing is
-   * @param lastContactMillis since it was last heard of; -1: never
-   * @param digest the last one that came; null: none yet
-   * @param dial "in": it holds connections open for this cluster; "out": this one does for it
-   * @param links connections held open for that
-   * @param added whether the nodes agreed on it while they ran, rather than by the configuration
+   * @param endpoints each as host:port
+   * @param endpoint the one in use; empty for none
+   * @param current whether its digest is fresh enough to skip it in queries
+   * @param trouble the last error; empty for none
+   * @param lastContactMillis time since the last contact; -1 for never
+   * @param digest the last one received; null for none
+   * @param dial "in" if it opens a reverse tunnel to this cluster, "out" for the opposite
+   * @param links open tunnel connections
+   * @param added whether it was added at run time rather than in the configuration
    * @param counts since the node started
-   * @param seen how it is met
-   * @param push what is passed on to it; null: nothing is
-   * @param pull what is fetched from it; null: nothing is
-   * @param overflow what was put to it for lack of room here; null: nothing was, nor is it asked
+   * @param push replication to it; null for none
+   * @param pull replication from it; null for none
+   * @param overflow overflow puts to it; null if it has none and is no overflow target
    */
   record PeerState(
       String cluster,
@@ -300,48 +284,48 @@ public interface FederationApi {
       @Nullable Overflowing overflow) {}
 
   /**
-   * How a peer is met.
+   * The health of a peer.
    *
-   * @param paused whether it is not asked for a while as it did not answer
-   * @param confirmedMillis since it confirmed that its digest is right; -1: never
-   * @param clockAheadMillis how far its clock is ahead of this node's
-   * @param behind clusters that it passes queries on to
+   * @param paused whether its circuit breaker is open
+   * @param confirmedMillis time since it confirmed its digest; -1 for never
+   * @param clockAheadMillis its clock minus this node's
+   * @param behind the clusters to which it forwards queries
    */
   record Seen(
       boolean paused, long confirmedMillis, long clockAheadMillis, List<Reachable> behind) {}
 
   /**
-   * How far one of two clusters has what the other passes on.
+   * The progress of a push or pull.
    *
-   * @param commit everything up to this commit is there
-   * @param behind commits since
-   * @param rows stored since this node came to lead
-   * @param news those of them that were news there
-   * @param trouble why it does not go on; empty when it does
+   * @param commit replication is complete up to this commit
+   * @param behind replication lag in commits
+   * @param rows rows replicated since this node became leader
+   * @param news those of them that were new to the receiver
+   * @param trouble why it is stalled; empty if it is not
    */
   record Passed(long commit, long behind, long rows, long news, String trouble) {}
 
   /**
-   * Puts that another cluster has taken, as there was no room for them here.
+   * The puts that a peer stored because this cluster was full.
    *
-   * @param on whether it is asked to take more
-   * @param puts taken since this node started
-   * @param rows of those
-   * @param where days and networks of which it has such rows, as the nodes have agreed
-   * @param trouble why it did not take the last one that it was asked to take; empty when it did
+   * @param on whether it is still an overflow target
+   * @param puts since this node started
+   * @param rows of those puts
+   * @param where the days and networks of its overflow rows, as committed to the catalogue
+   * @param trouble why it rejected the last put; empty if it accepted it
    */
   record Overflowing(boolean on, long puts, long rows, NotedDays where, String trouble) {}
 
   /**
-   * What came of queries.
+   * Query counters of a peer.
    *
-   * @param asked sent to the peer
-   * @param avoided not sent, as its filter said no
-   * @param inVain sent as its filter said maybe, and it had nothing
-   * @param failed sent and not answered, or not in whole
-   * @param rows taken of its answers
-   * @param repeated asked once more after a call broke off
-   * @param hedged asked at a second endpoint as the first was slow
+   * @param asked sent
+   * @param avoided skipped because of its digest
+   * @param inVain false positives of its digest
+   * @param failed with no response or an incomplete one
+   * @param rows rows received
+   * @param repeated retries after a broken call
+   * @param hedged hedged requests to a second endpoint
    */
   record Counts(
       long asked, long avoided, long inVain, long failed, long rows, long repeated, long hedged) {}

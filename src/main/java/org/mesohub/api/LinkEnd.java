@@ -4,26 +4,26 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * One end of a reverse tunnel connection, which is carried over a call, as the other end sees it.
- * Callable from any thread.
+ * The receiving end of a reverse tunnel connection, which is carried by a gRPC call. Callable from
+ * any thread.
  */
 public interface LinkEnd {
   /**
-   * Takes bytes, in the order of the calls; completes, on any thread, when more are welcome, and
-   * fails when the end is gone. One call at a time.
+   * Writes bytes, in call order; one call at a time. Completes, on any thread, when more may be
+   * written, and fails if this end is closed.
    */
   Future<Void> write(Buffer bytes);
 
-  /** Nothing more comes; idempotent. */
+  /** Closes the connection gracefully; idempotent. */
   void end();
 
-  /** Nothing more comes, and nothing is waited for: the way there may be gone. */
+  /** Aborts the connection without waiting, because the transport may be broken. */
   default void reset() {
     end();
   }
 
-  /** Nothing is carried, for a reason; idempotent. */
-  default void refuse(ApiException why) {
+  /** Rejects the connection; idempotent. */
+  default void refuse(ApiException cause) {
     end();
   }
 }

@@ -17,36 +17,33 @@ import org.mesohub.query.Selection;
  * new rows. Reading takes at most 5 % of the time. One caller at a time.
  */
 public final class NewRounds {
-  /** Shortest pause between two looks, milliseconds. */
-  private static final long PAUSE_MS = 1_000;
+  /** Minimum interval between polls. */
+  private static final long PAUSE_MIN_MS = 1_000;
 
-  /** Share of the time that reading may take. */
-  private static final long READ_FACTOR = 20;
+  /** The pause after a round is at least this multiple of the round's duration. */
+  private static final long PAUSE_FACTOR = 20;
 
   private final Vertx vertx;
   private final NodeApi node;
   private final Query query;
   private final Caller subscriber;
 
-  /**
-   * Everything up to here has been told; below 0: nothing yet, and only what is to come will be.
-   */
-  private long told;
+  /** The last delivered commit; negative to start at the commit that the first poll finds. */
+  private long delivered;
 
   private long pauseMillis;
-  private long begunNanos;
+  private long roundStartNanos;
 
   /**
-   * Rows of the days that have changed, each with the commit that it came with.
+   * The rows of the changed days, each stamped with its commit.
    *
-   * @param after commit after which they are new
-   * @param upTo commit up to which they belong to this round
+   * @param after only rows of later commits are new
+   * @param upTo the last commit that belongs to this round
    */
   public record Round(AnswerStream rows, long after, long upTo) {}
 
   /**
-   * @param query which rows
-   * @param since commit after which rows are new; below 0 for that of now
+   * @param since rows of later commits are new; negative for the current commit
    */
   public NewRounds(Vertx vertx, NodeApi node, Query query, long since) {
     this(vertx, node, query, since, Caller.ANYBODY);
@@ -55,54 +52,58 @@ public final class NewRounds {
   /** A feed that fails when the subscriber's credentials are revoked. */
   public NewRounds(Vertx vertx, NodeApi node, Query query, long since, Caller subscriber) {
     this.subscriber = subscriber;
-
     this.vertx = vertx;
     this.node = node;
     this.query = query.stamp();
-    this.told = since;
+    this.delivered = since;
   }
 
-  /** What there is after a pause; null for nothing new. */
+  /** Waits for the next poll and returns its round; null if nothing has changed. */
   public Future<@Nullable Round> next() {
     long pause = pauseMillis;
-    pauseMillis = PAUSE_MS;
+    pauseMillis = PAUSE_MIN_MS;
     return vertx
         .timer(Math.max(1, pause), TimeUnit.MILLISECONDS)
-        .compose(late -> node.days(query.selection().range()))
-        .compose(this::look);
+        .compose(elapsed -> node.days(query.selection().range()))
+        .compose(this::poll);
   }
 
-  private Future<@Nullable Round> look(List<Map.Entry<Day, DayEntry>> days) {
+  private Future<@Nullable Round> poll(List<Map.Entry<Day, DayEntry>> days) {
     if (subscriber.revoked().getAsBoolean()) {
       throw Caller.revocation();
     }
     long newest = days.stream().mapToLong(day -> day.getValue().version()).max().orElse(0);
-    if (told < 0 || told > newest) { // one ahead is of another store, or of one that began anew
-      told = newest;
+    // A cursor that is ahead comes from another store, or from one that was reset.
+    if (delivered < 0 || delivered > newest) {
+      delivered = newest;
     }
-    if (newest <= told) {
+    if (newest <= delivered) {
       return Future.succeededFuture();
     }
     List<Day> changed =
         days.stream()
-            .filter(day -> day.getValue().version() > told)
+            .filter(day -> day.getValue().version() > delivered)
             .map(Map.Entry::getKey)
             .toList();
-    begunNanos = System.nanoTime();
+    roundStartNanos = System.nanoTime();
     var range =
         new TimeRange(changed.get(0).startMicros(), changed.get(changed.size() - 1).endMicros());
-    Selection all = query.selection();
-    var some =
+    Selection subscribed = query.selection();
+    var changedOnly =
         new Selection(
-            all.range().intersect(range), all.stations(), all.networks(), all.bbox(), all.where());
-    long after = told;
-    return node.query(query.of(some, 0)).map(rows -> new Round(rows, after, newest));
+            subscribed.range().intersect(range),
+            subscribed.stations(),
+            subscribed.networks(),
+            subscribed.bbox(),
+            subscribed.where());
+    long after = delivered;
+    return node.query(query.of(changedOnly, 0)).map(rows -> new Round(rows, after, newest));
   }
 
-  /** Takes that all rows of a round have been told. */
+  /** Acknowledges that all rows of a round have been delivered. */
   public void told(Round round) {
-    told = round.upTo();
-    long tookMillis = (System.nanoTime() - begunNanos) / 1_000_000;
-    pauseMillis = Math.max(PAUSE_MS, READ_FACTOR * tookMillis);
+    delivered = round.upTo();
+    long durationMillis = (System.nanoTime() - roundStartNanos) / 1_000_000;
+    pauseMillis = Math.max(PAUSE_MIN_MS, PAUSE_FACTOR * durationMillis);
   }
 }

@@ -22,40 +22,48 @@ import org.mesohub.station.Located;
 import org.mesohub.store.RejectStore.Rejected;
 
 /**
- * Everything a node does for its clients. Threading: callable from any thread; futures complete on
- * the caller's Vert.x context, and every one of them completes. Failures are {@link ApiException}s.
+ * The operations that a node offers its clients. Callable from any thread; every future completes,
+ * on the caller's Vert.x context. Failures are {@link ApiException}s.
+ *
+ * <p>Methods that return a {@code NodeApi} return a view and leave this object unchanged. The
+ * defaults suit a node without peers or access control, so a decorator must override them all.
  */
 public interface NodeApi {
   /** Opens a put. */
   PutSession put(PutOptions options);
 
-  /** Deletes by station, network and time; gives (rows deleted, commit). */
+  /** Deletes the rows of the selected stations, networks and times. */
   Future<DeleteOutcome> delete(
       Selection selection, PutOptions.@Nullable Token token, boolean dryRun, String principal);
 
-  /** Starts an answer at a linearizable version. */
+  /** Starts a query on a linearizable snapshot. */
   Future<AnswerStream> query(Query query);
 
-  /** Number of matching rows. */
+  /** Counts the matching rows as of a commit, or in the latest snapshot for 0. */
   Future<Counted> count(Selection selection, long asOfCommit);
 
-  /** The same where conditions may not see values that fail a check. */
+  /**
+   * Counts the matching rows; {@code quality} can hide values that fail a check from conditions.
+   */
   default Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
     return count(selection, asOfCommit);
   }
 
-  /** Latest row per station. */
+  /** Returns the latest row of each station. */
   default Future<AnswerStream> latest(Selection selection, List<String> variables, String units) {
     return latest(new Query(selection, variables, units, 0, false, 0));
   }
 
-  /** Latest row per station, of a query without history as of now; its limit does not count. */
+  /**
+   * Returns the latest row of each station. The query must not ask for history or a past commit;
+   * its limit is ignored.
+   */
   Future<AnswerStream> latest(Query query);
 
   /**
-   * Settles what a read will read, at a linearizable version, without beginning it.
+   * Pins a linearizable snapshot for a read, without starting the read.
    *
-   * @param latest the latest row of each station instead of all rows
+   * @param latest whether to read the latest row of each station instead of all rows
    */
   default Future<PreparedRead> prepare(Query query, boolean latest) {
     return Future.succeededFuture(
@@ -63,38 +71,36 @@ public interface NodeApi {
   }
 
   /**
-   * What reads see that begin now.
+   * The version of the data that a read would see.
    *
-   * @param epoch rises with whatever is stored, corrected, deleted, described, or dropped for its
-   *     age
-   * @param lists equal for as long as station lists say the same
+   * @param epoch increases with every put, correction, deletion, station list and expiry
+   * @param lists equal as long as the station lists are unchanged
    */
   record Version(long epoch, Object lists) {}
 
-  /** Includes everything acknowledged before the call; cheap. */
+  /** Returns a version that includes every write acknowledged before the call. Reads no chunks. */
   Future<Version> version();
 
   /**
-   * A text that changes whenever another cluster commits, becomes unreachable or returns; for
-   * validating what is cached of other clusters. Empty without peers; a {@code ?} marks a cluster
-   * whose digest does not count.
+   * Returns a validator for cached data of peers. It changes whenever a peer commits, becomes
+   * unreachable or returns. Empty without peers; a {@code ?} marks a peer whose digest is stale.
    *
-   * @param confirm whether to include everything that they acknowledged before the call, at the
+   * @param confirm whether to include every write that they acknowledged before the call, at the
    *     cost of a round trip; otherwise it may lag by 2 s
    */
   default Future<String> peerVersions(boolean confirm) {
     return Future.succeededFuture("");
   }
 
-  /** Whether a query of a selection would ask another cluster, by the digests at hand. */
+  /** Whether the current digests would route a query of this selection to a peer. */
   default Future<Boolean> asksPeers(Selection selection) {
     return Future.succeededFuture(false);
   }
 
-  /** Stations with rows or a description, ascending. */
+  /** Lists this cluster's stations that have rows or a description, in key order. */
   Future<List<StationInfo>> stations(Selection selection);
 
-  /** The same from the chunks that can be read, where {@link #stations} fails for lost ones. */
+  /** Lists stations like {@link #stations}, but reports lost chunks as gaps instead of failing. */
   default Future<ReadableStations> readableStations(Selection selection) {
     return stations(selection).map(all -> new ReadableStations(all, Collections.emptySortedMap()));
   }
@@ -117,8 +123,8 @@ public interface NodeApi {
     }
   }
 
-  /** Days with rows in a range, ascending. */
-  Future<List<java.util.Map.Entry<Day, DayEntry>>> days(TimeRange range);
+  /** Lists this cluster's days that have rows in a range, ascending. */
+  Future<List<Map.Entry<Day, DayEntry>>> days(TimeRange range);
 
   /** The networks with stored versions in this cluster, deleted ones included. */
   default Future<Set<String>> networks() {
@@ -131,17 +137,17 @@ public interface NodeApi {
         new ApiException(ApiException.Reason.INVALID, "fingerprints: this node has none"));
   }
 
-  /** The same as {@link #stations}, with those of other clusters that may be asked. */
+  /** Merges {@link #stations} with the lists of the peers within {@link #reaching reach}. */
   default Future<Listed<StationInfo>> listStations(Selection selection) {
     return stations(selection).map(Listed::own);
   }
 
-  /** The same as {@link #days}, with those of other clusters that may be asked. */
-  default Future<Listed<java.util.Map.Entry<Day, DayEntry>>> listDays(TimeRange range) {
+  /** Merges {@link #days} with the lists of the peers within {@link #reaching reach}. */
+  default Future<Listed<Map.Entry<Day, DayEntry>>> listDays(TimeRange range) {
     return days(range).map(Listed::own);
   }
 
-  /** Rejected rows, of one put when given. */
+  /** Lists the rejected rows of one put, or of all puts for a null id. */
   Future<List<Rejected>> rejects(@Nullable String putId, int limit);
 
   /**
@@ -151,20 +157,20 @@ public interface NodeApi {
   Future<CompactOutcome> compact();
 
   /**
-   * How far this node's own scrub is.
+   * Returns the progress of this node's scrub.
    *
-   * @param start whether to begin a round unless one is under way
+   * @param start whether to start a round unless one is running
    */
   Future<ScrubStatus> scrub(boolean start);
 
   /**
-   * A round in which every stored chunk is read.
+   * A scrub round, which reads and verifies every stored chunk.
    *
-   * @param round number since the node started; 0: there was none
-   * @param stored chunks that are to be read, about
-   * @param chunks chunks read
-   * @param bytes bytes of those that were whole
-   * @param failure why it ended early; empty when it did not
+   * @param round counted since the node started; 0 before the first
+   * @param stored approximate number of chunks to read
+   * @param chunks chunks read so far
+   * @param bytes size of the intact ones
+   * @param failure why it ended early; empty if it did not
    */
   record ScrubStatus(
       long round,
@@ -191,53 +197,61 @@ public interface NodeApi {
   }
 
   /**
-   * The same for reads that may miss what was acknowledged within an age: when this node has
-   * everything from before, they are answered from its state as it is, without asking others.
+   * Returns a view whose reads may miss the writes of the last {@code staleness}. A follower that
+   * lags by less serves them from its own state, without a ReadIndex round.
    */
   default NodeApi allowing(Duration staleness) {
     return this;
   }
 
   /**
-   * The same for reads that may ask other clusters: queries, counts, and latest rows. Without other
-   * clusters, and for history, everything is answered here.
+   * Returns a view whose queries, counts, latest rows, merged lists and objects include the peers
+   * in the given scope. History and past commits are always read locally.
    */
   default NodeApi reaching(Reach reach) {
     return this;
   }
 
   /**
-   * The same with {@link #stations} that leave out lost chunks, for who needs only those of other
-   * clusters.
+   * Returns a view whose {@link #stations} skips lost chunks instead of failing, for callers that
+   * need only the stations of peers.
    */
   default NodeApi skippingDamage() {
     return this;
   }
 
-  /** The same for somebody who calls: those who read take turns. */
+  /**
+   * Returns a view that acts for a caller. Access control depends on it: every client request must
+   * use such a view, and the node behind the public port serves no data without one.
+   *
+   * <p>The view confines reads and writes to the caller's {@link NetworkScope}, which later calls
+   * of this method do not change; naming another network fails as FORBIDDEN. Its reads wait for a
+   * query slot in the caller's fair queue, until the caller's deadline at most. {@link Right}s are
+   * not checked here, but by the protocol adapters.
+   */
   default NodeApi calledBy(Caller caller) {
     return this;
   }
 
   /**
-   * The same for reads whose client asks other clusters itself: whom and where is among what came
-   * of them.
+   * Returns a view for clients that query peers themselves. It reads locally, and its {@link
+   * PeerOutcome}s name the peers to query and their endpoints.
    */
   default NodeApi redirecting() {
     return this;
   }
 
   /**
-   * The same for queries that came through other clusters, which wait for turns of their own: so
-   * clusters that ask each other never wait for one another's clients.
+   * Returns a view for forwarded queries. Each hop count has its own query slots, so that saturated
+   * clusters that query each other cannot deadlock.
    *
-   * @param clusters how many they came through
+   * @param clusters number of clusters that the query has passed through
    */
   default NodeApi relayed(int clusters) {
     return this;
   }
 
-  /** The selection with the names of networks that are stored, for names that clients may use. */
+  /** Replaces the network aliases in a selection with the stored names. */
   default Selection canonical(Selection selection) {
     return selection;
   }
@@ -245,7 +259,7 @@ public interface NodeApi {
   /** Throws FORBIDDEN if a selection names a network that the caller may not read. */
   default void checkAccess(Selection selection) {}
 
-  /** Copies of everything, out of here and into here. */
+  /** Backs up and restores the whole cluster. */
   Backups backups();
 
   /** Lists and reverts commits. */
@@ -253,10 +267,10 @@ public interface NodeApi {
     return Commits.NONE;
   }
 
-  /** Any bytes under an id. */
+  /** Stores and reads objects. */
   ObjectApi objects();
 
-  /** What this node is. */
+  /** Returns the identity, Raft state and storage figures of this node. */
   Future<NodeStatus> status();
 
   /** Writes, reads and commits a probe; fails when the node cannot serve. */
@@ -271,12 +285,12 @@ public interface NodeApi {
   }
 
   /**
-   * A count and the commit it is of.
+   * A row count and the commit that was read.
    *
-   * @param peers what came of other clusters that were asked
+   * @param peers outcomes of the peers that were queried
    */
   record Counted(long rows, long commit, List<PeerOutcome> peers) {
-    /** Of this cluster alone. */
+    /** Without peers. */
     public Counted(long rows, long commit) {
       this(rows, commit, List.of());
     }
@@ -358,18 +372,17 @@ public interface NodeApi {
   }
 
   /**
-   * Where a station list of this cluster has a station, whatever its rows say.
-   *
-   * @param latitude decimal degrees, empty when no list says, like the others
+   * The position of a station in this cluster's station lists, regardless of its rows. The
+   * coordinates are decimal text, empty if unknown.
    */
   record ListedPlace(String latitude, String longitude, String elevationMetres) {
     public static final ListedPlace NONE = new ListedPlace("", "", "");
   }
 
   /**
-   * A node in numbers.
+   * The status of a node.
    *
-   * @param historyFloor oldest commit that can be read; 0 while all can
+   * @param historyFloor oldest readable commit; 0 while all are readable
    */
   record NodeStatus(
       String clusterId,

@@ -9,24 +9,22 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.segment.ChunkId;
 
 /**
- * Objects: any bytes under an id. Threading: callable from any thread; futures complete on the
- * caller's Vert.x context, and every one of them completes. Failures are {@link ApiException}s.
+ * Object storage: arbitrary bytes under an id. Threading and failures are those of {@link NodeApi}.
  */
 public interface ObjectApi {
-  /** Stands for a size or a time that is not said. */
+  /** Marks an unspecified size or time. */
   long UNKNOWN = Long.MIN_VALUE;
 
   /**
-   * What is put.
+   * An upload request.
    *
    * @param id 1 to 512 UTF-8 bytes
-   * @param timeMicros what it is of; {@link #UNKNOWN}: when it is committed
-   * @param mediaType empty: application/octet-stream
-   * @param token the same for the same thing put again, which then goes on where it ended; empty:
-   *     from the beginning
-   * @param size bytes; {@link #UNKNOWN}: as many as come
-   * @param hash tree hash; null: not known beforehand
-   * @param caller who puts, so that nobody takes all places
+   * @param timeMicros the time that the content refers to; {@link #UNKNOWN} for the commit time
+   * @param mediaType empty for application/octet-stream
+   * @param token resumes an earlier upload with the same token; empty to start from the beginning
+   * @param size in bytes, or {@link #UNKNOWN}
+   * @param hash tree hash; null if not known in advance
+   * @param caller whose share of the upload slots it uses
    */
   record Wanted(
       String id,
@@ -38,12 +36,12 @@ public interface ObjectApi {
       String caller) {}
 
   /**
-   * An object as it is told.
+   * The metadata of an object.
    *
-   * @param timeMicros what it is of
+   * @param timeMicros the time that the content refers to
    * @param hash tree hash
-   * @param commit of the cluster that has it
-   * @param cluster the one that has it; empty: this one
+   * @param commit in the cluster that stores it
+   * @param cluster the cluster that stores it; empty for this one
    */
   record Item(
       String id,
@@ -54,7 +52,7 @@ public interface ObjectApi {
       long storedMicros,
       long commit,
       String cluster) {
-    /** One of this cluster. */
+    /** An object of this cluster. */
     public static Item of(StoredObject object) {
       return new Item(
           object.id(),
@@ -67,63 +65,64 @@ public interface ObjectApi {
           "");
     }
 
-    /** The same as others know it. */
-    public Item in(String other) {
-      return new Item(id, timeMicros, mediaType, size, hash, storedMicros, commit, other);
+    /** Returns a copy that names the cluster that stores it. */
+    public Item in(String owner) {
+      return new Item(id, timeMicros, mediaType, size, hash, storedMicros, commit, owner);
     }
   }
 
   /**
-   * An object that is there now.
+   * The outcome of an upload.
    *
-   * @param unchanged whether it was there before
+   * @param unchanged whether the object was already stored
    */
   record Stored(Item object, boolean unchanged) {}
 
   /**
-   * An upload. Used by one context; at most one {@link #bytes} in flight: the next is called when
-   * the future of the one before has completed.
+   * An upload in progress. Confined to one context; at most one {@link #bytes} may be in flight.
    */
   interface Upload {
-    /** The object when it is there already, so that nothing is to be sent; else null. */
+    /** The object if it is already stored, so that nothing needs to be sent; otherwise null. */
     @Nullable Stored there();
 
-    /** Bytes that are durable and need never be sent again; the next byte to send at first. */
+    /**
+     * The length of the durable prefix, which is never sent again. Initially the offset to resume
+     * at.
+     */
     long durable();
 
-    /** Tells whenever more is durable. */
+    /** Sets the listener for increases of {@link #durable}. */
     void onDurable(LongConsumer listener);
 
-    /** The next bytes, cut anywhere; copied before this returns or the future completes. */
+    /** Appends bytes, split anywhere. The array may be reused once the future has completed. */
     Future<Void> bytes(byte[] data, int from, int length);
 
     /**
      * Makes the object visible.
      *
-     * @param hash tree hash of all its bytes, compared with what is stored; may be null when all of
-     *     them came by this upload
+     * @param hash tree hash of the whole object, verified against the stored bytes; may be null if
+     *     this upload sent all of them
      */
     Future<Stored> commit(@Nullable ChunkId hash);
 
-    /** Ends it; what is durable stays for whoever goes on. Idempotent. */
+    /** Ends the upload; its durable prefix remains for resuming. Idempotent. */
     void close();
   }
 
-  /** Bytes on their way to a reader. At most one {@link #next} in flight. */
+  /** A download. At most one {@link #next} may be in flight. */
   interface Reading {
     Item object();
 
     /** The next bytes, at most 1 MiB; null at the end. */
     Future<byte @Nullable []> next();
 
-    /** Lets go of everything; idempotent. */
+    /** Releases its resources; idempotent. */
     void close();
   }
 
   /**
-   * Whole blocks of an object on their way to another cluster, with the hashes that prove them, in
-   * the order that {@link org.mesohub.segment.BlockProof} takes them in. At most one {@link #next}
-   * in flight.
+   * A stream of whole blocks and their proof hashes for a peer, in the order that {@link
+   * org.mesohub.segment.BlockProof} verifies. At most one {@link #next} may be in flight.
    */
   interface Blocks {
     Item object();
@@ -131,14 +130,13 @@ public interface ObjectApi {
     /** The next part; null at the end. */
     Future<@Nullable Part> next();
 
-    /** Lets go of everything; idempotent. */
+    /** Releases its resources; idempotent. */
     void close();
   }
 
   /** A part of an object, or of its hashes. */
-  @SuppressWarnings("ArrayRecordComponent") // a megabyte is not copied for the sake of equality
+  @SuppressWarnings("ArrayRecordComponent") // never compared; avoids copying a megabyte
   record Part(Kind kind, byte[] bytes) {
-    /** What the bytes are. */
     public enum Kind {
       /** Hashes of all groups of blocks. */
       GROUPS,
@@ -149,12 +147,12 @@ public interface ObjectApi {
     }
   }
 
-  /** Objects on their way to a reader. At most one {@link #next} in flight. */
+  /** A stream of object metadata. At most one {@link #next} may be in flight. */
   interface Listing {
-    /** Some more; null at the end. */
+    /** The next page; null at the end. */
     Future<@Nullable List<Item>> next();
 
-    /** What came of other clusters that were asked; whole at the end. */
+    /** The outcomes of the queried peers; complete at the end of the listing. */
     default List<PeerOutcome> peers() {
       return List.of();
     }
@@ -164,14 +162,14 @@ public interface ObjectApi {
   }
 
   /**
-   * Which objects are listed: all for which every part holds.
+   * Selects the objects that meet all criteria.
    *
-   * @param range times; with one, objects come by day, else by id
-   * @param prefix beginning of the id
-   * @param mediaType as a whole, or its beginning up to and with a slash; empty: any
+   * @param range if given, objects are ordered by day; otherwise by id
+   * @param prefix of the id
+   * @param mediaType a full type, or a prefix that ends in a slash; empty for any
    */
   record Filter(@Nullable TimeRange range, String prefix, String mediaType) {
-    /** Whether an object is listed. */
+    /** Whether an object matches. */
     public boolean lets(String id, long timeMicros, String type) {
       return id.startsWith(prefix)
           && (range == null || range.contains(timeMicros))
@@ -181,11 +179,11 @@ public interface ObjectApi {
     }
   }
 
-  /** Begins an upload, or goes on with it. */
-  Future<Upload> put(Wanted object);
+  /** Starts or resumes an upload. */
+  Future<Upload> put(Wanted request);
 
   /**
-   * Reads bytes {@code [from, to)} of an object; a {@code to} beyond its end, or 0, is its end.
+   * Reads bytes {@code [from, to)} of an object, or to its end if {@code to} is 0 or beyond it.
    * Fails as NOT_FOUND.
    */
   Future<Reading> get(String id, long from, long to);
@@ -194,14 +192,14 @@ public interface ObjectApi {
   Future<Item> stat(String id);
 
   /**
-   * Reads blocks {@code [first, end)} of an object, for another cluster. Fails as NOT_FOUND.
+   * Reads blocks {@code [first, end)} of an object for a peer. Fails as NOT_FOUND.
    *
-   * @param hash tree hash of the object that is meant; null: whichever has the id
+   * @param hash tree hash that the object must have; null for any
    */
   Future<Blocks> blocks(String id, @Nullable ChunkId hash, long first, long end);
 
   Future<Listing> list(Filter filter);
 
-  /** Deletes an object, and gives what it was. Fails as NOT_FOUND. */
+  /** Deletes an object and returns its metadata. Fails as NOT_FOUND. */
   Future<Item> delete(String id);
 }

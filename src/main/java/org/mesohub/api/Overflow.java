@@ -6,9 +6,9 @@ import java.util.function.Supplier;
 import org.mesohub.observation.Column;
 import org.mesohub.segment.VersionCursor;
 
-/** Other clusters that take puts for which there is no room here. Thread-safe. */
+/** Redirects puts to peers when this cluster is full. Thread-safe. */
 public interface Overflow {
-  /** Nobody takes any. */
+  /** Without overflow peers. */
   Overflow NONE =
       new Overflow() {
         @Override
@@ -23,24 +23,22 @@ public interface Overflow {
         }
       };
 
-  /** Whether there is somebody to ask. */
+  /** Whether any overflow peer is available. */
   boolean isOpen();
 
   /**
-   * Has a put stored by the first of them that takes it, and notes where it went before it is
-   * there; blocks. Fails as OVERLOADED when nobody has taken it, as INDETERMINATE when somebody may
-   * have.
+   * Stores a put in the first peer that accepts it, and records that destination before sending the
+   * rows. Blocks. Fails as OVERLOADED if no peer stored it, and as INDETERMINATE if one may have.
    */
   PutOutcome put(Surplus put);
 
   /**
-   * A put that there is no room for.
+   * A put that exceeds this cluster's capacity.
    *
-   * @param options as the client gave them
+   * @param options as sent by the client
    * @param networks of all rows
    * @param columns of all rows, ascending
-   * @param rows opens the rows, as often as it takes: in key order, those with one key in the order
-   *     in which they came
+   * @param rows opens a new cursor on each call: in key order, equal keys in arrival order
    */
   record Surplus(
       PutOptions options,

@@ -4,9 +4,7 @@ import java.util.List;
 import org.mesohub.routing.Choice;
 import org.mesohub.segment.Tombstone;
 
-/**
- * Deletions between clusters that copy rows. Tombstones are in their exported form. Methods block.
- */
+/** Replicates deletions between clusters. Tombstones are in their exported form. Methods block. */
 public interface PeerDeletions {
   /** Accepts none and has none. */
   PeerDeletions NONE =
@@ -22,9 +20,7 @@ public interface PeerDeletions {
         }
       };
 
-  /**
-   * Applies deletions to the copies stored here; false if those of that cluster are not accepted.
-   */
+  /** Applies a peer's deletions to the local copies; false if its deletions are not accepted. */
   boolean take(String from, List<Tombstone> deletions);
 
   /**

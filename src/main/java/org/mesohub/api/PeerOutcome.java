@@ -3,38 +3,38 @@ package org.mesohub.api;
 import java.util.List;
 
 /**
- * What came of asking another cluster.
+ * The outcome of a request to a peer.
  *
- * @param rows rows taken of its answer
- * @param text what is wrong, in words; empty when nothing is
- * @param endpoints where a client asks it itself, when it wanted that; else none
+ * @param rows rows received from it
+ * @param text the error message; empty for none
+ * @param endpoints where a redirected client can query it; otherwise empty
  */
 public record PeerOutcome(
     String cluster, State state, long rows, String text, List<String> endpoints) {
-  /** Of one that was asked, or could not be. */
+  /** Without a redirect. */
   public PeerOutcome(String cluster, State state, long rows, String text) {
     this(cluster, state, rows, text, List.of());
   }
 
-  /** How much of what it was asked for came. */
+  /** How completely the peer responded. */
   public enum State {
-    /** All. */
+    /** Complete response. */
     OK,
-    /** Some rows, and not all. */
+    /** Only some of the rows arrived. */
     PARTIAL,
-    /** Nothing in time. */
+    /** No response before the deadline. */
     TIMEOUT,
-    /** It did not want to answer, or was not asked as too much goes there already. */
+    /** It rejected the request, or too many requests to it were already in flight. */
     REFUSED,
     /** It could not be reached. */
     UNREACHABLE,
-    /** It answers the same question on another way. */
+    /** It received the same request by another route, and responds there. */
     DUPLICATE,
-    /** The client wants to ask it itself. */
+    /** The client is redirected to it. */
     NOT_ASKED
   }
 
-  /** Whether rows may be missing because of it. */
+  /** Whether the result may lack rows of this peer. */
   public boolean isIncomplete() {
     return state != State.OK && state != State.DUPLICATE;
   }

@@ -3,14 +3,14 @@ package org.mesohub.api;
 import java.util.List;
 
 /**
- * Another cluster, as an entry of the list {@code peers} in the configuration has it. Texts are
- * empty where nothing is said.
+ * The settings of a peer, like an entry of {@code peers} in the configuration. Unset texts are
+ * empty.
  *
- * @param endpoints host:port each
+ * @param endpoints each as host:port
  * @param dial empty, in, out or contract
- * @param token what this cluster proves itself with there
+ * @param token the credential that this cluster presents to it
  * @param fingerprint SHA-256 of its certificate
- * @param authority certificates in PEM, or {@code system}
+ * @param authority trusted certificates in PEM, or {@code system}
  */
 public record PeerSettings(
     String cluster,
@@ -23,7 +23,7 @@ public record PeerSettings(
     endpoints = List.copyOf(endpoints);
   }
 
-  /** Without the token. */
+  /** Omits the token, which is secret. */
   @Override
   public String toString() {
     return "PeerSettings[cluster=" + cluster + ", endpoints=" + endpoints + "]";

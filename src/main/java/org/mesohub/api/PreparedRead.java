@@ -1,44 +1,43 @@
 package org.mesohub.api;
 
 import io.vertx.core.Future;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read that has not begun: what it will read is settled, and nothing was read of it. It takes no
- * place among the queries in progress. Threading: any.
+ * A read whose snapshot is pinned but which has not started. It holds no query slot. Thread-safe.
  */
 public interface PreparedRead {
-  /** Commit that will be read. */
+  /** The commit that will be read. */
   long commit();
 
-  /** What answers with the same rows have in common; null when nothing is known. */
+  /** The cache key of the result; null if it has none. */
   @Nullable AnswerName name();
 
   /**
-   * Starts the answer. One with a lasting name may be started again and has the same rows every
-   * time; others are started once.
+   * Starts the read. With a lasting name it may be started repeatedly, and returns the same rows
+   * each time; otherwise only once.
    */
   Future<AnswerStream> begin();
 
-  /** Lets go; answers that have begun go on. Idempotent. */
+  /** Releases the snapshot; streams that have started continue. Idempotent. */
   void close();
 
   /**
-   * A name that answers with the same rows share.
+   * A cache key: reads with the same key return the same rows.
    *
-   * @param lasting whether that holds for ever; else for those that begin at the same time
-   * @param deadlineNanos until when rows are waited for, on the clock of {@link System#nanoTime};
-   *     Long.MAX_VALUE: as long as it takes
+   * @param lasting whether that always holds; otherwise only for reads that start together
+   * @param deadlineNanos of the read, by {@link System#nanoTime}; Long.MAX_VALUE for none
    */
   record AnswerName(String text, boolean lasting, long deadlineNanos) {
-    /** A name for ever. */
+    /** A key that is always valid. */
     public static AnswerName lasting(String text) {
       return new AnswerName(text, true, Long.MAX_VALUE);
     }
   }
 
-  /** A read that nothing is known of. */
-  static PreparedRead unnamed(java.util.function.Supplier<Future<AnswerStream>> begin) {
+  /** A read without a cache key or a pinned snapshot. */
+  static PreparedRead unnamed(Supplier<Future<AnswerStream>> begin) {
     return new PreparedRead() {
       @Override
       public long commit() {

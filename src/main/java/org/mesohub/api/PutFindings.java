@@ -3,10 +3,10 @@ package org.mesohub.api;
 import java.util.List;
 
 /**
- * What a put has to report about its input, besides rejected rows.
+ * Diagnostics of a put's input, besides rejected rows.
  *
- * @param rejectedCells cells that could not be read, in rows that could
- * @param notes how the input was understood, such as the variable and unit of each column
+ * @param rejectedCells unreadable cells in otherwise valid rows
+ * @param notes how the input was interpreted, such as the variable and unit of each column
  * @param warnings assumptions and alterations that the sender should check
  */
 public record PutFindings(long rejectedCells, List<String> notes, List<String> warnings) {

@@ -6,24 +6,24 @@ import org.mesohub.observation.Day;
 import org.mesohub.store.RejectStore.Rejected;
 
 /**
- * What a put did.
+ * The outcome of a put.
  *
  * @param stored new rows
- * @param unchanged rows that were there with equal values
- * @param corrected rows that were there with other values
+ * @param unchanged rows that were already stored with equal values
+ * @param corrected rows that were already stored with other values
  * @param rejected rows that could not be read
- * @param future rows stamped later than the commit, counted above too
- * @param commit commit that made the rows visible; 0 when nothing changed
- * @param putId id of the put, for its rejects
+ * @param future rows with a time after the commit's; also counted above
+ * @param commit commit that made the rows visible; 0 if nothing changed
+ * @param putId identifies the put and its rejects
  * @param format detected format
- * @param replayed whether this is the remembered answer of an earlier put with the same token
+ * @param replayed whether this is the recorded outcome of an earlier put with the same token
  * @param stations distinct stations in the input
  * @param days distinct UTC days in the input
- * @param firstRejects the first rejects, at most 20
- * @param span first and last of the days; null without rows, and when replayed
- * @param takenBy cluster that has the rows, as there was no room for them here; empty: this one
- * @param withoutPosition rows that do not tell where they are; 0 when replayed
- * @param findings rejected cells, notes and warnings; when replayed, only the number of cells
+ * @param firstRejects at most 20
+ * @param span first and last day; null without rows or if replayed
+ * @param takenBy the peer that stored the rows because this cluster was full; otherwise empty
+ * @param withoutPosition rows without coordinates; 0 if replayed
+ * @param findings rejected cells, notes and warnings; if replayed, only the number of cells
  */
 public record PutOutcome(
     long stored,
@@ -42,7 +42,7 @@ public record PutOutcome(
     String takenBy,
     long withoutPosition,
     PutFindings findings) {
-  /** From one day to another, both included. */
+  /** An inclusive range of days. */
   public record Span(Day first, Day last) {}
 
   /** Without findings. */
@@ -81,7 +81,7 @@ public record PutOutcome(
         PutFindings.NONE);
   }
 
-  /** Of rows that are here. */
+  /** For rows stored in this cluster. */
   public PutOutcome(
       long stored,
       long unchanged,

@@ -4,39 +4,38 @@ import io.vertx.core.Future;
 import org.mesohub.observation.ObservationBatch;
 
 /**
- * One put in progress. Used by one context; at most one of {@link #bytes}, {@link #message} and
- * {@link #batch} may be in flight: the next is called when the future of the one before has
- * completed (that is the back-pressure). Failures are {@link ApiException}s.
+ * A put in progress, confined to one context. At most one call of {@link #bytes}, {@link #message}
+ * or {@link #batch} may be in flight; their futures provide the back-pressure. Failures are {@link
+ * ApiException}s.
  */
 public interface PutSession {
   /**
-   * The next bytes of a file, in order, cut anywhere.
+   * Appends the next bytes of a file, split anywhere.
    *
-   * @param data the put's from now on: nobody may change it
+   * @param data owned by the put from now on; the caller must not modify it
    */
   Future<Void> bytes(byte[] data, int from, int length);
 
-  /** One message of the 2018 contract: whole rows, standing alone. */
+  /** Appends one self-contained message of the 2018 contract, with whole rows. */
   Future<Void> message(byte[] data);
 
   /**
-   * Tells that the next rows have come and are about to be decoded; fails when so many would be
-   * refused afterwards for lack of a place. Waits while an earlier try with the same token is being
-   * committed.
+   * Announces rows before they are decoded, so that the put fails early if no slot is free for its
+   * size. Waits while an earlier attempt with the same token is being committed.
    *
-   * @param bytes their length on the wire
+   * @param bytes their encoded length
    */
   Future<Void> announce(int bytes);
 
-  /** The next rows. */
+  /** Appends rows. */
   Future<Void> batch(ObservationBatch rows);
 
   /** Commits; succeeds when every accepted row is durable and visible. */
   Future<PutOutcome> finish();
 
   /**
-   * Forgets everything; nothing was stored. Idempotent. After {@link #finish} a put goes on, unless
-   * it repeats one that is committed: that may fail, as nobody waits for its answer.
+   * Aborts the put without storing anything. Idempotent. After {@link #finish} the put continues,
+   * unless it replays a committed one: that may fail, because nobody awaits its outcome.
    */
   void cancel();
 }

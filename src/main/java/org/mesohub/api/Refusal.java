@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 /**
  * An error as reported to clients, independent of the protocol.
  *
- * @param text what to do next, for people
+ * @param text a message that names the next step
  */
 public record Refusal(Reason reason, String text) {
   /** Longest text, in characters: it travels in headers, and clients limit those to 8 KiB. */
@@ -21,8 +21,8 @@ public record Refusal(Reason reason, String text) {
   private static final Logger LOG = LoggerFactory.getLogger(Refusal.class);
 
   /**
-   * Total: every throwable is a refusal. One that is no expected failure is logged here, once,
-   * under the reference that is told.
+   * Maps any throwable to a refusal. An unexpected one is logged here, once, with a reference that
+   * the refusal quotes.
    */
   public static Refusal of(Throwable failure) {
     Throwable cause =
@@ -50,10 +50,9 @@ public record Refusal(Reason reason, String text) {
 
   /** The refusal for an expected reason. */
   public static Refusal of(Reason reason, @Nullable String text) {
-    return new Refusal(reason, cut(text == null ? reason.name() : text));
+    return new Refusal(reason, truncate(text == null ? reason.name() : text));
   }
 
-  /** Status code of HTTP for it. */
   public int httpStatus() {
     return switch (reason) {
       case INVALID -> 400;
@@ -71,7 +70,7 @@ public record Refusal(Reason reason, String text) {
     };
   }
 
-  private static String cut(String text) {
+  private static String truncate(String text) {
     return text.length() <= TEXT_LENGTH_MAX ? text : text.substring(0, TEXT_LENGTH_MAX) + "…";
   }
 }

@@ -6,7 +6,7 @@ import org.mesohub.routing.Ticket;
 /**
  * A request for stations or days, forwarded from one cluster to another.
  *
- * @param selection stations by station, network and place; days by times alone
- * @param patienceMillis that the caller waits; 0: not told
+ * @param selection filters stations by id, network and box, and days by time only
+ * @param patienceMillis the caller's timeout; 0 if unspecified
  */
 public record RelayedList(Ticket ticket, Selection selection, long patienceMillis) {}

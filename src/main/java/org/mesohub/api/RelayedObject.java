@@ -7,10 +7,10 @@ import org.mesohub.segment.ChunkId;
 /**
  * A request for an object, forwarded from one cluster to another.
  *
- * @param hash tree hash of the object that is meant; null: whichever has the id
- * @param firstBlock first block of 1 MiB that is wanted
- * @param endBlock after the last one; 0: none, only what the object is
- * @param patienceMillis that the caller waits for each message; 0: not told
+ * @param hash tree hash that the object must have; null for any
+ * @param firstBlock index of the first 1 MiB block to read
+ * @param endBlock exclusive; 0 for the metadata only
+ * @param patienceMillis the caller's timeout for each message; 0 if unspecified
  */
 public record RelayedObject(
     Ticket ticket,

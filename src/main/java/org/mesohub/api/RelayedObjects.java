@@ -5,6 +5,6 @@ import org.mesohub.routing.Ticket;
 /**
  * A request for a list of objects, forwarded from one cluster to another.
  *
- * @param patienceMillis that the caller waits for each message; 0: not told
+ * @param patienceMillis the caller's timeout for each message; 0 if unspecified
  */
 public record RelayedObjects(Ticket ticket, ObjectApi.Filter filter, long patienceMillis) {}

@@ -10,13 +10,11 @@ import org.mesohub.routing.Ticket;
 /**
  * A query forwarded from one cluster to another.
  *
- * @param latest the latest row of each station instead of all rows
- * @param parts what of it is asked for, in the order of days, which do not overlap; none:
- *     everything
- * @param patienceMillis that the caller waits for rows, all waits together; 0: not told
- * @param alone whether nobody else is asked for any of it, so that stamps on its rows are not
- *     needed
- * @param sums what the response may have instead of single rows; null for nothing
+ * @param latest whether to read the latest row of each station instead of all rows
+ * @param parts the requested parts, disjoint and in day order; empty for the whole query
+ * @param patienceMillis the caller's cumulative timeout for rows; 0 if unspecified
+ * @param alone whether no other cluster is queried for these rows, so that they need no stamps
+ * @param sums the partial sums that may replace single rows; null for none
  */
 public record RelayedQuery(
     Ticket ticket,
@@ -30,7 +28,7 @@ public record RelayedQuery(
     parts = List.copyOf(parts);
   }
 
-  /** For single rows. */
+  /** Without partial sums. */
   public RelayedQuery(
       Ticket ticket,
       Query query,

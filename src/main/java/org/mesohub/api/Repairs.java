@@ -8,7 +8,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
 
-/** Repair of lost chunks. Threading and failures as of {@link NodeApi}. */
+/** Repairs lost chunks. Threading and failures are those of {@link NodeApi}. */
 public interface Repairs {
   /**
    * Compares the store with the catalogue.
@@ -17,16 +17,16 @@ public interface Repairs {
    */
   Future<Damage> check(boolean readAll);
 
-  /** Stores lost chunks again and ignores others; INVALID when one is not what its id says. */
+  /** Restores lost chunks and ignores others. Fails as INVALID if one does not match its id. */
   Future<Void> refill(List<Blob> chunks);
 
-  /** Gives up the content of lost chunks, and of all other lost chunks of their days. */
+  /** Discards the content of lost chunks, and of all other lost chunks of their days. */
   Future<Dropped> drop(Set<ChunkId> ids, boolean dryRun);
 
   /**
-   * What is given up with lost chunks.
+   * The content that is discarded with lost chunks.
    *
-   * @param objectCount number of objects; more than are named where index pages are lost
+   * @param objectCount number of objects; exceeds those named if index pages are lost
    * @param uploads unfinished uploads
    */
   record Dropped(
@@ -37,9 +37,9 @@ public interface Repairs {
       long uploads) {}
 
   /**
-   * What a day loses.
+   * The rows that a day loses.
    *
-   * @param corrected whether rows that are left may show older values, or only corrected cells
+   * @param corrected whether the remaining rows may show older values, or only corrected cells
    */
   record DayLoss(
       Day day, SortedSet<String> networks, long rowsLost, long rowsLeft, boolean corrected) {}

@@ -7,7 +7,7 @@ public enum Right {
   READ,
   PUT,
   DELETE,
-  /** Asking as another cluster, which the principal is named after. */
+  /** Federation calls, as the cluster that has the principal's name. */
   PEER,
   /** Maintenance, such as compaction. */
   ADMIN;

@@ -3,17 +3,19 @@ package org.mesohub.api;
 import io.vertx.core.Future;
 
 /**
- * The other clusters that the nodes of this one have agreed on while they run, beside those that
- * stand in the configuration of each. Threading and failures are those of {@link NodeApi}; called
- * at the leader.
+ * Manages the peers that are added at run time, in addition to the configured ones, and replicated
+ * to all members. Call it on the leader. Threading and failures are those of {@link NodeApi}.
  */
 public interface SharedPeers {
   /**
-   * Adds a cluster, or gives it other settings; says what is so then. Fails as INVALID when a
-   * setting is wrong or the configuration names the cluster.
+   * Adds or updates a peer and returns a confirmation message. Fails as INVALID for a bad setting
+   * or a peer that is in the configuration.
    */
   Future<String> add(PeerSettings peer);
 
-  /** Forgets a cluster; says what is so then. Fails as NOT_FOUND when none was added so. */
+  /**
+   * Removes a peer and returns a confirmation message. Fails as NOT_FOUND unless {@link #add} added
+   * it.
+   */
   Future<String> remove(String cluster);
 }

@@ -6,15 +6,15 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.station.Located;
 
 /**
- * What stations are looked for by, beside ids, networks and a box: all of it must hold, empty lists
- * and texts hold always.
+ * Search criteria for stations, in addition to a selection. A station must meet all of them; an
+ * empty list or text matches every station. Case is ignored in states, countries and names.
  *
- * @param near a circle that they are in; null for none
- * @param states states or provinces, case aside
- * @param countries country codes, case aside
- * @param name part of the name of the place or network, case aside
- * @param variables dictionary ids, of all of which there are values
- * @param unplaced only stations with rows of which nobody tells where they are
+ * @param near null for anywhere
+ * @param states states or provinces
+ * @param countries country codes
+ * @param name part of the station's or the network's name
+ * @param variables dictionary ids; a station must have values of all
+ * @param unplaced only stations that have rows but no position
  */
 public record StationSearch(
     @Nullable Circle near,
@@ -33,7 +33,7 @@ public record StationSearch(
    * @param longitude of its centre, degrees east
    */
   public record Circle(double latitude, double longitude, double radiusKm) {
-    /** Throws IllegalArgumentException that names what is wrong. */
+    /** Throws IllegalArgumentException for values out of range. */
     public Circle {
       if (!(Math.abs(latitude) <= 90) || !(Math.abs(longitude) <= 360) || !(radiusKm >= 0)) {
         throw new IllegalArgumentException(
@@ -58,15 +58,15 @@ public record StationSearch(
         && isIn(countries, station.country())
         && station.variables().containsAll(variables)
         && (!unplaced || (station.rows() > 0 && !station.hasPosition()))
-        && (name.isEmpty() || has(station.name()) || has(station.networkName()))
+        && (name.isEmpty() || containsName(station.name()) || containsName(station.networkName()))
         && isNear(station);
   }
 
-  private static boolean isIn(List<String> wanted, String text) {
-    return wanted.isEmpty() || wanted.stream().anyMatch(text::equalsIgnoreCase);
+  private static boolean isIn(List<String> allowed, String text) {
+    return allowed.isEmpty() || allowed.stream().anyMatch(text::equalsIgnoreCase);
   }
 
-  private boolean has(String text) {
+  private boolean containsName(String text) {
     return text.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT));
   }
 

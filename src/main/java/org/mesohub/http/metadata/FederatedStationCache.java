@@ -45,7 +45,7 @@ final class FederatedStationCache {
           && (incomplete || stations.peers().stream().noneMatch(this::isUnconfirmed));
     }
 
-    /** A peer that answers while its digests do not arrive may commit unnoticed. */
+    /** A peer that responds to queries but sends no digests may commit unnoticed. */
     private boolean isUnconfirmed(PeerOutcome peer) {
       return Stream.of(versions.split(" ", -1))
           .anyMatch(version -> version.startsWith(peer.cluster() + "=") && version.endsWith("?"));
@@ -59,14 +59,15 @@ final class FederatedStationCache {
   }
 
   /**
-   * Includes all that was acknowledged anywhere before the call, or names the peers that failed.
-   * The same object while nothing changes.
+   * Returns a list that includes every write acknowledged in any cluster before the call, or names
+   * the peers that failed. Returns the same object until something changes.
    */
   Future<Listed<StationInfo>> current() {
-    long earlier = listings();
+    long startedBefore = listings();
     return node.peerVersions(true)
         .compose(
-            versions -> node.version().compose(own -> snapshot(earlier, versions, own.epoch())))
+            versions ->
+                node.version().compose(own -> snapshot(startedBefore, versions, own.epoch())))
         .map(Snapshot::stations);
   }
 
@@ -75,15 +76,15 @@ final class FederatedStationCache {
   }
 
   /**
-   * @param earlier listings begun before the request; any later one is recent enough for it
+   * @param startedBefore listings started before the request; any later one is recent enough
    */
-  private synchronized Future<Snapshot> snapshot(long earlier, String versions, long epoch) {
+  private synchronized Future<Snapshot> snapshot(long startedBefore, String versions, long epoch) {
     Future<Snapshot> last = latest;
-    if (last != null && listings > earlier) {
+    if (last != null && listings > startedBefore) {
       return last;
     }
     if (last != null && !last.isComplete()) {
-      return last.transform(done -> snapshot(earlier, versions, epoch));
+      return last.transform(done -> snapshot(startedBefore, versions, epoch));
     }
     if (last != null
         && last.succeeded()

@@ -27,30 +27,29 @@ import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.Places;
 
 /**
- * Caches the station list that responses are planned with and describe, until the data changes. It
- * holds this cluster's stations, merged with those of its peers when a request concerns them.
- * Thread-safe.
+ * Caches the station list that HTTP responses are planned and described with, until the data
+ * changes. It holds this cluster's stations, merged with those of its peers when a request involves
+ * them. Thread-safe.
  */
 public final class StationCache {
   private final Vertx vertx;
   private final NodeApi node;
-
-  private final BooleanSupplier alone;
+  private final BooleanSupplier hasNoPeers;
   private final Merged auto;
   private final Merged all;
-  private VersionedMemo<Known> kept = new VersionedMemo<>();
-  private Version listed = new Version(-1, List.of());
+  private VersionedMemo<Known> memo = new VersionedMemo<>();
+  private Version memoVersion = new Version(-1, List.of());
 
   private volatile @Nullable Known last;
 
   /**
-   * The stations, ascending, and the datasets that they make.
+   * A snapshot of the stations, in key order, and of the datasets derived from them.
    *
-   * @param name of all this, which nothing else has
-   * @param own what it was made of, stations of this cluster
-   * @param peers outcomes of the clusters that were asked for theirs
-   * @param places for rows that do not tell theirs
-   * @param readable own, with the days that are missing from it because chunks are lost
+   * @param name a cache key that is unique to this snapshot
+   * @param own the stations of this cluster
+   * @param peers outcomes of the peers that were listed
+   * @param places station list positions, for rows without coordinates
+   * @param readable {@code own}, with the days that it lacks because chunks are lost
    */
   public record Known(
       AnswerName name,
@@ -62,45 +61,44 @@ public final class StationCache {
       ReadableStations readable) {}
 
   /**
-   * @param alone whether there are no other clusters now
+   * @param hasNoPeers whether the cluster currently has no peers
    */
-  public StationCache(Vertx vertx, NodeApi node, BooleanSupplier alone) {
-    this.alone = alone;
+  public StationCache(Vertx vertx, NodeApi node, BooleanSupplier hasNoPeers) {
+    this.hasNoPeers = hasNoPeers;
     this.vertx = vertx;
     this.node = node;
-
     this.auto = new Merged(Scope.AUTO);
     this.all = new Merged(Scope.ALL);
   }
 
   /**
-   * The stations of this cluster; asks nobody. May lag under continuous writes, see {@link
-   * VersionedMemo}.
+   * Returns this cluster's stations without querying peers. May lag under continuous writes, see
+   * {@link VersionedMemo}.
    */
   public Future<Known> local() {
-    return node.version().compose(now -> kept(now).get(now.epoch(), this::make));
+    return node.version().compose(version -> memo(version).get(version.epoch(), this::load));
   }
 
-  /** The places of {@link #local}; reads nothing unless a station list has been put. */
+  /** Returns the positions of {@link #local}; reads nothing unless a station list has been put. */
   public Future<Places> places() {
     return node.version()
         .compose(
-            now ->
-                now.lists().equals(List.of())
+            version ->
+                version.lists().equals(List.of())
                     ? Future.succeededFuture(Places.NONE)
-                    : kept(now).get(now.epoch(), this::make).map(Known::places));
+                    : memo(version).get(version.epoch(), this::load).map(Known::places));
   }
 
   private Future<Known> currentLocal() {
-    return node.version().compose(now -> kept(now).current(now.epoch(), this::make));
+    return node.version().compose(version -> memo(version).current(version.epoch(), this::load));
   }
 
   /**
-   * At least the stations with rows in the days and networks of a selection. Peers are asked only
-   * if a query of those would ask them; their failures go to {@link Exchange#require}.
+   * Returns at least the stations with rows in the days and networks of a selection. Peers are
+   * listed only if a query of that selection would reach them; their failures go to {@link
+   * Exchange#require}.
    *
-   * @param found whether a list has what the request looks for; if not, it is confirmed to be
-   *     current
+   * @param found whether a snapshot has what the request needs; if not, {@link #confirmed} is used
    */
   public Future<Known> known(
       Exchange exchange, Scope scope, Selection selection, Predicate<Known> found) {
@@ -117,9 +115,12 @@ public final class StationCache {
                                     : confirmed(exchange, scope, selection)));
   }
 
-  /** The same with everything acknowledged before the call, for lists and before "not found". */
+  /**
+   * Like {@link #known}, but includes every write acknowledged before the call. For listings, and
+   * before responding "not found".
+   */
   public Future<Known> confirmed(Exchange exchange, Scope scope, Selection selection) {
-    if (!mayAsk(scope)) {
+    if (!mayQueryPeers(scope)) {
       return currentLocal();
     }
     return asksPeers(exchange, scope, selection)
@@ -132,12 +133,12 @@ public final class StationCache {
         .compose(asks -> asks ? merged(exchange, scope) : currentLocal());
   }
 
-  private boolean mayAsk(Scope scope) {
-    return scope != Scope.LOCAL && !alone.getAsBoolean();
+  private boolean mayQueryPeers(Scope scope) {
+    return scope != Scope.LOCAL && !hasNoPeers.getAsBoolean();
   }
 
   private Future<Boolean> asksPeers(Exchange exchange, Scope scope, Selection selection) {
-    return mayAsk(scope)
+    return mayQueryPeers(scope)
         ? exchange.node(scope).asksPeers(selection)
         : Future.succeededFuture(false);
   }
@@ -154,36 +155,38 @@ public final class StationCache {
 
   /** The stations of all clusters within one scope. */
   private final class Merged {
-    private final FederatedStationCache far;
+    private final FederatedStationCache federated;
     private @Nullable Listed<StationInfo> source;
     private @Nullable Future<Known> known;
 
     Merged(Scope scope) {
-      far = new FederatedStationCache(node, scope, System::nanoTime);
+      federated = new FederatedStationCache(node, scope, System::nanoTime);
     }
 
     Future<Known> current() {
-      return far.current().compose(this::derived);
+      return federated.current().compose(this::snapshotOf);
     }
 
-    private synchronized Future<Known> derived(Listed<StationInfo> stations) {
+    private synchronized Future<Known> snapshotOf(Listed<StationInfo> stations) {
       if (known == null || known.failed() || source != stations) {
         source = stations;
         known =
-            readable().compose(own -> vertx.executeBlocking(() -> describe(own, stations), false));
+            readable().compose(own -> vertx.executeBlocking(() -> snapshot(own, stations), false));
       }
       return known;
     }
   }
 
-  /** Lists of stations are put now and then, and by people who look: they are never waited for. */
-  private synchronized VersionedMemo<Known> kept(Version now) {
-    if (now.epoch() > listed.epoch() && !now.lists().equals(listed.lists())) {
-      kept = new VersionedMemo<>();
-      listed = now;
+  /**
+   * Discards the memo after a station list is put: that is rare, and its sender expects to see it
+   * at once.
+   */
+  private synchronized VersionedMemo<Known> memo(Version version) {
+    if (version.epoch() > memoVersion.epoch() && !version.lists().equals(memoVersion.lists())) {
+      memo = new VersionedMemo<>();
+      memoVersion = version;
     }
-
-    return kept;
+    return memo;
   }
 
   private Future<ReadableStations> readable() {
@@ -196,19 +199,19 @@ public final class StationCache {
                     : Future.failedFuture(e));
   }
 
-  /** The same as before when nothing changed, for which a node gives the same list. */
-  private Future<Known> make() {
-    Known before = last;
+  /** Reuses the last snapshot if the node returns the identical list, as it does until a change. */
+  private Future<Known> load() {
+    Known previous = last;
     return readable()
         .compose(
             own ->
-                before != null && before.own == own.stations()
-                    ? Future.succeededFuture(before)
-                    : vertx.executeBlocking(() -> describe(own, Listed.own(own.stations())), false))
+                previous != null && previous.own == own.stations()
+                    ? Future.succeededFuture(previous)
+                    : vertx.executeBlocking(() -> snapshot(own, Listed.own(own.stations())), false))
         .onSuccess(known -> last = known);
   }
 
-  private static Known describe(ReadableStations readable, Listed<StationInfo> stations) {
+  private static Known snapshot(ReadableStations readable, Listed<StationInfo> stations) {
     List<StationInfo> list = stations.items();
     List<Site> sites = list.stream().map(StationCache::site).toList();
     List<Site> listed = list.stream().map(StationCache::listed).filter(Site::hasPosition).toList();
@@ -236,7 +239,7 @@ public final class StationCache {
         + " 'mesohub status' lists the damage, 'mesohub repair' repairs it.";
   }
 
-  /** A station where lists have it, whatever its rows say. */
+  /** A station at its station list position, regardless of its rows. */
   private static Site listed(StationInfo info) {
     ListedPlace place = info.listed();
     return Site.of(info.key()).at(place.latitude(), place.longitude(), place.elevationMetres());

@@ -294,10 +294,6 @@ public final class PutCollector implements RowSink {
     return List.copyOf(described);
   }
 
-  long rows() {
-    return rows;
-  }
-
   /** Rows that do not tell where they are. */
   public long withoutPosition() {
     return withoutPosition;
