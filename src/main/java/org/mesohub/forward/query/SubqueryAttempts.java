@@ -65,13 +65,7 @@ public final class SubqueryAttempts {
       Duration timeout,
       boolean solePeer,
       AnswerSources sources,
-      @Nullable SumGrid sums) {
-    /** Returns a copy with another routing header. */
-    Asked with(Ticket forwarded) {
-      return new Asked(
-          vertx, settings, workers, query, order, forwarded, timeout, solePeer, sources, sums);
-    }
-  }
+      @Nullable SumGrid sums) {}
 
   private final Asked template;
   private final Share share;
