@@ -93,7 +93,7 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
   }
 
   /** Fails the log if the store stops for good: a node without one must neither lead nor vote. */
-  void propagateFailure(RatisLog log) {
+  void takeAlong(RatisLog log) {
     stopped()
         .thenAcceptAsync(
             stop -> {
