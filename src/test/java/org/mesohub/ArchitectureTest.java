@@ -11,6 +11,7 @@ import com.tngtech.archunit.core.domain.properties.HasAnnotations;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.mesohub.api.NodeApi;
 
 /** The package map of docs/ARCHITECTURE.md, as a test. */
 class ArchitectureTest {
@@ -136,6 +138,32 @@ class ArchitectureTest {
       Map.of(
           "store", Set.of("ChunkStore", "RejectStore", "StoreException"),
           "cluster", Set.of("CatalogueLog", "ReplicatedLog", "LogException"));
+
+  /**
+   * The default methods of {@code api} interfaces that may be inherited, as class.method/arity.
+   * Each needs a reason: a decorator that inherits one bypasses the object that it wraps.
+   */
+  private static final Set<String> INHERITED =
+      Set.of(
+          // A shorthand for latest(Query), which is abstract.
+          "FederatedNode.latest/3",
+          "LocalNode.latest/3",
+          "ScopedNode.latest/3",
+          // The innermost node has no peers and no access control, as these defaults assume.
+          "LocalNode.asksPeers/1",
+          "LocalNode.checkAccess/1",
+          "LocalNode.listDays/1",
+          "LocalNode.listStations/1",
+          "LocalNode.peerVersions/1",
+          "LocalNode.reaching/1",
+          "LocalNode.redirecting/0",
+          // The count of the wrapped stream is not that of the whole result, which is unknown.
+          "FilteredResult.count/0",
+          "RedirectedResult.count/0",
+          "SummedResult.count/0",
+          // Not a decorator: it holds the opposite end of its connection.
+          "TunnelServer$Line.refuse/1",
+          "TunnelServer$Line.reset/0");
 
   private static JavaClasses classes;
 
@@ -266,6 +294,37 @@ class ArchitectureTest {
           .forEach(access -> wrong.add(access.getDescription()));
     }
     assertThat(wrong).isEmpty();
+  }
+
+  /** Covers every NodeApi, and every class that implements an api interface and holds one too. */
+  @Test
+  void decoratorsOverrideEveryDefaultMethod() throws NoSuchMethodException {
+    Set<String> inherited = new TreeSet<>();
+    for (JavaClass type : classes) {
+      for (JavaClass port : type.getAllRawInterfaces()) {
+        if (packageOf(port).equals("api")
+            && (port.isEquivalentTo(NodeApi.class) || holds(type, port))) {
+          for (Method method : port.reflect().getMethods()) {
+            if (method.isDefault()
+                && type.reflect()
+                    .getMethod(method.getName(), method.getParameterTypes())
+                    .isDefault()) {
+              String name = type.getName().substring(type.getPackageName().length() + 1);
+              inherited.add(name + "." + method.getName() + "/" + method.getParameterCount());
+            }
+          }
+        }
+      }
+    }
+    assertThat(inherited)
+        .as("inherited default methods: override them, or list them in INHERITED")
+        .containsExactlyInAnyOrderElementsOf(INHERITED);
+  }
+
+  /** By reflection, which also sees the variables that an anonymous class captures. */
+  private static boolean holds(JavaClass type, JavaClass port) {
+    return Stream.of(type.reflect().getDeclaredFields())
+        .anyMatch(field -> field.getType() == port.reflect());
   }
 
   @Test

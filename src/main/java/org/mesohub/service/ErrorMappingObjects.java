@@ -6,6 +6,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ObjectApi;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.segment.ChunkId;
 
@@ -119,6 +120,11 @@ record ErrorMappingObjects(ObjectApi objects) implements ObjectApi {
     @Override
     public Future<@Nullable List<Item>> next() {
       return told(listing::next);
+    }
+
+    @Override
+    public List<PeerOutcome> peers() {
+      return listing.peers();
     }
 
     @Override
