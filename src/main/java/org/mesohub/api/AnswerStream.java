@@ -29,7 +29,7 @@ public interface AnswerStream {
     return Future.succeededFuture(0L);
   }
 
-  /** The origins of the rows; complete once {@link #next} has returned null. */
+  /** The sources and licences of the rows; complete once {@link #next} has returned null. */
   AnswerSources sources();
 
   /**

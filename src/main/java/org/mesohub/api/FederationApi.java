@@ -254,7 +254,7 @@ public interface FederationApi {
    *
    * @param endpoints each as host:port
    * @param endpoint the one in use; empty for none
-   * @param current whether its digest is fresh enough to skip it in queries
+   * @param current whether its digest is fresh enough for queries to skip the peer
    * @param trouble the last error; empty for none
    * @param lastContactMillis time since the last contact; -1 for never
    * @param digest the last one received; null for none
@@ -321,7 +321,7 @@ public interface FederationApi {
    *
    * @param asked sent
    * @param avoided skipped because of its digest
-   * @param inVain false positives of its digest
+   * @param inVain completed without rows: false positives of its digest
    * @param failed with no response or an incomplete one
    * @param rows rows received
    * @param repeated retries after a broken call

@@ -26,7 +26,7 @@ import org.mesohub.store.RejectStore.Rejected;
  * on the caller's Vert.x context. Failures are {@link ApiException}s.
  *
  * <p>Methods that return a {@code NodeApi} return a view and leave this object unchanged. The
- * defaults suit a node without peers or access control, so a decorator must override them all.
+ * defaults suit a node without peers or access control, so a decorator must override them.
  */
 public interface NodeApi {
   /** Opens a put. */
@@ -73,7 +73,8 @@ public interface NodeApi {
   /**
    * The version of the data that a read would see.
    *
-   * @param epoch increases with every put, correction, deletion, station list and expiry
+   * @param epoch increases whenever rows or station lists are stored, corrected, deleted or
+   *     expired, and may increase without such a change
    * @param lists equal as long as the station lists are unchanged
    */
   record Version(long epoch, Object lists) {}
@@ -206,7 +207,8 @@ public interface NodeApi {
 
   /**
    * Returns a view whose queries, counts, latest rows, merged lists and objects include the peers
-   * in the given scope. History and past commits are always read locally.
+   * in the given scope. History and past commits are read locally; scope ALL rejects them as
+   * INVALID.
    */
   default NodeApi reaching(Reach reach) {
     return this;

@@ -23,7 +23,7 @@ public interface Overflow {
         }
       };
 
-  /** Whether any overflow peer is available. */
+  /** Whether this node leads and has an overflow peer, reachable or not. */
   boolean isOpen();
 
   /**

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The outcome of a request to a peer.
  *
- * @param rows rows received from it
+ * @param rows its rows in the result, or the items of a list that it returned
  * @param text the error message; empty for none
  * @param endpoints where a redirected client can query it; otherwise empty
  */
@@ -22,9 +22,9 @@ public record PeerOutcome(
     OK,
     /** Only some of the rows arrived. */
     PARTIAL,
-    /** No response before the deadline. */
+    /** No rows before the peer timeout or the deadline. */
     TIMEOUT,
-    /** It rejected the request, or too many requests to it were already in flight. */
+    /** It rejected the request or responded invalidly, or a limit prevented the request. */
     REFUSED,
     /** It could not be reached. */
     UNREACHABLE,

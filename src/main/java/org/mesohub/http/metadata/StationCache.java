@@ -178,8 +178,8 @@ public final class StationCache {
   }
 
   /**
-   * Discards the memo after a station list is put: that is rare, and its sender expects to see it
-   * at once.
+   * Returns the memo, or a new one if a station list has been put: that is rare, and its sender
+   * expects to see it at once.
    */
   private synchronized VersionedMemo<Known> memo(Version version) {
     if (version.epoch() > memoVersion.epoch() && !version.lists().equals(memoVersion.lists())) {
