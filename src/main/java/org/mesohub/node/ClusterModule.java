@@ -249,7 +249,7 @@ final class ClusterModule implements AutoCloseable {
     repairs.start(state, chunks, leases);
   }
 
-  /** Asks a member to warm its caches for leadership. An older release fails at once. */
+  /** Requests that a member warm its caches for leadership; fails at once on an older release. */
   private CompletableFuture<?> prepare(String nodeId) {
     PeerNode peer = nodes.all().get(nodeId);
     return peer == null

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class ExpiryClock implements LongSupplier {
   private static final Logger LOG = LoggerFactory.getLogger(ExpiryClock.class);
 
-  /** A larger jump means a wrong clock, or a machine that was off or suspended. */
+  /** A larger forward jump means a wrong clock, or a machine that was off or suspended. */
   private static final long JUMP_MICROS = TimeUnit.DAYS.toMicros(1);
 
   private static final long GRACE_MICROS = TimeUnit.DAYS.toMicros(1);

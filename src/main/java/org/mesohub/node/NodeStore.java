@@ -92,7 +92,7 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
         : engine.failure().thenApply(NodeStore::stopped);
   }
 
-  /** Fails the log if the store stops for good: a node without one must neither lead nor vote. */
+  /** Fails the log when the store stops: a node without a store must neither lead nor vote. */
   void takeAlong(RatisLog log) {
     stopped()
         .thenAcceptAsync(

@@ -32,7 +32,7 @@ public final class Supervisor {
 
   private static final long POLL_MS = 1_000;
 
-  /** Delay before a restart after a failed start, or after a stop for any reason but the disk. */
+  /** Delay before a restart, except when waiting for the disk to become writable. */
   private static final long RETRY_MS = 10_000;
 
   /** Size of the write that tests the disk: as much as the log preallocates at once. */

@@ -68,7 +68,7 @@ public final class ForwardedQueryHandler {
       query = query.of(within(query.selection(), parts), query.limit());
     }
     SortedSet<String> denied = policies.now().denied(ticket.path());
-    // A queue for each hop count: saturated clusters that query each other would deadlock.
+    // Without a queue per hop count, saturated clusters that query each other could deadlock.
     NodeApi node =
         local
             .calledBy(new Caller(ticket.caller(), reach.deadlineNanos()))

@@ -21,7 +21,7 @@ final class SummedResult implements AnswerStream {
   /** Least number of grid steps that are worth a message. */
   private static final int STEPS_MIN = 1_024;
 
-  /** After this long fewer are sent, so that the caller sees progress. */
+  /** After this long, fewer steps are sent, so that the caller sees progress. */
   private static final long HOLD_NANOS = 50_000_000;
 
   private final AnswerStream rows;
@@ -55,7 +55,7 @@ final class SummedResult implements AnswerStream {
     return promise.future();
   }
 
-  /** Reads until there are sums to send. The few that remain at the end are encoded in place. */
+  /** Reads until there are sums to send. The few left at the end are encoded without a worker. */
   private <T> void step(Function<AnswerBatch, T> encode, Promise<@Nullable T> promise) {
     rows.next(batch -> encoded(add(batch), encode))
         .map(

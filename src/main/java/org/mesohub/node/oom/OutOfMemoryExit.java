@@ -14,8 +14,8 @@ import org.slf4j.Marker;
 
 /**
  * Halts the process on an {@link OutOfMemoryError}, whoever catches it. After one, any thread or
- * future may be lost, and a node would look alive and answer nothing. What was acknowledged
- * survives a halt as it does a kill.
+ * future may be lost, and a node would look alive and serve nothing. What was acknowledged survives
+ * a halt as it does a kill.
  *
  * <ul>
  *   <li>Heap and metaspace: the JVM exits before the error is thrown ({@link JvmExitFlag}).

@@ -1,4 +1,4 @@
-/** Halts the process when memory runs out, so it can restart. See {@link OutOfMemoryExit}. */
+/** Halts on exhausted memory, for a service manager to restart. See {@link OutOfMemoryExit}. */
 @NullMarked
 package org.mesohub.node.oom;
 
