@@ -39,6 +39,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.station.Description;
 
 /**
  * Plans a table by a {@link ColumnMapping}. The heading is the first record with all columns that
@@ -441,12 +442,12 @@ final class MappedPlanner {
             table,
             KeyField.station(context, indexes(Role.STATION)),
             KeyField.network(context, indexes(Role.NETWORK)));
-    Map<Role, StationListSection.Text> texts = new EnumMap<>(Role.class);
-    texts.put(Role.NAME, StationListSection.Text.NAME);
-    texts.put(Role.STATE, StationListSection.Text.STATE);
-    texts.put(Role.COUNTRY, StationListSection.Text.COUNTRY);
-    texts.put(Role.STATUS, StationListSection.Text.STATUS);
-    texts.put(Role.TIMEZONE, StationListSection.Text.TIME_ZONE);
+    Map<Role, Description.Field> texts = new EnumMap<>(Role.class);
+    texts.put(Role.NAME, Description.Field.NAME);
+    texts.put(Role.STATE, Description.Field.STATE);
+    texts.put(Role.COUNTRY, Description.Field.COUNTRY);
+    texts.put(Role.STATUS, Description.Field.STATUS);
+    texts.put(Role.TIMEZONE, Description.Field.TIME_ZONE);
     texts.forEach(
         (role, text) -> {
           int[] indexes = indexes(role);

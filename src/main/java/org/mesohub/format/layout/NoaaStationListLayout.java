@@ -5,7 +5,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.KeyHeadings;
-import org.mesohub.format.layout.StationListSection.Text;
 import org.mesohub.format.noaa.Positions;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
@@ -13,6 +12,7 @@ import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.observation.Column;
+import org.mesohub.station.Description.Field;
 
 /**
  * NOAA's station lists {@code isd-history.csv} and {@code ghcnh-station-list.csv}, with the ids
@@ -21,11 +21,11 @@ import org.mesohub.observation.Column;
 final class NoaaStationListLayout implements TableLayout {
   private static final Pattern ISD_ID = Pattern.compile("[0-9A-Z]{6}[0-9]{5}");
 
-  private static final Map<Text, String[]> TEXTS =
+  private static final Map<Field, String[]> TEXTS =
       Map.of(
-          Text.NAME, new String[] {"STATION NAME", "NAME"},
-          Text.STATE, new String[] {"STATE", "ST"},
-          Text.COUNTRY, new String[] {"CTRY", "ISO_CODE"});
+          Field.NAME, new String[] {"STATION NAME", "NAME"},
+          Field.STATE, new String[] {"STATE", "ST"},
+          Field.COUNTRY, new String[] {"CTRY", "ISO_CODE"});
 
   @Override
   public @Nullable Table find(TableSample sample) {
@@ -96,7 +96,7 @@ final class NoaaStationListLayout implements TableLayout {
             ? KeyField.station(table.context(), table.indexOf("GHCN_ID"))
             : KeyField.station(table.context(), row -> isdId(row, usaf, wban));
     var list = new StationListSection(table, station, KeyField.network(table.context()));
-    TEXTS.forEach((text, names) -> list.text(text, index(table, names[0], names[1]), ""));
+    TEXTS.forEach((field, names) -> list.text(field, index(table, names[0], names[1]), ""));
     return list;
   }
 

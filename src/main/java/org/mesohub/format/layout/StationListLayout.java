@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.heading.KeyHeadings;
-import org.mesohub.format.layout.StationListSection.Text;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
@@ -18,6 +17,7 @@ import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.observation.Column;
+import org.mesohub.station.Description.Field;
 
 /**
  * Station lists, read by their headings: a table that names stations and has neither a time nor an
@@ -33,14 +33,14 @@ final class StationListLayout implements TableLayout {
               Stream.of("id", "code", "site", "stationname", "sitename", "name"))
           .toList();
 
-  private static final Map<Text, List<String>> TEXTS =
+  private static final Map<Field, List<String>> TEXTS =
       Map.of(
-          Text.NAME, List.of("name", "stationname", "sitename", "description", "location"),
-          Text.STATE, List.of("state", "province", "region"),
-          Text.COUNTRY, List.of("country", "countrycode", "ctry", "territoryname"),
-          Text.NETWORK_NAME, List.of("networkname", "mesonet"),
-          Text.STATUS, List.of("status", "active"),
-          Text.TIME_ZONE, List.of("timezone", "tz", "tzname"));
+          Field.NAME, List.of("name", "stationname", "sitename", "description", "location"),
+          Field.STATE, List.of("state", "province", "region"),
+          Field.COUNTRY, List.of("country", "countrycode", "ctry", "territoryname"),
+          Field.NETWORK_NAME, List.of("networkname", "mesonet"),
+          Field.STATUS, List.of("status", "active"),
+          Field.TIME_ZONE, List.of("timezone", "tz", "tzname"));
 
   /** Headings of the lists that do not quote their names. */
   private static final List<String> UNQUOTED_LISTS = List.of("mesowestnetworkid", "agl");
@@ -97,7 +97,7 @@ final class StationListLayout implements TableLayout {
                 : KeyField.network(table.context(), network));
     var report = new ColumnReport(table);
     report.role("the station", id);
-    TEXTS.forEach((text, keys) -> list.text(text, table.indexOfKey(keys), ""));
+    TEXTS.forEach((field, keys) -> list.text(field, table.indexOfKey(keys), ""));
     for (int i = 0; i < table.width(); i++) {
       Optional<Column> column = HeadingVocabulary.column(table.heading(i));
       if (column.isPresent()) {

@@ -30,6 +30,7 @@ import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.station.Description;
+import org.mesohub.station.Description.Field;
 
 /** Reads the rows of a station list. */
 public final class StationListSection implements TableSection {
@@ -39,22 +40,12 @@ public final class StationListSection implements TableSection {
   private static final Pattern EAST_OR_WEST = Pattern.compile("([0-9.,]+) ?°? ?([EW])");
   private static final BigDecimal FULL_CIRCLE = BigDecimal.valueOf(360);
 
-  /** The texts that describe a station. */
-  public enum Text {
-    NAME,
-    STATE,
-    COUNTRY,
-    NETWORK_NAME,
-    STATUS,
-    TIME_ZONE
-  }
-
   private final Table table;
   private final TableContext context;
   private final KeyField station;
   private final KeyField network;
-  private final Map<Text, Integer> textIndexes = new EnumMap<>(Text.class);
-  private final Map<Text, String> textConstants = new EnumMap<>(Text.class);
+  private final Map<Field, Integer> textIndexes = new EnumMap<>(Field.class);
+  private final Map<Field, String> textConstants = new EnumMap<>(Field.class);
   private final Map<Integer, Column> positions = new LinkedHashMap<>();
   private List<StationRecord> stations = new ArrayList<>();
   private boolean namesAreUnquoted;
@@ -71,9 +62,9 @@ public final class StationListSection implements TableSection {
    * @param index -1 for none
    * @param otherwise the text of rows that have none
    */
-  public void text(Text text, int index, String otherwise) {
-    textIndexes.put(text, index);
-    textConstants.put(text, otherwise);
+  public void text(Field field, int index, String otherwise) {
+    textIndexes.put(field, index);
+    textConstants.put(field, otherwise);
   }
 
   /** Reads a column as latitude, longitude or surface altitude. */
@@ -99,7 +90,7 @@ public final class StationListSection implements TableSection {
 
   @Override
   public @Nullable String read(TableRow row) {
-    int name = textIndexes.getOrDefault(Text.NAME, -1);
+    int name = textIndexes.getOrDefault(Field.NAME, -1);
     if (namesAreUnquoted && name >= 0) {
       while (row.count() > table.paddedWidth()) {
         row.fields().joinWithNext(name);
@@ -107,7 +98,8 @@ public final class StationListSection implements TableSection {
     }
     // A time zone in the last column may be left out.
     int widthMin =
-        table.width() - (textIndexes.getOrDefault(Text.TIME_ZONE, -1) == table.width() - 1 ? 1 : 0);
+        table.width()
+            - (textIndexes.getOrDefault(Field.TIME_ZONE, -1) == table.width() - 1 ? 1 : 0);
     if (row.count() < widthMin || !row.isEmptyFrom(table.paddedWidth())) {
       return "station row has " + row.count() + " fields, expected " + table.width();
     }
@@ -136,12 +128,8 @@ public final class StationListSection implements TableSection {
                       case LATITUDE -> Objects.toString(position.get("latitude"), "");
                       case LONGITUDE -> Objects.toString(position.get("longitude"), "");
                       case ELEVATION -> Objects.toString(position.get(ELEVATION), "");
-                      case NAME -> text(Text.NAME, row);
-                      case STATE -> text(Text.STATE, row);
-                      case COUNTRY -> text(Text.COUNTRY, row);
-                      case NETWORK_NAME -> text(Text.NETWORK_NAME, row);
-                      case STATUS -> status(text(Text.STATUS, row));
-                      case TIME_ZONE -> text(Text.TIME_ZONE, row);
+                      case STATUS -> status(text(field, row));
+                      case NAME, STATE, COUNTRY, NETWORK_NAME, TIME_ZONE -> text(field, row);
                     }));
     String fault = record.fault();
     if (fault == null) {
@@ -196,10 +184,10 @@ public final class StationListSection implements TableSection {
     return null;
   }
 
-  private String text(Text text, TableRow row) {
-    String cell = row.cell(textIndexes.getOrDefault(text, -1));
+  private String text(Field field, TableRow row) {
+    String cell = row.cell(textIndexes.getOrDefault(field, -1));
     boolean isAbsent = cell.isEmpty() || cell.equalsIgnoreCase("null") || cell.equals("#N/A");
-    return isAbsent ? textConstants.getOrDefault(text, "") : cell;
+    return isAbsent ? textConstants.getOrDefault(field, "") : cell;
   }
 
   private static String status(String text) {

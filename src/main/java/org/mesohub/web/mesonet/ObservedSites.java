@@ -12,6 +12,7 @@ import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.Channels;
+import org.mesohub.station.Description;
 import org.mesohub.web.Site;
 
 /** Extends a station list by what rows show, for peers that have no list. Not thread-safe. */
@@ -84,15 +85,7 @@ public final class ObservedSites {
     long[] times = batch.timeMicros();
     return new Site(
         batch.stationAt(from),
-        at[0],
-        at[1],
-        at[2],
-        "",
-        "",
-        "",
-        "",
-        "",
-        "",
+        Description.of(at),
         times[from],
         times[to - 1],
         to - from,
@@ -100,21 +93,12 @@ public final class ObservedSites {
   }
 
   private static Site merge(Site known, Site seen, long rows) {
-    Site at = known.at(seen.latitude(), seen.longitude(), seen.elevation());
     Site span = known.rows() == 0 ? seen : known;
     var variables = new TreeSet<>(known.variables());
     variables.addAll(seen.variables());
     return new Site(
-        at.key(),
-        at.latitude(),
-        at.longitude(),
-        at.elevation(),
-        at.name(),
-        at.state(),
-        at.country(),
-        at.networkName(),
-        at.status(),
-        at.timeZone(),
+        known.key(),
+        known.description().orElse(seen.description()),
         Math.min(span.firstMicros(), seen.firstMicros()),
         Math.max(span.lastMicros(), seen.lastMicros()),
         rows,
