@@ -1,6 +1,7 @@
 package org.mesohub.api;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.mesohub.api.NetworkScope.ALL;
 
 import java.time.ZoneId;
 import java.util.UUID;
@@ -8,17 +9,18 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadSettings;
 
 /**
- * How a put is to be taken.
+ * The options of a put. Create them with {@link #builder}: new components get no public
+ * constructor.
  *
- * @param token makes the put repeatable; null for none
- * @param source what to call the source; at most 256 UTF-8 bytes
+ * @param token makes the put idempotent; null for none
+ * @param source name of the source; at most 256 UTF-8 bytes
  * @param licence licence of the rows; at most 256 UTF-8 bytes
  * @param defaultNetwork network of rows that name none; empty for the format's default
  * @param format format name; empty to detect by content
  * @param dryRun read and compare everything, store nothing
- * @param principal who puts
- * @param hints what the client says of the input that the input does not say itself
- * @param passedOn whether another cluster passes it on that has no room: it goes no further
+ * @param principal the authenticated caller
+ * @param hints facts about the input that the client supplies
+ * @param passedOn whether a full cluster redirected the put here; it is not redirected again
  * @param scope the networks that the put may change
  */
 public record PutOptions(
@@ -33,10 +35,10 @@ public record PutOptions(
     boolean passedOn,
     NetworkScope scope) {
   /**
-   * What some formats leave open.
+   * Facts that some formats do not state.
    *
-   * @param aboutMicros an instant near the observations; null when not told
-   * @param zone zone of times that name none; null when not told
+   * @param aboutMicros an instant near the observations; null if not given
+   * @param zone zone of times that name none; null if not given
    * @param mapping what the columns of a table mean; empty for none
    * @param settings the client's other settings for reading the input
    */
@@ -61,20 +63,10 @@ public record PutOptions(
       String principal,
       Hints hints,
       boolean passedOn) {
-    this(
-        token,
-        source,
-        licence,
-        defaultNetwork,
-        format,
-        dryRun,
-        principal,
-        hints,
-        passedOn,
-        NetworkScope.ALL);
+    this(token, source, licence, defaultNetwork, format, dryRun, principal, hints, passedOn, ALL);
   }
 
-  /** Of a client. */
+  /** For a put that comes directly from a client. */
   public PutOptions(
       @Nullable Token token,
       String source,
@@ -106,30 +98,127 @@ public record PutOptions(
    * @param sequence ascending within the client, at least 0
    */
   public record Token(String client, long sequence) {
-    /** The same in a principal's own namespace, where it cannot expire the tokens of others. */
+    /** Returns this token in a principal's namespace, where it cannot expire those of others. */
     public Token ofPrincipal(String principal) {
       return new Token(
           UUID.nameUUIDFromBytes((principal + " " + client).getBytes(UTF_8)).toString(), sequence);
     }
   }
 
-  /** No token, source not named. */
-  public static PutOptions plain(String principal) {
-    return new PutOptions(null, "", "", "", "", false, principal);
+  /** Starts the options of a client's put to any network, without a token, source name or hints. */
+  public static Builder builder(String principal) {
+    return new Builder(principal);
   }
 
-  /** The same, failing as FORBIDDEN if the input has a network outside the scope. */
+  /** Returns the options that {@link #builder} starts with. */
+  public static PutOptions plain(String principal) {
+    return builder(principal).build();
+  }
+
+  /** Starts a copy of these options. */
+  public Builder toBuilder() {
+    return builder(principal)
+        .token(token)
+        .source(source)
+        .licence(licence)
+        .defaultNetwork(defaultNetwork)
+        .format(format)
+        .dryRun(dryRun)
+        .hints(hints)
+        .passedOn(passedOn)
+        .scope(scope);
+  }
+
+  /**
+   * Returns a copy whose put fails as FORBIDDEN if the input has a network outside the scope. Its
+   * token is in the principal's namespace.
+   */
   public PutOptions within(NetworkScope other) {
-    return new PutOptions(
-        token == null ? null : token.ofPrincipal(principal),
-        source,
-        licence,
-        defaultNetwork,
-        format,
-        dryRun,
-        principal,
-        hints,
-        passedOn,
-        other);
+    return toBuilder()
+        .token(token == null ? null : token.ofPrincipal(principal))
+        .scope(other)
+        .build();
+  }
+
+  /** Sets the components of {@link PutOptions} by name. Not thread-safe. */
+  public static final class Builder {
+    private @Nullable Token token;
+    private String source = "";
+    private String licence = "";
+    private String defaultNetwork = "";
+    private String format = "";
+    private boolean dryRun;
+    private String principal;
+    private Hints hints = Hints.NONE;
+    private boolean passedOn;
+    private NetworkScope scope = ALL;
+
+    private Builder(String principal) {
+      this.principal = principal;
+    }
+
+    public Builder token(@Nullable Token token) {
+      this.token = token;
+      return this;
+    }
+
+    public Builder source(String source) {
+      this.source = source;
+      return this;
+    }
+
+    public Builder licence(String licence) {
+      this.licence = licence;
+      return this;
+    }
+
+    public Builder defaultNetwork(String defaultNetwork) {
+      this.defaultNetwork = defaultNetwork;
+      return this;
+    }
+
+    public Builder format(String format) {
+      this.format = format;
+      return this;
+    }
+
+    public Builder dryRun(boolean dryRun) {
+      this.dryRun = dryRun;
+      return this;
+    }
+
+    public Builder principal(String principal) {
+      this.principal = principal;
+      return this;
+    }
+
+    public Builder hints(Hints hints) {
+      this.hints = hints;
+      return this;
+    }
+
+    public Builder passedOn(boolean passedOn) {
+      this.passedOn = passedOn;
+      return this;
+    }
+
+    public Builder scope(NetworkScope scope) {
+      this.scope = scope;
+      return this;
+    }
+
+    public PutOptions build() {
+      return new PutOptions(
+          token,
+          source,
+          licence,
+          defaultNetwork,
+          format,
+          dryRun,
+          principal,
+          hints,
+          passedOn,
+          scope);
+    }
   }
 }

@@ -14,7 +14,9 @@ import org.mesohub.tls.PeerTls;
 import org.mesohub.tls.PublicTls;
 
 /**
- * Everything a node can be told, valid as a whole. {@code conf/node.yaml} describes each key.
+ * The configuration of a node, valid as a whole. {@code conf/node.yaml} describes each key. To
+ * create one in code, start from {@code ConfigFile.defaults().toBuilder()}: new components get no
+ * public constructor.
  *
  * @param nodeId name of the node within its cluster
  * @param nodeNumber number of the node, for the numeric ids of the 2018 contract
@@ -287,6 +289,11 @@ public record NodeConfig(
         metrics,
         federation,
         Objects.USUAL);
+  }
+
+  /** Starts a copy of this configuration. */
+  public Builder toBuilder() {
+    return new Builder(this);
   }
 
   /** Whether every caller has all rights. */
@@ -572,4 +579,207 @@ public record NodeConfig(
 
   /** Whether {@code /metrics} is served. */
   public record Metrics(boolean enabled) {}
+
+  /** Sets the components of a {@link NodeConfig} by name, without validation. Not thread-safe. */
+  public static final class Builder {
+    private String nodeId;
+    private int nodeNumber;
+    private Cluster cluster;
+    private Path data;
+    private HostPort listen;
+    private @Nullable PublicTls secure;
+    private @Nullable HostPort plain;
+    private @Nullable String mongoUri;
+    private List<Token> tokens;
+    private History history;
+    private long capacityBytes;
+    private @Nullable Duration retention;
+    private Networks networks;
+    private Map<String, String> owner;
+    private Limits limits;
+    private Cache cache;
+    private Compaction compaction;
+    private Metrics metrics;
+    private Federation federation;
+    private Objects objects;
+    private List<String> allowedHosts;
+    private Http http;
+    private Access access;
+    private Log log;
+
+    private Builder(NodeConfig from) {
+      nodeId = from.nodeId;
+      nodeNumber = from.nodeNumber;
+      cluster = from.cluster;
+      data = from.data;
+      listen = from.listen;
+      secure = from.secure;
+      plain = from.plain;
+      mongoUri = from.mongoUri;
+      tokens = from.tokens;
+      history = from.history;
+      capacityBytes = from.capacityBytes;
+      retention = from.retention;
+      networks = from.networks;
+      owner = from.owner;
+      limits = from.limits;
+      cache = from.cache;
+      compaction = from.compaction;
+      metrics = from.metrics;
+      federation = from.federation;
+      objects = from.objects;
+      allowedHosts = from.allowedHosts;
+      http = from.http;
+      access = from.access;
+      log = from.log;
+    }
+
+    public Builder nodeId(String nodeId) {
+      this.nodeId = nodeId;
+      return this;
+    }
+
+    public Builder nodeNumber(int nodeNumber) {
+      this.nodeNumber = nodeNumber;
+      return this;
+    }
+
+    public Builder cluster(Cluster cluster) {
+      this.cluster = cluster;
+      return this;
+    }
+
+    public Builder data(Path data) {
+      this.data = data;
+      return this;
+    }
+
+    public Builder listen(HostPort listen) {
+      this.listen = listen;
+      return this;
+    }
+
+    public Builder secure(@Nullable PublicTls secure) {
+      this.secure = secure;
+      return this;
+    }
+
+    public Builder plain(@Nullable HostPort plain) {
+      this.plain = plain;
+      return this;
+    }
+
+    public Builder mongoUri(@Nullable String mongoUri) {
+      this.mongoUri = mongoUri;
+      return this;
+    }
+
+    public Builder tokens(List<Token> tokens) {
+      this.tokens = tokens;
+      return this;
+    }
+
+    public Builder history(History history) {
+      this.history = history;
+      return this;
+    }
+
+    public Builder capacityBytes(long capacityBytes) {
+      this.capacityBytes = capacityBytes;
+      return this;
+    }
+
+    public Builder retention(@Nullable Duration retention) {
+      this.retention = retention;
+      return this;
+    }
+
+    public Builder networks(Networks networks) {
+      this.networks = networks;
+      return this;
+    }
+
+    public Builder owner(Map<String, String> owner) {
+      this.owner = owner;
+      return this;
+    }
+
+    public Builder limits(Limits limits) {
+      this.limits = limits;
+      return this;
+    }
+
+    public Builder cache(Cache cache) {
+      this.cache = cache;
+      return this;
+    }
+
+    public Builder compaction(Compaction compaction) {
+      this.compaction = compaction;
+      return this;
+    }
+
+    public Builder metrics(Metrics metrics) {
+      this.metrics = metrics;
+      return this;
+    }
+
+    public Builder federation(Federation federation) {
+      this.federation = federation;
+      return this;
+    }
+
+    public Builder objects(Objects objects) {
+      this.objects = objects;
+      return this;
+    }
+
+    public Builder allowedHosts(List<String> allowedHosts) {
+      this.allowedHosts = allowedHosts;
+      return this;
+    }
+
+    public Builder http(Http http) {
+      this.http = http;
+      return this;
+    }
+
+    public Builder access(Access access) {
+      this.access = access;
+      return this;
+    }
+
+    public Builder log(Log log) {
+      this.log = log;
+      return this;
+    }
+
+    public NodeConfig build() {
+      return new NodeConfig(
+          nodeId,
+          nodeNumber,
+          cluster,
+          data,
+          listen,
+          secure,
+          plain,
+          mongoUri,
+          tokens,
+          history,
+          capacityBytes,
+          retention,
+          networks,
+          owner,
+          limits,
+          cache,
+          compaction,
+          metrics,
+          federation,
+          objects,
+          allowedHosts,
+          http,
+          access,
+          log);
+    }
+  }
 }

@@ -62,36 +62,20 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
 
   private static NodeConfig merge(NodeConfig old, NodeConfig next) {
     NodeConfig.Cluster cluster = old.cluster();
-    return new NodeConfig(
-        old.nodeId(),
-        old.nodeNumber(),
-        new NodeConfig.Cluster(
-            cluster.id(),
-            cluster.members(),
-            cluster.replication(),
-            cluster.deadAfter(),
-            next.cluster().tls()),
-        old.data(),
-        old.listen(),
-        next.secure(),
-        old.plain(),
-        old.mongoUri(),
-        next.tokens(),
-        old.history(),
-        old.capacityBytes(),
-        old.retention(),
-        old.networks(),
-        old.owner(),
-        old.limits(),
-        old.cache(),
-        old.compaction(),
-        old.metrics(),
-        withCredentials(old.federation(), next.federation().peers()),
-        old.objects(),
-        old.allowedHosts(),
-        old.http(),
-        next.access(),
-        next.log());
+    return old.toBuilder()
+        .cluster(
+            new NodeConfig.Cluster(
+                cluster.id(),
+                cluster.members(),
+                cluster.replication(),
+                cluster.deadAfter(),
+                next.cluster().tls()))
+        .secure(next.secure())
+        .tokens(next.tokens())
+        .federation(withCredentials(old.federation(), next.federation().peers()))
+        .access(next.access())
+        .log(next.log())
+        .build();
   }
 
   private static NodeConfig.Federation withCredentials(

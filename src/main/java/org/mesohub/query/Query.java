@@ -1,10 +1,12 @@
 package org.mesohub.query;
 
+import static org.mesohub.query.ScanHint.NONE;
+
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A range query.
+ * A range query. Create one with {@link #builder}: new components get no public constructor.
  *
  * @param variables variables to return, by source name or dictionary id, in this order; empty for
  *     all columns
@@ -12,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param asOfCommit commit to read at; 0 for the latest
  * @param history return every version instead of the folded rows
  * @param limit most rows to return; 0 for no limit
- * @param stamped whether each row tells the origin of its newest version, so that rows with one key
- *     from several clusters can be ranked
- * @param quality what becomes of values that fail a check
+ * @param stamped whether each row carries the origin of its newest version, so that rows with one
+ *     key from several clusters can be ranked
+ * @param quality the treatment of values that fail a check
  * @param versions set to return versions for a merge with other clusters
  * @param hint what the consumer does not need; every derived query drops it
  * @param deletions whether a history includes deleted versions, see {@link HistoryColumns#DELETED}
@@ -39,7 +41,7 @@ public record Query(
       Selection selection,
       List<String> variables,
       String units,
-      long asOfCommit,
+      long asOf,
       boolean history,
       long limit,
       boolean stamped,
@@ -47,17 +49,7 @@ public record Query(
       @Nullable VersionRead versions,
       ScanHint hint) {
     this(
-        selection,
-        variables,
-        units,
-        asOfCommit,
-        history,
-        limit,
-        stamped,
-        quality,
-        versions,
-        hint,
-        false);
+        selection, variables, units, asOf, history, limit, stamped, quality, versions, hint, false);
   }
 
   /** All rows in key order. */
@@ -65,23 +57,13 @@ public record Query(
       Selection selection,
       List<String> variables,
       String units,
-      long asOfCommit,
+      long asOf,
       boolean history,
       long limit,
       boolean stamped,
       Quality quality,
       @Nullable VersionRead versions) {
-    this(
-        selection,
-        variables,
-        units,
-        asOfCommit,
-        history,
-        limit,
-        stamped,
-        quality,
-        versions,
-        ScanHint.NONE);
+    this(selection, variables, units, asOf, history, limit, stamped, quality, versions, NONE);
   }
 
   /** Folded rows, or their history. */
@@ -108,93 +90,154 @@ public record Query(
     this(selection, variables, units, asOfCommit, history, limit, false, Quality.KEEP);
   }
 
-  /** The same with a stamp on each row. */
-  public Query stamp() {
-    return new Query(
-        selection,
-        variables,
-        units,
-        asOfCommit,
-        history,
-        limit,
-        true,
-        quality,
-        versions,
-        ScanHint.NONE,
-        deletions);
+  /** Starts a query of all columns in their stored units, at the latest commit, without a limit. */
+  public static Builder builder(Selection selection) {
+    return new Builder(selection);
   }
 
-  /** The same with another way of values that fail a check. */
-  public Query with(Quality other) {
-    return new Query(
-        selection,
-        variables,
-        units,
-        asOfCommit,
-        history,
-        limit,
-        stamped,
-        other,
-        versions,
-        ScanHint.NONE,
-        deletions);
-  }
-
-  /** The same with another hint. */
-  public Query hinting(ScanHint other) {
-    return new Query(
-        selection,
-        variables,
-        units,
-        asOfCommit,
-        history,
-        limit,
-        stamped,
-        quality,
-        versions,
-        other,
-        deletions);
-  }
-
-  /** The same history with or without deleted versions. */
-  public Query withDeletions(boolean shown) {
-    return new Query(
-        selection,
-        variables,
-        units,
-        asOfCommit,
-        history,
-        limit,
-        stamped,
-        quality,
-        versions,
-        hint,
-        shown);
-  }
-
-  /** The same for other rows. */
-  public Query of(Selection other, long otherLimit) {
-    return new Query(
-        other,
-        variables,
-        units,
-        asOfCommit,
-        history,
-        otherLimit,
-        stamped,
-        quality,
-        versions,
-        ScanHint.NONE,
-        deletions);
-  }
-
-  /** All columns as stored of some rows, as of now. */
+  /** Returns the query that {@link #builder} starts with. */
   public static Query of(Selection selection) {
-    return new Query(selection, List.of(), "source", 0, false, 0);
+    return builder(selection).build();
   }
 
-  /** The versions of the same rows, without a limit. */
+  /** Starts a derived query: it has every component of this one except the hint. */
+  public Builder toBuilder() {
+    return builder(selection)
+        .variables(variables)
+        .units(units)
+        .asOfCommit(asOfCommit)
+        .history(history)
+        .limit(limit)
+        .stamped(stamped)
+        .quality(quality)
+        .versions(versions)
+        .deletions(deletions);
+  }
+
+  /** Derives a query whose rows are stamped. */
+  public Query stamp() {
+    return toBuilder().stamped(true).build();
+  }
+
+  /** Derives a query with another treatment of values that fail a check. */
+  public Query with(Quality other) {
+    return toBuilder().quality(other).build();
+  }
+
+  /** Returns a copy with another hint. */
+  public Query hinting(ScanHint other) {
+    return toBuilder().hint(other).build();
+  }
+
+  /** Returns a copy, with the same hint, whose history includes or omits deleted versions. */
+  public Query withDeletions(boolean shown) {
+    return toBuilder().hint(hint).deletions(shown).build();
+  }
+
+  /** Derives a query of other rows. */
+  public Query of(Selection other, long otherLimit) {
+    return toBuilder().selection(other).limit(otherLimit).build();
+  }
+
+  /**
+   * Derives a query of the stamped versions of these rows, at the latest commit, without a limit.
+   */
   public Query asVersions(VersionRead read) {
-    return new Query(selection, variables, units, 0, false, 0, true, quality, read);
+    return builder(selection)
+        .variables(variables)
+        .units(units)
+        .stamped(true)
+        .quality(quality)
+        .versions(read)
+        .build();
+  }
+
+  /** Sets the components of a {@link Query} by name. Not thread-safe. */
+  public static final class Builder {
+    private Selection selection;
+    private List<String> variables = List.of();
+    private String units = "source";
+    private long asOfCommit;
+    private boolean history;
+    private long limit;
+    private boolean stamped;
+    private Quality quality = Quality.KEEP;
+    private @Nullable VersionRead versions;
+    private ScanHint hint = NONE;
+    private boolean deletions;
+
+    private Builder(Selection selection) {
+      this.selection = selection;
+    }
+
+    public Builder selection(Selection selection) {
+      this.selection = selection;
+      return this;
+    }
+
+    public Builder variables(List<String> variables) {
+      this.variables = variables;
+      return this;
+    }
+
+    public Builder units(String units) {
+      this.units = units;
+      return this;
+    }
+
+    public Builder asOfCommit(long asOfCommit) {
+      this.asOfCommit = asOfCommit;
+      return this;
+    }
+
+    public Builder history(boolean history) {
+      this.history = history;
+      return this;
+    }
+
+    public Builder limit(long limit) {
+      this.limit = limit;
+      return this;
+    }
+
+    public Builder stamped(boolean stamped) {
+      this.stamped = stamped;
+      return this;
+    }
+
+    public Builder quality(Quality quality) {
+      this.quality = quality;
+      return this;
+    }
+
+    public Builder versions(@Nullable VersionRead versions) {
+      this.versions = versions;
+      return this;
+    }
+
+    public Builder hint(ScanHint hint) {
+      this.hint = hint;
+      return this;
+    }
+
+    public Builder deletions(boolean deletions) {
+      this.deletions = deletions;
+      return this;
+    }
+
+    public Query build() {
+      return new Query(
+          selection,
+          variables,
+          units,
+          asOfCommit,
+          history,
+          limit,
+          stamped,
+          quality,
+          versions,
+          hint,
+          deletions);
+    }
   }
 }
