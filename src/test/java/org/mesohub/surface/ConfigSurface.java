@@ -1,0 +1,47 @@
+package org.mesohub.surface;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.mesohub.config.ConfigException;
+import org.mesohub.config.ConfigFile;
+
+/**
+ * The configuration keys, as the reader lists them when it rejects an unknown key. {@code []}
+ * stands for the items of a list.
+ */
+final class ConfigSurface {
+  private static final String UNKNOWN = "{zzzzzzzzzzzzzzzz: 1}";
+  private static final String HINT = "unknown key; valid keys: ";
+
+  private ConfigSurface() {}
+
+  static Surface read() {
+    var surface = new Surface();
+    describe(surface, "", "%s");
+    return surface;
+  }
+
+  /**
+   * @param template a configuration with {@code %s} in place of the mapping at {@code prefix}
+   */
+  private static void describe(Surface surface, String prefix, String template) {
+    for (String key : validKeys(template.formatted(UNKNOWN))) {
+      surface.add(prefix + key);
+      describe(surface, prefix + key + ".", template.formatted("{" + key + ": %s}"));
+      describe(surface, prefix + key + "[].", template.formatted("{" + key + ": [%s]}"));
+    }
+  }
+
+  private static List<String> validKeys(String yaml) {
+    try {
+      ConfigFile.parse("probe", yaml, Path.of(""));
+      return List.of();
+    } catch (ConfigException e) {
+      return e.problems().stream()
+          .filter(problem -> problem.message().startsWith(HINT))
+          .flatMap(problem -> Stream.of(problem.message().substring(HINT.length()).split(", ")))
+          .toList();
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package org.mesohub.surface;
+
+import org.junit.jupiter.api.Test;
+import org.mesohub.Mesohub;
+
+/** Everything released is still there, and nothing is released by accident. */
+class SurfaceTest {
+  @Test
+  void javaTypesAndMembers() throws Exception {
+    JavaSurface.of(ClassFiles.beside(Mesohub.class, JavaSurface.frozenPackages()))
+        .check("java.txt");
+  }
+
+  @Test
+  void commandsFlagsAndExitCodes() throws Exception {
+    CommandSurface.read().check("commands.txt");
+  }
+
+  @Test
+  void configurationKeys() throws Exception {
+    ConfigSurface.read().check("configuration.txt");
+  }
+
+  @Test
+  void httpRoutes() throws Exception {
+    RouteSurface.read().check("routes.txt");
+  }
+
+  @Test
+  void metricNames() throws Exception {
+    MetricSurface.names().check("metrics.txt");
+  }
+
+  @Test
+  void protos() throws Exception {
+    ProtoSurface.read().check("protos.txt");
+  }
+}
