@@ -1,0 +1,98 @@
+package org.mesohub;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.mesohub.api.PutOptions;
+import org.mesohub.config.ConfigFile;
+import org.mesohub.config.HostPort;
+import org.mesohub.query.Query;
+import org.mesohub.query.ScanHint;
+import org.mesohub.query.Selection;
+import org.mesohub.query.VersionRead;
+import org.mesohub.tls.PublicTls;
+
+/** A component that is added to one of these records must be added to its builder too. */
+class BuildersTest {
+  /** By type, a value that is no default. For other types it is null. */
+  private static final Map<Class<?>, Object> OTHER =
+      Map.of(
+          boolean.class,
+          true,
+          int.class,
+          7,
+          long.class,
+          7L,
+          String.class,
+          "other",
+          Duration.class,
+          Duration.ofDays(7),
+          HostPort.class,
+          new HostPort("127.0.0.1", 7),
+          PublicTls.class,
+          new PublicTls(Path.of("certificate"), Path.of("key")),
+          PutOptions.Token.class,
+          new PutOptions.Token("client", 7),
+          VersionRead.class,
+          VersionRead.UNFILTERED);
+
+  static Stream<Record> defaults() {
+    return Stream.of(Query.of(Selection.ALL), PutOptions.plain("feed"), ConfigFile.defaults());
+  }
+
+  @ParameterizedTest(name = "{index}")
+  @MethodSource("defaults")
+  void eachSetterChangesOnlyItsComponentAndCopiesKeepIt(Record original) throws Exception {
+    for (RecordComponent component : original.getClass().getRecordComponents()) {
+      String name = component.getName();
+      Object value = OTHER.get(component.getType());
+      Map<String, Object> expected = components(original);
+      assertThat(expected.put(name, value)).as("default of " + name).isNotEqualTo(value);
+
+      Object builder = call(original, "toBuilder");
+      builder.getClass().getMethod(name, component.getType()).invoke(builder, value);
+      Object changed = call(builder, "build");
+
+      assertThat(components(changed)).as(name).isEqualTo(expected);
+      assertThat(call(call(changed, "toBuilder"), "build"))
+          .as("copy with " + name)
+          .isEqualTo(component.getType() == ScanHint.class ? original : changed);
+    }
+  }
+
+  @Test
+  void buildersHaveTheDefaultsOfTheShortestConstructors() {
+    assertThat(Query.builder(Selection.ALL).build())
+        .isEqualTo(new Query(Selection.ALL, List.of(), "source", 0, false, 0));
+    assertThat(PutOptions.builder("feed").build())
+        .isEqualTo(new PutOptions(null, "", "", "", "", false, "feed"));
+  }
+
+  @Test
+  void showingDeletionsKeepsTheHint() {
+    Query hinted = Query.of(Selection.ALL).hinting(ScanHint.BY_STATION);
+
+    assertThat(hinted.withDeletions(true).hint()).isEqualTo(ScanHint.BY_STATION);
+  }
+
+  private static Map<String, Object> components(Object record) throws Exception {
+    var values = new HashMap<String, Object>();
+    for (RecordComponent component : record.getClass().getRecordComponents()) {
+      values.put(component.getName(), component.getAccessor().invoke(record));
+    }
+    return values;
+  }
+
+  private static Object call(Object target, String method) throws Exception {
+    return target.getClass().getMethod(method).invoke(target);
+  }
+}
