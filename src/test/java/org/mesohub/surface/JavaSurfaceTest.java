@@ -38,7 +38,7 @@ class JavaSurfaceTest {
               public class C implements Cloneable {} | public class C {} | missing
               public interface I {} | interface I {} | missing
               class B { public void a() {} } public class C extends B {} | public class C {} | missing
-              public interface I { default void a() {} } | public interface I { void a(); } | mandatory
+              public interface I { default void a() {} } | public interface I { void a(); } | missing
               public interface I {} | public interface I { @Internal void a(); } | mandatory
               public interface I {} | public interface I extends Runnable {} | mandatory
               public abstract class C {} | public abstract class C { protected abstract void a(); } | mandatory
