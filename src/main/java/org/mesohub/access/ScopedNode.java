@@ -173,7 +173,7 @@ public final class ScopedNode implements NodeApi {
   @Override
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
     return read(
-        new Query(selection, List.of(), "source", asOfCommit, false, 0),
+        Query.builder(selection).asOfCommit(asOfCommit).build(),
         narrowed -> node.count(narrowed.selection(), asOfCommit, quality),
         counted -> {});
   }

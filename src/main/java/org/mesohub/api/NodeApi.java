@@ -51,7 +51,7 @@ public interface NodeApi {
 
   /** Returns the latest row of each station. */
   default Future<AnswerStream> latest(Selection selection, List<String> variables, String units) {
-    return latest(new Query(selection, variables, units, 0, false, 0));
+    return latest(Query.builder(selection).variables(variables).units(units).build());
   }
 
   /**

@@ -169,7 +169,7 @@ final class FederatedNode implements NodeApi {
                       .count(selection, 0, quality)
                       .map(here -> new Counted(here.rows(), here.commit(), others)));
     }
-    var query = new Query(selection, Query.KEYS_ONLY, "source", 0, false, 0).with(quality);
+    var query = Query.builder(selection).variables(Query.KEYS_ONLY).quality(quality).build();
     return federation
         .ask(local, query, Order.KEYS, reach)
         .compose(

@@ -304,7 +304,7 @@ public final class QueryEngine {
   /** The latest row of each station among those selected, in order of (network, station). */
   public Answer latest(
       CatalogueState at, Selection selection, List<String> variables, String units) {
-    return latest(at, new Query(selection, variables, units, 0, false, 0));
+    return latest(at, Query.builder(selection).variables(variables).units(units).build());
   }
 
   /** The same of a query without history, of the latest commit; its limit does not count. */

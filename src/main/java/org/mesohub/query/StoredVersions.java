@@ -31,7 +31,8 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
   /** False only if a day has no version of some origins; decodes little but the keys. */
   public boolean mayHave(Day day, Predicate<Origin> wanted) {
     var rows = new Selection(day.range(), List.of(), Set.of(), null, List.of());
-    try (Answer history = engine.open(at, new Query(rows, Query.KEYS_ONLY, "source", 0, true, 0))) {
+    try (Answer history =
+        engine.open(at, Query.builder(rows).variables(Query.KEYS_ONLY).history(true).build())) {
       for (AnswerBatch batch = history.next(); batch != null; batch = history.next()) {
         if (batch.origins().stream().anyMatch(wanted)) {
           return true;

@@ -77,15 +77,11 @@ public record VersionRead(List<Days> unfiltered) {
         variables.addAll(List.of(BoundingBoxPredicate.LATITUDE, BoundingBoxPredicate.LONGITUDE));
       }
     }
-    return new Query(
-        selection.filteredBy(box, List.of()),
-        List.copyOf(variables),
-        "source",
-        0,
-        false,
-        0,
-        true,
-        query.quality());
+    return Query.builder(selection.filteredBy(box, List.of()))
+        .variables(List.copyOf(variables))
+        .stamped(true)
+        .quality(query.quality())
+        .build();
   }
 
   /** The name that selects the columns of a condition: only conditions accept an interval. */

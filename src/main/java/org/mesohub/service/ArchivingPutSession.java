@@ -84,17 +84,7 @@ final class ArchivingPutSession implements PutSession {
   }
 
   private PutOptions named() {
-    return new PutOptions(
-        options.token(),
-        id,
-        options.licence(),
-        options.defaultNetwork(),
-        options.format(),
-        options.dryRun(),
-        options.principal(),
-        options.hints(),
-        options.passedOn(),
-        options.scope());
+    return options.toBuilder().source(id).build();
   }
 
   private PutSession rows() {

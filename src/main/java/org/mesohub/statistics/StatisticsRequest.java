@@ -199,9 +199,11 @@ public final class StatisticsRequest {
             selection.networks(),
             selection.bbox(),
             selection.where());
-    return new Query(rows, List.copyOf(variables), "source", 0, false, 0)
-        .with(quality)
-        .hinting(ScanHint.BY_STATION);
+    return Query.builder(rows)
+        .variables(List.copyOf(variables))
+        .quality(quality)
+        .hint(ScanHint.BY_STATION)
+        .build();
   }
 
   /** The variables to derive; those that no instrument measures always are. */

@@ -69,26 +69,11 @@ class FullClusterIT {
 
   private NodeConfig config(Members members, long capacity) {
     NodeConfig usual = NodeFixture.config(folder.resolve(members.selfId()), members);
-    return new NodeConfig(
-        usual.nodeId(),
-        usual.nodeNumber(),
-        usual.cluster(),
-        usual.data(),
-        usual.listen(),
-        null,
-        null,
-        null,
-        usual.tokens(),
-        History.NONE,
-        capacity,
-        null,
-        usual.networks(),
-        usual.owner(),
-        usual.limits(),
-        usual.cache(),
-        new NodeConfig.Compaction(true, Duration.ofHours(1)),
-        usual.metrics(),
-        usual.federation());
+    return usual.toBuilder()
+        .history(History.NONE)
+        .capacityBytes(capacity)
+        .compaction(new NodeConfig.Compaction(true, Duration.ofHours(1)))
+        .build();
   }
 
   @Test

@@ -35,6 +35,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.mesohub.FreePorts;
+import org.mesohub.config.ConfigFile;
 import org.mesohub.config.History;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
@@ -133,52 +134,19 @@ public final class NodeFixture implements AutoCloseable {
   }
 
   private static NodeConfig config(Path data, History history, NodeConfig.Limits limits) {
-    return new NodeConfig(
-        "node1",
-        1,
-        NodeConfig.Cluster.alone(null),
-        data,
-        new HostPort("127.0.0.1", 0),
-        null,
-        null,
-        null,
-        List.of(),
-        history,
-        Long.MAX_VALUE,
-        null,
-        new NodeConfig.Networks(null, Map.of(), Map.of()),
-        Map.of(),
-        limits,
-        NodeConfig.Cache.HEAP,
-        new NodeConfig.Compaction(false, Duration.ofMinutes(5)),
-        new NodeConfig.Metrics(true),
-        NodeConfig.Federation.NONE);
+    return ConfigFile.defaults().toBuilder()
+        .data(data)
+        .listen(new HostPort("127.0.0.1", 0))
+        .history(history)
+        .limits(limits)
+        .compaction(new NodeConfig.Compaction(false, Duration.ofMinutes(5)))
+        .build();
   }
 
   /** A node that keeps the files that are put. */
   public static NodeConfig keepingSources(Path data) {
     NodeConfig usual = config(data);
-    return new NodeConfig(
-        usual.nodeId(),
-        usual.nodeNumber(),
-        usual.cluster(),
-        usual.data(),
-        usual.listen(),
-        null,
-        null,
-        null,
-        usual.tokens(),
-        usual.history(),
-        usual.capacityBytes(),
-        null,
-        usual.networks(),
-        usual.owner(),
-        usual.limits(),
-        usual.cache(),
-        usual.compaction(),
-        usual.metrics(),
-        usual.federation(),
-        new NodeConfig.Objects(true, Duration.ofDays(1)));
+    return usual.toBuilder().objects(new NodeConfig.Objects(true, Duration.ofDays(1))).build();
   }
 
   /** A node alone of a cluster that has a name. */
@@ -220,26 +188,11 @@ public final class NodeFixture implements AutoCloseable {
   public static NodeConfig config(
       Path data, String clusterId, int port, NodeConfig.Federation federation) {
     NodeConfig usual = config(data, clusterId);
-    return new NodeConfig(
-        usual.nodeId(),
-        usual.nodeNumber(),
-        usual.cluster(),
-        usual.data(),
-        new HostPort("127.0.0.1", port),
-        null,
-        null,
-        null,
-        usual.tokens(),
-        usual.history(),
-        usual.capacityBytes(),
-        null,
-        new NodeConfig.Networks(null, Map.of("KSL", "11"), Map.of()),
-        usual.owner(),
-        usual.limits(),
-        usual.cache(),
-        usual.compaction(),
-        usual.metrics(),
-        federation);
+    return usual.toBuilder()
+        .listen(new HostPort("127.0.0.1", port))
+        .networks(new NodeConfig.Networks(null, Map.of("KSL", "11"), Map.of()))
+        .federation(federation)
+        .build();
   }
 
   /** Three members of a cluster on free ports of loopback. */
@@ -276,26 +229,14 @@ public final class NodeFixture implements AutoCloseable {
 
   private static NodeConfig of(
       NodeConfig usual, String id, int number, NodeConfig.Cluster cluster, HostPort listen) {
-    return new NodeConfig(
-        id,
-        number,
-        cluster,
-        usual.data(),
-        listen,
-        null,
-        null,
-        null,
-        List.of(),
-        usual.history(),
-        usual.capacityBytes(),
-        null,
-        usual.networks(),
-        Map.of(),
-        usual.limits(),
-        usual.cache(),
-        usual.compaction(),
-        usual.metrics(),
-        usual.federation());
+    return usual.toBuilder()
+        .nodeId(id)
+        .nodeNumber(number)
+        .cluster(cluster)
+        .listen(listen)
+        .tokens(List.of())
+        .owner(Map.of())
+        .build();
   }
 
   /** Tries until it is neither refused nor wrong, for as long as one call may take. */

@@ -269,25 +269,8 @@ class ResultCacheIT {
 
   private NodeConfig config(List<HostPort> memcached) {
     NodeConfig usual = NodeFixture.config(folder.resolve("data"));
-    return new NodeConfig(
-        usual.nodeId(),
-        usual.nodeNumber(),
-        usual.cluster(),
-        usual.data(),
-        usual.listen(),
-        null,
-        null,
-        null,
-        usual.tokens(),
-        usual.history(),
-        usual.capacityBytes(),
-        null,
-        usual.networks(),
-        usual.owner(),
-        usual.limits(),
-        new NodeConfig.Cache(true, memcached, 16 << 20, 16 << 20),
-        usual.compaction(),
-        usual.metrics(),
-        usual.federation());
+    return usual.toBuilder()
+        .cache(new NodeConfig.Cache(true, memcached, 16 << 20, 16 << 20))
+        .build();
   }
 }

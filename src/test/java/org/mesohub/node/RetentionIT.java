@@ -81,26 +81,7 @@ class RetentionIT {
   private NodeConfig config() {
     NodeConfig usual = NodeFixture.config(folder);
     assertThat(usual.compaction().enabled()).isFalse();
-    return new NodeConfig(
-        usual.nodeId(),
-        usual.nodeNumber(),
-        usual.cluster(),
-        usual.data(),
-        usual.listen(),
-        null,
-        null,
-        null,
-        usual.tokens(),
-        usual.history(),
-        usual.capacityBytes(),
-        Duration.ofDays(1),
-        usual.networks(),
-        usual.owner(),
-        usual.limits(),
-        usual.cache(),
-        usual.compaction(),
-        usual.metrics(),
-        usual.federation());
+    return usual.toBuilder().retention(Duration.ofDays(1)).build();
   }
 
   /** A row a station, values at random. */

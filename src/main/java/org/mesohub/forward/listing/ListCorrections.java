@@ -225,7 +225,7 @@ public record ListCorrections(
   }
 
   private static Query keysOf(Selection selection) {
-    return new Query(selection, Query.KEYS_ONLY, "source", 0, false, 0);
+    return Query.builder(selection).variables(Query.KEYS_ONLY).build();
   }
 
   private static List<PeerOutcome> outcomes(Listed<?> list, List<PeerOutcome> ofRead, String note) {

@@ -295,7 +295,7 @@ public final class FanOut {
         : request
             .local()
             .relayed(request.ticket().clusters() + 1)
-            .query(new Query(request.query().selection(), unknown, "source", 0, false, 1))
+            .query(Query.builder(request.query().selection()).variables(unknown).limit(1).build())
             .onSuccess(AnswerStream::close);
   }
 

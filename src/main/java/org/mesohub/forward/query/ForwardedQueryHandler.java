@@ -101,8 +101,11 @@ public final class ForwardedQueryHandler {
 
   /** Sums carry no stamps, and rows without them are cheaper and can come from tiles. */
   private static Query unstamped(Query query) {
-    return new Query(query.selection(), query.variables(), query.units(), 0, false, 0)
-        .with(query.quality());
+    return Query.builder(query.selection())
+        .variables(query.variables())
+        .units(query.units())
+        .quality(query.quality())
+        .build();
   }
 
   /** Narrows a selection to the range of days and the union of networks that the parts cover. */

@@ -101,7 +101,7 @@ final class LatestSearch {
             selection.bbox() == null ? selection.where().subList(0, 1) : List.of());
     return reader
         .read(
-            new Query(oneCondition, Query.KEYS_ONLY, "source", 0, false, 0),
+            Query.builder(oneCondition).variables(Query.KEYS_ONLY).build(),
             AnswerMerge.Order.STATIONS,
             failed())
         .compose(matches -> drain(matches, this::addPending))

@@ -129,7 +129,7 @@ final class LegacyGet {
   }
 
   private void answer(Call call, Selection selection, boolean endUser, Route route) {
-    var query = new Query(selection, LegacySelection.VARIABLES, "source", 0, false, 0);
+    var query = Query.builder(selection).variables(LegacySelection.VARIABLES).build();
     Caller caller = call.caller();
     NodeApi reader = node.calledBy(caller);
     NodeApi reaching =

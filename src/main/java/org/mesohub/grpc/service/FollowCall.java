@@ -47,14 +47,11 @@ final class FollowCall {
       throw invalid("after_commit: expected a commit, 0 for all rows, or -1 for new rows only");
     }
     var query =
-        new Query(
-                RequestCodec.selection(request.getSelection()),
-                RequestCodec.variables(request.getVariablesList()),
-                RequestCodec.units(request.getUnits()),
-                0,
-                false,
-                0)
-            .with(RequestCodec.quality(request.getQuality()));
+        Query.builder(RequestCodec.selection(request.getSelection()))
+            .variables(RequestCodec.variables(request.getVariablesList()))
+            .units(RequestCodec.units(request.getUnits()))
+            .quality(RequestCodec.quality(request.getQuality()))
+            .build();
     NodeApi reader = node.calledBy(call.caller());
     reader.checkAccess(query.selection());
     String caller = call.caller().name();

@@ -110,14 +110,11 @@ public final class ObservationReads {
 
   void latest(Call call, LatestRequest request) {
     var query =
-        new Query(
-                RequestCodec.selection(request.getSelection()),
-                RequestCodec.variables(request.getVariablesList()),
-                RequestCodec.units(request.getUnits()),
-                0,
-                false,
-                0)
-            .with(RequestCodec.quality(request.getQuality()));
+        Query.builder(RequestCodec.selection(request.getSelection()))
+            .variables(RequestCodec.variables(request.getVariablesList()))
+            .units(RequestCodec.units(request.getUnits()))
+            .quality(RequestCodec.quality(request.getQuality()))
+            .build();
     answer(
         call,
         DerivedReads.prepare(

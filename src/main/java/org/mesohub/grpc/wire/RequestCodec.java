@@ -164,15 +164,15 @@ public final class RequestCodec {
     if (request.getDeletions() && (!request.getHistory() || request.getCountOnly())) {
       throw invalid("deletions: requires history, and cannot be combined with count_only");
     }
-    return new Query(
-            selection(request.getSelection()),
-            variables(request.getVariablesList()),
-            units(request.getUnits()),
-            request.getAsOfCommit(),
-            request.getHistory(),
-            request.getLimit())
-        .withDeletions(request.getDeletions())
-        .with(quality(request.getQuality()));
+    return Query.builder(selection(request.getSelection()))
+        .variables(variables(request.getVariablesList()))
+        .units(units(request.getUnits()))
+        .asOfCommit(request.getAsOfCommit())
+        .history(request.getHistory())
+        .limit(request.getLimit())
+        .deletions(request.getDeletions())
+        .quality(quality(request.getQuality()))
+        .build();
   }
 
   public static Quality quality(org.mesohub.proto.v1.Quality quality) {
@@ -209,16 +209,16 @@ public final class RequestCodec {
     bytes("header.source", header.getSource(), SOURCE_BYTES_MAX);
     bytes("header.licence", header.getLicence(), SOURCE_BYTES_MAX);
     bytes("header.default_network", header.getDefaultNetwork(), StationKey.ID_BYTES_MAX);
-    return new PutOptions(
-        header.hasToken() ? token("header.token", header.getToken()) : null,
-        header.getSource(),
-        header.getLicence(),
-        header.getDefaultNetwork(),
-        header.getFormat(),
-        header.getDryRun(),
-        principal,
-        hints(header),
-        header.getPassedOn());
+    return PutOptions.builder(principal)
+        .token(header.hasToken() ? token("header.token", header.getToken()) : null)
+        .source(header.getSource())
+        .licence(header.getLicence())
+        .defaultNetwork(header.getDefaultNetwork())
+        .format(header.getFormat())
+        .dryRun(header.getDryRun())
+        .hints(hints(header))
+        .passedOn(header.getPassedOn())
+        .build();
   }
 
   private static PutOptions.Hints hints(PutHeader header) {

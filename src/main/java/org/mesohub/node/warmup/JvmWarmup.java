@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.mesohub.api.Right;
 import org.mesohub.cluster.RaftConfig;
-import org.mesohub.config.History;
+import org.mesohub.config.ConfigFile;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.BatchCodec;
@@ -146,26 +145,17 @@ public final class JvmWarmup {
   /** The configuration of a throw-away node on loopback, sized for a few rows. */
   public static NodeConfig config(
       Path data, String nodeId, int number, NodeConfig.Cluster cluster, int port) {
-    return new NodeConfig(
-        nodeId,
-        number,
-        cluster,
-        data,
-        new HostPort("127.0.0.1", port),
-        null,
-        null,
-        null,
-        List.of(TOKEN),
-        History.ALL,
-        Long.MAX_VALUE,
-        null,
-        new NodeConfig.Networks(null, Map.of(), Map.of()),
-        Map.of(),
-        new NodeConfig.Limits(BYTES_MAX, 2 * WRITERS, 1, BYTES_MAX, BYTES_MAX),
-        NodeConfig.Cache.HEAP,
-        new NodeConfig.Compaction(false, Duration.ofDays(1)),
-        new NodeConfig.Metrics(false),
-        NodeConfig.Federation.NONE);
+    return ConfigFile.defaults().toBuilder()
+        .nodeId(nodeId)
+        .nodeNumber(number)
+        .cluster(cluster)
+        .data(data)
+        .listen(new HostPort("127.0.0.1", port))
+        .tokens(List.of(TOKEN))
+        .limits(new NodeConfig.Limits(BYTES_MAX, 2 * WRITERS, 1, BYTES_MAX, BYTES_MAX))
+        .compaction(new NodeConfig.Compaction(false, Duration.ofDays(1)))
+        .metrics(new NodeConfig.Metrics(false))
+        .build();
   }
 
   /**

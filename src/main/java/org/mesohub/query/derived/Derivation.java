@@ -105,15 +105,15 @@ public final class Derivation {
     for (Derived one : derived) {
       variables.addAll(one.inputVariables());
     }
-    return new Query(
-            query.selection(),
-            query.variables().isEmpty() || readsAll(derived) ? List.of() : List.copyOf(variables),
-            query.units(),
-            query.asOfCommit(),
-            false,
-            query.limit())
-        .with(query.quality())
-        .hinting(query.hint() instanceof ScanHint.Order ? query.hint() : ScanHint.BY_STATION);
+    return Query.builder(query.selection())
+        .variables(
+            query.variables().isEmpty() || readsAll(derived) ? List.of() : List.copyOf(variables))
+        .units(query.units())
+        .asOfCommit(query.asOfCommit())
+        .limit(query.limit())
+        .quality(query.quality())
+        .hint(query.hint() instanceof ScanHint.Order ? query.hint() : ScanHint.BY_STATION)
+        .build();
   }
 
   /**

@@ -230,9 +230,11 @@ public record TableRequest(
         }
       }
     }
-    return new Query(selection, asked(variables), "source", 0, false, 0)
-        .with(quality)
-        .hinting(ScanHints.of(this));
+    return Query.builder(selection)
+        .variables(asked(variables))
+        .quality(quality)
+        .hint(ScanHints.of(this))
+        .build();
   }
 
   /** As {@link #query}, for a {@link TableAnswer}: the result may consist of partial sums. */
@@ -261,8 +263,7 @@ public record TableRequest(
 
   /** The same rows with whatever variables they have. */
   public Query queryOfAllVariables() {
-    return new Query(new Restriction(this).selection(), List.of(), "source", 0, false, 0)
-        .with(quality);
+    return Query.of(new Restriction(this).selection()).with(quality);
   }
 
   /**

@@ -113,7 +113,8 @@ final class DerivedSensors {
             .filter(variable -> variable.kind() != ValueKind.TEXT)
             .map(variable -> variable.id() + "=" + request.units().of(variable))
             .orElse("source");
-    var query = new Query(Selection.ALL, List.of(derived.variable()), units, 0, false, 0);
+    var query =
+        Query.builder(Selection.ALL).variables(List.of(derived.variable())).units(units).build();
     List<Column> header = inputs.sensors.stream().map(Sensor::column).toList();
     return new Derivation(query, List.of(derived), header, elevation(site))
         .apply(inputs.batch(site, inputs.vectors(request.checks())))

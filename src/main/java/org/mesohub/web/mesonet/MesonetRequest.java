@@ -385,9 +385,9 @@ public record MesonetRequest(
   /** The same of some variables. */
   Query query(Selection selection, Sensor.Wanted some) {
     if (product().inputs() == Inputs.Kind.ARRIVAL) {
-      return new Query(selection, Query.KEYS_ONLY, "source", 0, true, 0);
+      return Query.builder(selection).variables(Query.KEYS_ONLY).history(true).build();
     }
-    return new Query(selection, variables(some), "source", 0, false, 0).with(checks.quality());
+    return Query.builder(selection).variables(variables(some)).quality(checks.quality()).build();
   }
 
   static TimeRange series(Params params, long nowMicros) {

@@ -161,7 +161,7 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
       names.add("wind_speed"); // identifies calms
     }
     var selection = new Selection(range(), List.of(), Set.of(), null, List.of());
-    return new Query(selection, names, "source", 0, false, 0).with(Quality.REMOVE);
+    return Query.builder(selection).variables(names).quality(Quality.REMOVE).build();
   }
 
   /** Whether directions are shown with the values. */

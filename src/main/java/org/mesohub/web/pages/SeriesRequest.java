@@ -56,7 +56,7 @@ public record SeriesRequest(StationKey station, TimeRange range, UnitSystem unit
   public Query query(boolean history) {
     var selector = new StationSelector(station.network(), station.station());
     var selection = new Selection(range, List.of(selector), Set.of(), null, List.of());
-    var query = new Query(selection, List.of(), "source", 0, history, 0);
+    var query = Query.builder(selection).history(history).build();
     return history ? query : query.with(Quality.MARK);
   }
 }

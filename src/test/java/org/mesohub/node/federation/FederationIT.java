@@ -703,27 +703,7 @@ public class FederationIT {
   }
 
   private static NodeConfig owning(NodeConfig usual, Map<String, String> owner) {
-    return new NodeConfig(
-        usual.nodeId(),
-        usual.nodeNumber(),
-        usual.cluster(),
-        usual.data(),
-        usual.listen(),
-        null,
-        null,
-        null,
-        usual.tokens(),
-        usual.history(),
-        usual.capacityBytes(),
-        null,
-        usual.networks(),
-        owner,
-        usual.limits(),
-        usual.cache(),
-        usual.compaction(),
-        usual.metrics(),
-        usual.federation(),
-        usual.objects());
+    return usual.toBuilder().owner(owner).build();
   }
 
   static List<String> notices(NodeFixture node) {

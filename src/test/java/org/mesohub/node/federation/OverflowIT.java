@@ -85,26 +85,11 @@ class OverflowIT {
   }
 
   private static NodeConfig with(long capacityBytes, NodeConfig usual) {
-    return new NodeConfig(
-        usual.nodeId(),
-        usual.nodeNumber(),
-        usual.cluster(),
-        usual.data(),
-        usual.listen(),
-        null,
-        null,
-        null,
-        usual.tokens(),
-        usual.history(),
-        capacityBytes,
-        null,
-        usual.networks(),
-        Map.of("11", "full"), // its own rows go before those of others
-        new NodeConfig.Limits(1L << 40, 256, 256, 1, 64L << 20),
-        usual.cache(),
-        usual.compaction(),
-        usual.metrics(),
-        usual.federation());
+    return usual.toBuilder()
+        .capacityBytes(capacityBytes)
+        .owner(Map.of("11", "full")) // its own rows go before those of others
+        .limits(new NodeConfig.Limits(1L << 40, 256, 256, 1, 64L << 20))
+        .build();
   }
 
   private NodeFixture at(String name) {

@@ -29,6 +29,7 @@ import org.mesohub.config.NodeConfig;
 import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.placement.Member;
+import org.mesohub.surface.MetricSurface;
 import org.mesohub.tls.Authority;
 import org.mesohub.tls.Certified;
 
@@ -128,6 +129,11 @@ class MonitoringIT {
     assertThat(matches("(?m)^# HELP (\\w+) \\S", scrapes))
         .containsAll(matches("(?m)^# TYPE (\\w+)", scrapes))
         .containsAll(unconditional(MetricTable.ENTRIES.keySet().stream()));
+  }
+
+  @Test
+  void typesAndLabelsAreThoseOfTheBaseline() throws Exception {
+    MetricSurface.labels(scrapes).check("metric-labels.txt");
   }
 
   @Test
