@@ -63,7 +63,7 @@ import org.mesohub.forward.peer.ReplicatedDays;
 import org.mesohub.forward.peer.RequestIds;
 import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.forward.query.ConfirmedReads;
-import org.mesohub.forward.query.FanOut.Ask;
+import org.mesohub.forward.query.FanOut.Request;
 import org.mesohub.forward.query.ForwardedQueryHandler;
 import org.mesohub.forward.query.Forwarder;
 import org.mesohub.forward.query.RoutePlanner;
@@ -399,11 +399,11 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         .compose(read -> started(confirmed).of(read, reach.deadlineNanos(), replan));
   }
 
-  private Ask issued(NodeApi from, Query query, Order order, Reach reach) {
+  private Request issued(NodeApi from, Query query, Order order, Reach reach) {
     Ticket ticket =
         Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous());
 
-    return new Ask(
+    return new Request(
         from, canonical(query), order, reach.scope(), ticket, settings.patience(), reach);
   }
 

@@ -240,7 +240,7 @@ public final class Node {
   }
 
   private Future<?> startService() {
-    started(store).takeAlong(started(raft).log());
+    started(store).propagateFailure(started(raft).log());
     CatalogueLog catalogue = catalogue();
     MongoVerticle database = started(store).mongo();
     ChunkStore unguarded = environment.chunks().apply(database.chunks());

@@ -65,11 +65,11 @@ record NodeEnvironment(
   }
 
   /** Returns a copy with another monotonic clock. */
-  NodeEnvironment steadyBy(LongSupplier nanos) {
+  NodeEnvironment withSteadyClock(LongSupplier nanos) {
     return new NodeEnvironment(clockMicros, nanos, chunks, log, warmUp, onJoin);
   }
 
-  NodeEnvironment practising(Supplier<Future<?>> task) {
+  NodeEnvironment withWarmUp(Supplier<Future<?>> task) {
     return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, task, onJoin);
   }
 

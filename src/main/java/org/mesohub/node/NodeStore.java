@@ -93,7 +93,7 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
   }
 
   /** Fails the log when the store stops: a node without a store must neither lead nor vote. */
-  void takeAlong(RatisLog log) {
+  void propagateFailure(RatisLog log) {
     stopped()
         .thenAcceptAsync(
             stop -> {

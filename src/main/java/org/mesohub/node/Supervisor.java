@@ -64,7 +64,7 @@ public final class Supervisor {
     }
     return start(
         environment ->
-            Node.start(config, environment.practising(() -> JvmWarmup.begin(config.data()))));
+            Node.start(config, environment.withWarmUp(() -> JvmWarmup.begin(config.data()))));
   }
 
   /**

@@ -48,7 +48,7 @@ public final class TrainingRun {
       play(vertx, scratch);
     } finally {
       Blocking.await(vertx.close(), TIMEOUT_MS, "closing the client");
-      Blocking.await(JvmWarmup.clear(scratch), TIMEOUT_MS, "the folder");
+      Blocking.await(JvmWarmup.deleteFolder(scratch), TIMEOUT_MS, "the folder");
     }
   }
 
@@ -60,10 +60,10 @@ public final class TrainingRun {
     try {
       Blocking.await(Future.all(nodes), TIMEOUT_MS, "the nodes");
       int port = nodes.get(NODES - 1).result().port();
-      Blocking.await(JvmWarmup.perform(client, port, "first"), TIMEOUT_MS, "the rows");
+      Blocking.await(JvmWarmup.putAndQuery(client, port, "first"), TIMEOUT_MS, "the rows");
       Blocking.await(nodes.remove(0).result().close(), TIMEOUT_MS, "stopping a node");
-      Blocking.await(JvmWarmup.perform(client, port, "second"), TIMEOUT_MS, "more rows");
-      ElectionWarmup.play(vertx, scratch);
+      Blocking.await(JvmWarmup.putAndQuery(client, port, "second"), TIMEOUT_MS, "more rows");
+      ElectionWarmup.run(vertx, scratch);
     } finally {
       // Only those that started: if one failed to start, another may wait for it forever.
       Blocking.await(

@@ -104,7 +104,9 @@ public final class NodeFixture implements AutoCloseable {
 
   /** A node for which time goes by as a clock says. */
   public NodeFixture(NodeConfig config, LongSupplier clockMicros) {
-    this(config, NodeEnvironment.of(clockMicros).steadyBy(() -> clockMicros.getAsLong() * 1_000));
+    this(
+        config,
+        NodeEnvironment.of(clockMicros).withSteadyClock(() -> clockMicros.getAsLong() * 1_000));
   }
 
   NodeFixture(NodeConfig config, NodeEnvironment surroundings) {

@@ -29,7 +29,7 @@ class NodeStoreIT {
           new RaftVerticle(
               RaftConfig.alone("n1", "uni", folder), new CatalogueMachine(), SystemClock::micros);
       await(vertx.deployVerticle(raft));
-      store.takeAlong(raft.log());
+      store.propagateFailure(raft.log());
 
       store.engine().failure().complete(new IOException("Input/output error"));
 

@@ -206,6 +206,6 @@ public final class RecoveryRig {
   }
 
   public static void remove(Path folder) {
-    NodeFixture.await(JvmWarmup.clear(folder));
+    NodeFixture.await(JvmWarmup.deleteFolder(folder));
   }
 }

@@ -49,7 +49,8 @@ class RetentionIT {
   @Test
   void a_clock_that_jumps_a_year_ahead_takes_no_day() {
     var clock = new AtomicLong(TEN_OCLOCK);
-    try (var node = new NodeFixture(config(), NodeEnvironment.of(clock::get).steadyBy(() -> 7))) {
+    try (var node =
+        new NodeFixture(config(), NodeEnvironment.of(clock::get).withSteadyClock(() -> 7))) {
       node.put(file(TEN_OCLOCK, 1));
       clock.addAndGet(365 * DAY);
       node.put(file(clock.get(), 1));

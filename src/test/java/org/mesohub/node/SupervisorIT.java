@@ -73,7 +73,7 @@ class SupervisorIT {
     Future<Node> starting =
         late.start(
             surroundings ->
-                Node.start(config.apply(members.get(2)), surroundings.practising(warm::future))
+                Node.start(config.apply(members.get(2)), surroundings.withWarmUp(warm::future))
                     .compose(node -> warm.future().map(node)));
     var transfer = TransferLeadershipRequest.newBuilder().setNode("node3").build();
     eventually(

@@ -56,7 +56,7 @@ public final class FanOut {
    * @param timeout cumulative wait budget for each peer
    * @param reach the client's deadline and cancellation hook
    */
-  public record Ask(
+  public record Request(
       NodeApi local,
       Query query,
       Order order,
@@ -65,14 +65,14 @@ public final class FanOut {
       Duration timeout,
       Reach reach) {
     /** Returns a copy that also registers its cancellation action with {@code onCancel}. */
-    Ask withCancelHook(Consumer<Runnable> onCancel) {
+    Request withCancelHook(Consumer<Runnable> onCancel) {
       var both = reach.cancelledBy(reach.whenGone().andThen(onCancel));
-      return new Ask(local, query, order, scope, ticket, timeout, both);
+      return new Request(local, query, order, scope, ticket, timeout, both);
     }
 
     /** Another query for the same caller, with a new request id. */
-    Ask followUp(Query other, Order otherOrder) {
-      return new Ask(
+    Request followUp(Query other, Order otherOrder) {
+      return new Request(
           local, other, otherOrder, scope, ticket.renamed(RequestIds.random()), timeout, reach);
     }
 
@@ -106,7 +106,7 @@ public final class FanOut {
    * Prepares a read that follows the plan. Peers' results are not cacheable, but concurrent reads
    * with the same sub-queries and the same local rows may share one.
    */
-  Future<PreparedRead> prepare(Ask request, FanOutPlan plan) {
+  Future<PreparedRead> prepare(Request request, FanOutPlan plan) {
     Query query = request.query();
     return prepare(
         request,
@@ -115,7 +115,7 @@ public final class FanOut {
   }
 
   /** Prepares a read in which each cluster runs {@code part}. */
-  private Future<PreparedRead> prepare(Ask request, FanOutPlan plan, Query part) {
+  private Future<PreparedRead> prepare(Request request, FanOutPlan plan, Query part) {
     String name =
         "%s %s %d %b %s"
             .formatted(
@@ -154,7 +154,7 @@ public final class FanOut {
   }
 
   private Future<AnswerStream> queryPeers(
-      Ask request, FanOutPlan plan, Query part, AnswerStream local) {
+      Request request, FanOutPlan plan, Query part, AnswerStream local) {
     List<PeerSubquery> subqueries = new ArrayList<>();
     Runnable cancel =
         () -> {
@@ -182,7 +182,7 @@ public final class FanOut {
   }
 
   private AnswerStream mergeRows(
-      Ask request,
+      Request request,
       FanOutPlan plan,
       AnswerStream local,
       List<PeerSubquery> subqueries,
@@ -207,7 +207,7 @@ public final class FanOut {
   }
 
   private Future<AnswerStream> mergeVersions(
-      Ask request, FanOutPlan plan, AnswerStream local, List<PeerSubquery> subqueries) {
+      Request request, FanOutPlan plan, AnswerStream local, List<PeerSubquery> subqueries) {
     Query query = request.query();
     var merge =
         new VersionMerge(
@@ -284,7 +284,7 @@ public final class FanOut {
   }
 
   /** Fails like a local query for a variable that no cluster returned and this one lacks. */
-  private static Future<?> checkVariables(Ask request, List<Column> columns) {
+  private static Future<?> checkVariables(Request request, List<Column> columns) {
     List<String> unknown =
         request.query().variables().stream()
             .filter(name -> VariableDictionary.named(name).isEmpty())
@@ -299,7 +299,7 @@ public final class FanOut {
             .onSuccess(AnswerStream::close);
   }
 
-  private LatestSearch.Reader reader(Ask request, FanOutPlan plan) {
+  private LatestSearch.Reader reader(Request request, FanOutPlan plan) {
     return (query, order, excluded) ->
         prepare(
                 request.followUp(query, order),
@@ -317,7 +317,7 @@ public final class FanOut {
    * and is not listed in the routing header, so that other clusters may still query it.
    */
   private List<PeerSubquery> subqueries(
-      Ask request, Query part, List<Share> shares, boolean solePeer, AnswerSources sources) {
+      Request request, Query part, List<Share> shares, boolean solePeer, AnswerSources sources) {
     Ticket ticket = request.ticket();
     List<Share> available =
         shares.stream().filter(share -> !peers.apply(share.peer()).breaker().isOpen()).toList();
@@ -327,7 +327,7 @@ public final class FanOut {
             ? ticket
             : ticket.passedOn(settings.cluster(), permitted.stream().map(Share::peer).toList());
     var template =
-        new SubqueryAttempts.Asked(
+        new SubqueryAttempts.Template(
             vertx,
             settings,
             workers,

@@ -13,7 +13,7 @@ import org.mesohub.api.RelayedQuery;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.peer.InboundPeerGuard;
 import org.mesohub.forward.peer.SharingPolicies;
-import org.mesohub.forward.query.FanOut.Ask;
+import org.mesohub.forward.query.FanOut.Request;
 import org.mesohub.forward.query.Forwarder.OwnFilter;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
@@ -78,7 +78,7 @@ public final class ForwardedQueryHandler {
     Future<AnswerStream> result =
         settings.transit() && verdict == Visits.Verdict.FIRST
             ? forwarder.execute(
-                new Ask(
+                new Request(
                     node,
                     query,
                     order,

@@ -16,7 +16,7 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerTracker;
-import org.mesohub.forward.query.FanOut.Ask;
+import org.mesohub.forward.query.FanOut.Request;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
@@ -58,7 +58,7 @@ public final class Forwarder {
   }
 
   /** Prepares and begins a query. */
-  Future<AnswerStream> execute(Ask request, OwnFilter filter) {
+  Future<AnswerStream> execute(Request request, OwnFilter filter) {
     return prepare(request, filter).compose(read -> read.begin().onComplete(begun -> read.close()));
   }
 
@@ -66,16 +66,16 @@ public final class Forwarder {
    * Plans which peers to query, skipping those that the routing header lists as visited or already
    * queried. The query's networks must have their stored names, not aliases.
    */
-  public Future<PreparedRead> prepare(Ask request, OwnFilter filter) {
+  public Future<PreparedRead> prepare(Request request, OwnFilter filter) {
     return prepare(request, filter, true);
   }
 
   /** Like {@link #prepare}, but does not count the query in the peers' statistics again. */
-  public Future<PreparedRead> replan(Ask request, OwnFilter filter) {
+  public Future<PreparedRead> replan(Request request, OwnFilter filter) {
     return prepare(request, filter, false);
   }
 
-  private Future<PreparedRead> prepare(Ask request, OwnFilter filter, boolean countStats) {
+  private Future<PreparedRead> prepare(Request request, OwnFilter filter, boolean countStats) {
     Wanted wanted = wanted(request.query().selection(), request.scope());
     if (wanted == null) {
       return request.prepareLocal(request.query());

@@ -55,7 +55,7 @@ public final class SubqueryAttempts {
    * @param sources collects the sources of the rows
    * @param sums the partial sums that peers may send instead of rows; null for none
    */
-  public record Asked(
+  public record Template(
       Vertx vertx,
       FederationSettings settings,
       WorkerExecutor workers,
@@ -67,14 +67,14 @@ public final class SubqueryAttempts {
       AnswerSources sources,
       @Nullable SumGrid sums) {}
 
-  private final Asked template;
+  private final Template template;
   private final Share share;
   private final PeerTracker peer;
   private final PeerClient client;
   private final WaitBudget budget;
 
   public SubqueryAttempts(
-      Asked template, Share share, PeerTracker peer, PeerClient client, WaitBudget budget) {
+      Template template, Share share, PeerTracker peer, PeerClient client, WaitBudget budget) {
     this.template = template;
     this.share = share;
     this.peer = peer;

@@ -79,7 +79,7 @@ public final class ElectionWarmup {
    * @param vertx an instance with its own event bus
    * @return the number of leadership transfers, which may be fewer than attempted on a busy machine
    */
-  public static int play(Vertx vertx, Path folder) {
+  public static int run(Vertx vertx, Path folder) {
     var warmup = new ElectionWarmup(vertx, folder);
     List<Future<String>> deployed = VOTERS.stream().map(warmup::startVoter).toList();
     try {

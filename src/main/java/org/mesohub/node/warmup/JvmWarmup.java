@@ -123,21 +123,21 @@ public final class JvmWarmup {
   private static Future<?> exercise(Path scratch) {
     Vertx vertx = Vertx.vertx();
     GrpcClient client = GrpcClient.client(vertx);
-    return clear(scratch)
+    return deleteFolder(scratch)
         .compose(clear -> Node.start(config(scratch, "rehearsal", 1, SINGLE_NODE, 0)))
         .compose(
             node ->
-                perform(client, node.port(), "rehearsal")
+                putAndQuery(client, node.port(), "rehearsal")
                     .compose(performed -> new JvmWarmup(client, node.port()).putConcurrently())
                     .eventually(node::close))
         .compose(
             done ->
                 vertx.executeBlocking(
                     () -> {
-                      ElectionWarmup.play(vertx, scratch);
+                      ElectionWarmup.run(vertx, scratch);
                       return done;
                     }))
-        .eventually(() -> clear(scratch))
+        .eventually(() -> deleteFolder(scratch))
         .eventually(client::close)
         .eventually(vertx::close);
   }
@@ -163,7 +163,7 @@ public final class JvmWarmup {
    *
    * @param clientId client of the idempotency keys: a second run with the same one stores nothing
    */
-  public static Future<?> perform(GrpcClient client, int port, String clientId) {
+  public static Future<?> putAndQuery(GrpcClient client, int port, String clientId) {
     var warmup = new JvmWarmup(client, port);
     Future<?> chain = Future.succeededFuture();
     for (int put = 1; put <= PUTS; put++) {
@@ -238,7 +238,7 @@ public final class JvmWarmup {
   }
 
   /** Deletes a folder recursively, if it exists. Blocks. */
-  public static Future<?> clear(Path folder) {
+  public static Future<?> deleteFolder(Path folder) {
     try {
       if (Files.exists(folder)) {
         try (Stream<Path> all = Files.walk(folder)) {

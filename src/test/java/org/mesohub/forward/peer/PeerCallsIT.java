@@ -291,7 +291,7 @@ class PeerCallsIT {
             List::of,
             Set.of());
     var asked =
-        new SubqueryAttempts.Asked(
+        new SubqueryAttempts.Template(
             vertx,
             settings,
             workers,

@@ -63,7 +63,7 @@ class JvmWarmupIT {
   void leadersChangeWithinOneProcess() {
     Vertx vertx = Vertx.vertx();
     try {
-      assertThat(ElectionWarmup.play(vertx, data)).isPositive();
+      assertThat(ElectionWarmup.run(vertx, data)).isPositive();
     } finally {
       NodeFixture.await(vertx.close());
     }

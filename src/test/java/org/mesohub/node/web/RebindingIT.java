@@ -64,7 +64,7 @@ class RebindingIT {
     try (NodeFixture node = node("security: {allowedHosts: [wx.example.org]}")) {
       int port = node.port();
       GrpcClient writer = GrpcClient.client(vertx);
-      await(JvmWarmup.perform(writer, port, "rows"));
+      await(JvmWarmup.putAndQuery(writer, port, "rows"));
       await(writer.close());
 
       for (HttpClient client : List.of(http1, http2)) {
