@@ -24,8 +24,8 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.DamageText;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
-import org.mesohub.cli.terminal.Progress;
 import org.mesohub.cli.terminal.ProgressMeter;
+import org.mesohub.cli.terminal.QuietOption;
 import org.mesohub.config.Units;
 import org.mesohub.proto.v1.BackupHeader;
 import org.mesohub.proto.v1.RestoreResponse;
@@ -112,10 +112,7 @@ public final class BackupCommand implements Callable<Integer> {
       description = "Maximum bytes per second, such as 20MiB (default: unlimited).")
   @Nullable String rate;
 
-  @Option(
-      names = {"--quiet", "-q"},
-      description = "Do not show progress.")
-  boolean quiet;
+  @Mixin QuietOption quiet = new QuietOption();
 
   public BackupCommand(Console console) {
     this.console = console;
@@ -286,7 +283,7 @@ public final class BackupCommand implements Callable<Integer> {
     try (var meter =
         new ProgressMeter(
             console,
-            verify && !quiet,
+            verify && !quiet.quiet,
             seconds ->
                 Numbers.grouped(looked.get())
                     + "/"
@@ -335,15 +332,10 @@ public final class BackupCommand implements Callable<Integer> {
     long total = missing.stream().mapToLong(id -> chunks.getOrDefault(id, 0)).sum();
     var done = new AtomicLong();
     try (var writer = new BackupWriter(files, done::addAndGet);
-        var meter = meter(done, total)) {
+        var meter = ProgressMeter.ofBytes(console, !quiet.quiet, done, total)) {
       copy.fetch(missing.iterator(), bytesPerSecond, writer::write);
       return writer.finish();
     }
-  }
-
-  private ProgressMeter meter(AtomicLong done, long total) {
-    return new ProgressMeter(
-        console, !quiet, seconds -> Progress.upload(done.get(), total, 0, seconds, 0, 1));
   }
 
   private void tell(BackupHeader header, Path target, Map<ChunkId, Long> fetched) {
@@ -378,7 +370,7 @@ public final class BackupCommand implements Callable<Integer> {
         var restore =
             new RestoreStream(
                 into, copy.header().toBuilder().clearLeftOut().build(), done::addAndGet);
-        var meter = meter(done, copy.header().getBytes())) {
+        var meter = ProgressMeter.ofBytes(console, !quiet.quiet, done, copy.header().getBytes())) {
       copy.catalogue(restore::catalogue);
       copy.fetch(copy.chunks().keySet().iterator(), bytesPerSecond, restore::chunk);
       copy.end();

@@ -18,8 +18,8 @@ import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
-import org.mesohub.cli.terminal.Progress;
 import org.mesohub.cli.terminal.ProgressMeter;
+import org.mesohub.cli.terminal.QuietOption;
 import org.mesohub.proto.v1.RestoreResponse;
 import org.mesohub.segment.ChunkId;
 import picocli.CommandLine.Command;
@@ -52,10 +52,7 @@ public final class RestoreCommand implements Callable<Integer> {
       description = "Only verify the backup: every generation, or that of --generation.")
   boolean check;
 
-  @Option(
-      names = {"--quiet", "-q"},
-      description = "Do not show progress.")
-  boolean quiet;
+  @Mixin QuietOption quiet = new QuietOption();
 
   public RestoreCommand(Console console) {
     this.console = console;
@@ -125,7 +122,9 @@ public final class RestoreCommand implements Callable<Integer> {
   private Set<ChunkId> verify(BackupCheck verifier, Generations.Entry entry)
       throws BackupCheck.Damaged {
     var checked = new AtomicLong();
-    try (var meter = meter(checked, entry.content() == null ? 0 : entry.label().bytes())) {
+    try (var meter =
+        ProgressMeter.ofBytes(
+            console, !quiet.quiet, checked, entry.content() == null ? 0 : entry.label().bytes())) {
       return verifier.verify(entry, checked::addAndGet);
     }
   }
@@ -135,7 +134,7 @@ public final class RestoreCommand implements Callable<Integer> {
     var sent = new AtomicLong();
     try (NodeClient client = connection.connect(console);
         var restore = new RestoreStream(client, label.header(), sent::addAndGet);
-        var meter = meter(sent, label.bytes())) {
+        var meter = ProgressMeter.ofBytes(console, !quiet.quiet, sent, label.bytes())) {
       byte[] catalogue = Files.readAllBytes(entry.catalogue());
       restore.catalogue(UnsafeByteOperations.unsafeWrap(catalogue));
       for (ChunkId id : chunks) {
@@ -173,10 +172,5 @@ public final class RestoreCommand implements Callable<Integer> {
         + Numbers.bytes(restored.getBytes())
         + "  "
         + node;
-  }
-
-  private ProgressMeter meter(AtomicLong done, long total) {
-    return new ProgressMeter(
-        console, !quiet, seconds -> Progress.upload(done.get(), total, 0, seconds, 0, 1));
   }
 }

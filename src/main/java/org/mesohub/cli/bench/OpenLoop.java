@@ -84,8 +84,4 @@ final class OpenLoop {
   long late() {
     return late;
   }
-
-  long scheduled() {
-    return scheduled;
-  }
 }

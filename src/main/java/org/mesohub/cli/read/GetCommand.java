@@ -24,6 +24,7 @@ import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.cli.terminal.Progress;
 import org.mesohub.cli.terminal.ProgressMeter;
+import org.mesohub.cli.terminal.QuietOption;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
@@ -100,10 +101,7 @@ public final class GetCommand implements Callable<Integer> {
       description = "With --rejects: only those of one put.")
   String putId = "";
 
-  @Option(
-      names = {"--quiet", "-q"},
-      description = "Do not show progress.")
-  boolean quiet;
+  @Mixin QuietOption quiet = new QuietOption();
 
   public GetCommand(Console console) {
     this.console = console;
@@ -132,7 +130,7 @@ public final class GetCommand implements Callable<Integer> {
     }
     if (id != null) {
       try (NodeClient client = connection.connect(console)) {
-        return object.run(client, console, id, scope.value(), output, quiet);
+        return object.run(client, console, id, scope.value(), output, quiet.quiet);
       }
     }
     QueryRequest query = query();
@@ -144,14 +142,14 @@ public final class GetCommand implements Callable<Integer> {
             QueryResultReader.open(client, ObservationServiceGrpcClient.Query, query)) {
           tell(answer.header().getCount() + "\n");
           answer.next(); // no rows, but what came of other clusters
-          return PeerOutcomeText.tell(console, answer.peers(), quiet);
+          return PeerOutcomeText.tell(console, answer.peers(), quiet.quiet);
         }
       } else {
         QueryEnd end = output == null ? toConsole(client, query) : toFile(client, query, output);
-        if (!quiet) {
+        if (!quiet.quiet) {
           LicenceNotes.lines(end).forEach(console::message);
         }
-        return PeerOutcomeText.tell(console, end.getPeersList(), quiet);
+        return PeerOutcomeText.tell(console, end.getPeersList(), quiet.quiet);
       }
       return ExitCode.OK;
     }
@@ -230,14 +228,14 @@ public final class GetCommand implements Callable<Integer> {
         var meter =
             new ProgressMeter(
                 console,
-                showProgress && !quiet,
+                showProgress && !quiet.quiet,
                 seconds -> Progress.download(writer.rows(), seconds))) {
       if (deletions && !answer.columns().contains(HistoryColumns.DELETED)) {
         throw new CliException(
             ExitCode.REFUSED, "--deletions: the node's release cannot show them; upgrade it");
       }
       writer.write(answer, principal ? principals() : null);
-      if (showProgress && !quiet && console.errTerminal()) {
+      if (showProgress && !quiet.quiet && console.errTerminal()) {
         double seconds = meter.seconds();
         meter.aside(() -> console.message(Progress.download(writer.rows(), seconds)));
       }

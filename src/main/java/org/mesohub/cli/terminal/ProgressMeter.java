@@ -1,6 +1,7 @@
 package org.mesohub.cli.terminal;
 
 import java.io.PrintStream;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleFunction;
 import org.mesohub.cli.Console;
 
@@ -37,6 +38,12 @@ public final class ProgressMeter implements AutoCloseable {
       Runtime.getRuntime().addShutdownHook(onExit);
       painter.start();
     }
+  }
+
+  /** A meter of one transfer; {@code done} and {@code total} are in bytes. */
+  public static ProgressMeter ofBytes(
+      Console console, boolean wanted, AtomicLong done, long total) {
+    return new ProgressMeter(console, wanted, s -> Progress.upload(done.get(), total, 0, s, 0, 1));
   }
 
   private void paint() {

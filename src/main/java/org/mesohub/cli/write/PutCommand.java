@@ -33,6 +33,7 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Globs;
 import org.mesohub.cli.terminal.Progress;
 import org.mesohub.cli.terminal.ProgressMeter;
+import org.mesohub.cli.terminal.QuietOption;
 import org.mesohub.config.Units;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutResponse;
@@ -109,10 +110,7 @@ public final class PutCommand implements Callable<Integer> {
       description = "Print one JSON object per file instead of a line of text.")
   boolean json;
 
-  @Option(
-      names = {"--quiet", "-q"},
-      description = "Do not show progress.")
-  boolean quiet;
+  @Mixin QuietOption quiet = new QuietOption();
 
   public PutCommand(Console console) {
     this.console = console;
@@ -145,7 +143,7 @@ public final class PutCommand implements Callable<Integer> {
         ProgressMeter meter =
             new ProgressMeter(
                 console,
-                !quiet,
+                !quiet.quiet,
                 seconds ->
                     Progress.upload(
                         bytesSent.get(),
@@ -247,7 +245,7 @@ public final class PutCommand implements Callable<Integer> {
     try (NodeClient client = connection.connect(console);
         ProgressMeter meter =
             new ProgressMeter(
-                console, !quiet, seconds -> puts.progress(total, expanded.size(), seconds))) {
+                console, !quiet.quiet, seconds -> puts.progress(total, expanded.size(), seconds))) {
       return exitCode(expanded.stream().map(file -> puts.put(client, meter, file)).toList());
     }
   }
