@@ -96,19 +96,21 @@ public final class Cli {
     return commandLine(ordered.get(0), console).execute(ordered.toArray(String[]::new));
   }
 
-  private static CommandLine commandLine(String command, Console console) {
+  /** The parser of one command, or of all if {@code command} names none. */
+  static CommandLine commandLine(String command, Console console) {
     CommandLine root = new CommandLine(new Root());
-    root.getCommandSpec().usageMessage().footer(Help.FOOTER);
+    String version = Cli.class.getPackage().getImplementationVersion();
+    root.getCommandSpec().version("mesohub " + (version == null ? "(built from source)" : version));
     COMMANDS.forEach(
         (name, make) -> {
           if (name.equals(command) || !COMMANDS.containsKey(command)) {
             CommandSpec spec = CommandSpec.forAnnotatedObject(make.apply(console));
-            spec.mixinStandardHelpOptions(true);
-            root.addSubcommand(name, new CommandLine(spec));
+            root.addSubcommand(name, new CommandLine(spec.mixinStandardHelpOptions(true)));
           }
         });
     root.setOut(new PrintWriter(console.out(), true, java.nio.charset.StandardCharsets.UTF_8));
     root.setErr(new PrintWriter(console.err(), true));
+    root.setHelpSectionKeys(List.of("page")).setHelpSectionMap(Map.of("page", Help::page));
     root.setUsageHelpAutoWidth(true);
     root.setCaseInsensitiveEnumValuesAllowed(true);
     root.setParameterExceptionHandler((e, args) -> wrongUsage(e, console));
@@ -162,7 +164,6 @@ public final class Cli {
       name = "mesohub",
       description = "Stores and serves surface weather observations. The default command is serve.",
       mixinStandardHelpOptions = true,
-      versionProvider = Help.Version.class,
       synopsisSubcommandLabel = "COMMAND")
   static final class Root implements Runnable {
     @Override

@@ -1,31 +1,53 @@
 package org.mesohub.cli;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 
-/** Texts shared by the help pages. */
+/** Renders {@code --help} from a command's annotations and its section of {@code help.txt}. */
 final class Help {
-  static final String[] FOOTER = {
-    "",
-    "Exit codes:",
-    "    0  success",
-    "    1  partial: rows rejected (--strict), some files failed or were not written",
-    "    2  usage or configuration error; nothing was attempted",
-    "    3  the node or URL is unreachable or unavailable; nothing was changed",
-    "    4  request failed or rejected (invalid, permission denied, token conflict)",
-    "    5  outcome unknown: repeat with the same --client and --sequence",
-    "  130  interrupted",
-    "",
-    "MESOHUB_NODE, MESOHUB_TOKEN and MESOHUB_CA set the defaults of --node, --token and --ca."
-  };
-
   private Help() {}
 
-  /** From the jar's manifest. */
-  static final class Version implements CommandLine.IVersionProvider {
-    @Override
-    public String[] getVersion() {
-      String version = Help.class.getPackage().getImplementationVersion();
-      return new String[] {"mesohub " + (version == null ? "(built from source)" : version)};
+  static String page(CommandLine.Help help) {
+    CommandSpec command = help.commandSpec();
+    MatchResult section = section(command.qualifiedName());
+    List<OptionSpec> main =
+        Stream.of(section.group(1).split(" ")).skip(1).map(command::findOption).toList();
+    List<OptionSpec> other =
+        command.options().stream().filter(o -> !o.hidden() && !main.contains(o)).toList();
+    return ("Usage: " + help.abbreviatedSynopsis() + help.description())
+        + part("", section.group(2).stripTrailing() + "\n")
+        + part("Commands:\n", command.parent() == null ? "" : help.commandList())
+        + part("Arguments:\n", help.parameterList())
+        + part(
+            "Main options:\n",
+            help.optionListExcludingGroups(
+                main, help.createDefaultLayout(), null, help.parameterLabelRenderer()))
+        + part(
+            main.isEmpty() ? "Options:\n" : "Other options:\n",
+            help.optionListExcludingGroups(other));
+  }
+
+  private static String part(String heading, String text) {
+    return text.isEmpty() ? "" : "\n" + heading + text;
+  }
+
+  /** Matches a command's section: group 1 is a blank before each main option, group 2 the text. */
+  private static MatchResult section(String command) {
+    try (InputStream in = Help.class.getResourceAsStream("help.txt")) {
+      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      var section = Pattern.compile("(?s)\n\\[" + command + "](.*?)\n(.*?)(\n\\[|$)").matcher(text);
+      return section.results().findFirst().orElseThrow();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

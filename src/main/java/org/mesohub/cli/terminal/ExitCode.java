@@ -1,6 +1,6 @@
 package org.mesohub.cli.terminal;
 
-/** What the program's exit code says; documented in the footer of {@code --help}. */
+/** The exit codes, which {@code mesohub --help} lists. */
 public final class ExitCode {
   public static final int OK = 0;
 
