@@ -12,6 +12,7 @@ import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.http.body.BodySource;
+import org.mesohub.http.body.ForwardingBody;
 import org.mesohub.http.body.ResponseMetadata;
 
 /**
@@ -22,14 +23,14 @@ public final class Completeness {
   /** Header and trailer that name those clusters. */
   public static final String HEADER = ResponseMetadata.INCOMPLETE;
 
-  /** Leaves room for the ways out within the length of a {@link Refusal}. */
+  /** Leaves room for the remedies within the length of a {@link Refusal}. */
   private static final int CAUSES_LENGTH_MAX = 600;
 
   private final boolean partialAllowed;
-  private final String waysOut;
+  private final String remedies;
   private final Map<String, PeerOutcome> missing = new ConcurrentSkipListMap<>();
 
-  /** The cause of a failure; takes the header to all clients that share the response. */
+  /** The cause of a failure; carries the header to all clients that share the response. */
   private static final class Missing extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -40,7 +41,7 @@ public final class Completeness {
 
   /**
    * @param partialOption how a client of this interface accepts a partial response
-   * @param localOption how it asks this cluster alone
+   * @param localOption how it queries only this cluster
    */
   public Completeness(boolean partialAllowed, String partialOption, String localOption) {
     this(
@@ -49,15 +50,15 @@ public final class Completeness {
             .formatted(partialOption, localOption));
   }
 
-  private Completeness(boolean partialAllowed, String waysOut) {
+  private Completeness(boolean partialAllowed, String remedies) {
     this.partialAllowed = partialAllowed;
-    this.waysOut = waysOut;
+    this.remedies = remedies;
   }
 
-  /** An independent one that starts with what this one knows. */
+  /** Returns an independent copy with the failures recorded so far. */
   @Internal
   public Completeness copy() {
-    var copy = new Completeness(partialAllowed, waysOut);
+    var copy = new Completeness(partialAllowed, remedies);
     copy.missing.putAll(missing);
     return copy;
   }
@@ -78,7 +79,7 @@ public final class Completeness {
         .forEach(peer -> missing.put(peer.cluster(), peer));
     if (!partialAllowed && !missing.isEmpty()) {
       throw new ApiException(
-          ApiException.Reason.UNAVAILABLE, causes() + " " + waysOut, new Missing(header()));
+          ApiException.Reason.UNAVAILABLE, causes() + " " + remedies, new Missing(header()));
     }
   }
 
@@ -96,13 +97,15 @@ public final class Completeness {
             ResponseMetadata.fieldValue(ResponseMetadata.incomplete(missing())));
   }
 
-  /** The same for a failure; empty when other clusters are not its cause. */
+  /** The value of {@link #HEADER} for an error response; empty unless peers caused the failure. */
   @Internal
   public static String header(Throwable failure) {
     return failure.getCause() instanceof Missing cause ? String.valueOf(cause.getMessage()) : "";
   }
 
-  /** Adds to a "not found" that it may be at a cluster that did not answer. */
+  /**
+   * Adds the failed peers to a NOT_FOUND, since they may hold the object; returns others unchanged.
+   */
   @Internal
   public Throwable qualified(Throwable failure) {
     return !missing.isEmpty()
@@ -133,7 +136,7 @@ public final class Completeness {
   /** A body that reports what its {@code CheckedRead}s have recorded here. */
   @Internal
   public BodySource reporting(BodySource body) {
-    return new BodySource() {
+    return new ForwardingBody(body) {
       @Override
       public Future<@Nullable Buffer> next() {
         return body.next().recover(failure -> Future.failedFuture(qualified(failure)));
@@ -145,17 +148,12 @@ public final class Completeness {
       }
 
       @Override
-      public Map<String, String> notes() {
-        var notes = new LinkedHashMap<>(body.notes());
+      public Map<String, String> trailers() {
+        var trailers = new LinkedHashMap<>(body.trailers());
         if (!missing.isEmpty()) {
-          notes.put(HEADER, header());
+          trailers.put(HEADER, header());
         }
-        return notes;
-      }
-
-      @Override
-      public void close() {
-        body.close();
+        return trailers;
       }
     };
   }

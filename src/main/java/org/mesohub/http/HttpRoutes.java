@@ -1,20 +1,47 @@
 package org.mesohub.http;
 
+import static org.mesohub.http.HttpInterface.getOrHead;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
-import org.mesohub.http.body.HttpMetrics;
+import org.mesohub.http.body.Exchange;
+import org.mesohub.http.erddap.ErddapRoutes;
+import org.mesohub.http.events.EventRoutes;
+import org.mesohub.http.mesonet.MesonetRoutes;
+import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.VersionedMemo;
 import org.mesohub.http.pages.PageRoutes;
+import org.mesohub.http.pages.PlotRoute;
+import org.mesohub.http.pages.StaticAssets;
+import org.mesohub.http.statistics.StatisticsRoutes;
 
-/** The paths that the node serves by plain HTTP. */
+/** Builds the router of a node: the data interfaces, their index, health and metrics. */
 public final class HttpRoutes {
+  /** Every interface that reads data, in the order of the index. */
+  static final List<HttpInterface<?>> INTERFACES =
+      List.of(
+          PageRoutes.INTERFACE,
+          ErddapRoutes.INTERFACE,
+          MesonetRoutes.INTERFACE,
+          StatisticsRoutes.INTERFACE,
+          PlotRoute.INTERFACE,
+          EventRoutes.INTERFACE);
+
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
@@ -26,25 +53,26 @@ public final class HttpRoutes {
         gRPC   mesohub.v1.ObservationService       the typed interface
                grpcComm.CommunicationService       the 2018 contract
                grpc.health.v1.Health, grpc.reflection.v1 and v1alpha
-        HTTP   /                a map of the stations and the state of the cluster, in a browser
-               /erddap/info/index.csv and /erddap/tabledap/observations.csv?...   ERDDAP tables
-               /events?...     new observations as they arrive, as server-sent events
-               /observations   POST or PUT a file to store it
-               /openapi.json   the OpenAPI description
+        HTTP   %s
+               /observations    POST or PUT a file to store it
+               /openapi.json    the OpenAPI description
                /mesohub.v1.ObservationService/Days   and other calls, POSTed as JSON or gRPC-Web
-               /v2/stations/... the Mesonet API of MesoWest and Synoptic Data
                /health/live     200 while the process runs
                /health/ready    200 when the node can serve reads and writes, else 503 with the reason
                /metrics         counters for Prometheus, unless metrics.enabled is false
 
       See the README and docs/ of the Mesohub distribution.
-      """;
+      """
+          .formatted(
+              INTERFACES.stream()
+                  .map(HttpInterface::help)
+                  .collect(Collectors.joining("\n" + " ".repeat(9))));
 
   private final Vertx vertx;
   private final Readiness readiness;
   private final @Nullable PrometheusMeterRegistry registry;
   private final VersionedMemo<String> scraped = VersionedMemo.unthrottled();
-  private final long madeNanos = System.nanoTime();
+  private final long createdNanos = System.nanoTime();
 
   private HttpRoutes(Vertx vertx, Readiness readiness, @Nullable PrometheusMeterRegistry registry) {
     this.vertx = vertx;
@@ -53,7 +81,7 @@ public final class HttpRoutes {
   }
 
   /**
-   * A router with all paths; what it does not know is 404 with a JSON body.
+   * Returns a router for all paths. An unknown path gets 404 with a JSON body.
    *
    * @param registry null when metrics are not to be served
    * @param web null when no data are to be served
@@ -66,11 +94,19 @@ public final class HttpRoutes {
     var routes = new HttpRoutes(vertx, readiness, registry);
     Router router = Router.router(vertx);
     if (registry != null) {
-      router.route().handler(new HttpMetrics(registry));
+      router.route().handler(rc -> time(registry, rc));
     }
-    PageRoutes pages = web == null ? null : DataRoutes.mount(vertx, router, web);
-    if (pages != null) {
-      getOrHead(router, "/").handler(pages::root);
+    if (web != null) {
+      // Not a route for OPTIONS alone: that would turn every 404 into 405.
+      router.route().handler(HttpRoutes::screen);
+      var caches = new MetadataCaches(vertx, web);
+      INTERFACES.forEach(one -> one.mount(vertx, router, web, caches));
+      var assets = new StaticAssets(vertx, web);
+      getOrHead(router, "/pages/:file").handler(assets::file);
+      getOrHead(router, "/pages/:version/:file").handler(assets::file);
+      getOrHead(router, "/").handler(assets::index);
+      String description = description();
+      getOrHead(router, "/openapi.json").handler(rc -> describe(web, rc, description));
     }
     getOrHead(router, "/").handler(HttpRoutes::about);
     getOrHead(router, "/health/live")
@@ -83,9 +119,73 @@ public final class HttpRoutes {
     return router;
   }
 
-  @Internal
-  public static Route getOrHead(Router router, String path) {
-    return router.route(path).method(HttpMethod.GET).method(HttpMethod.HEAD);
+  /** Counts and times a request by interface and status. */
+  private static void time(MeterRegistry registry, RoutingContext rc) {
+    long begunNanos = System.nanoTime();
+    String path = String.valueOf(rc.request().path());
+    String tag =
+        INTERFACES.stream()
+            .filter(one -> one.covers(path))
+            .findFirst()
+            .map(HttpInterface::metricTag)
+            .orElse("other");
+    // Not the response's end handler, which the port uses to detect idle connections.
+    rc.addBodyEndHandler(
+        ended ->
+            Timer.builder("mesohub.http.requests")
+                .tags("interface", tag, "status", Integer.toString(rc.response().getStatusCode()))
+                .register(registry)
+                .record(System.nanoTime() - begunNanos, TimeUnit.NANOSECONDS));
+    rc.next();
+  }
+
+  /** Answers CORS preflight requests and rejects malformed paths. */
+  private static void screen(RoutingContext rc) {
+    if (HttpMethod.OPTIONS.equals(rc.request().method())) {
+      rc.response()
+          .setStatusCode(204)
+          .putHeader("access-control-allow-origin", "*")
+          .putHeader("access-control-allow-methods", "GET, HEAD")
+          .putHeader(
+              "access-control-allow-headers",
+              "authorization, if-none-match, if-match, if-range, range")
+          .putHeader("access-control-max-age", "86400")
+          .end();
+    } else if (hasValidPath(rc)) {
+      rc.next();
+    } else {
+      rc.response().setStatusCode(400);
+      Responses.end(
+          rc.request(), "the path is malformed: after a % two hexadecimal digits are expected\n");
+    }
+  }
+
+  private static boolean hasValidPath(RoutingContext rc) {
+    try {
+      return !rc.normalizedPath().isEmpty();
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  private static String description() {
+    try {
+      return new String(
+          StaticAssets.resource("/org/mesohub/http/openapi.json"), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void describe(Web web, RoutingContext rc, String description) {
+    rc.response().putHeader("access-control-allow-origin", "*");
+    String prefix = PublicUrl.prefix(rc.request());
+    JsonArray servers = JsonArray.of(JsonObject.of("url", prefix));
+    String text =
+        prefix.isEmpty()
+            ? description
+            : new JsonObject(description).put("servers", servers).encode();
+    Exchange.sendAsset(web, rc, "application/json; charset=utf-8", Buffer.buffer(text));
   }
 
   private static void about(RoutingContext rc) {
@@ -97,26 +197,26 @@ public final class HttpRoutes {
     readiness
         .check()
         .onSuccess(
-            answer -> {
-              var body = new JsonObject().put("ready", answer.ready());
-              if (!answer.ready()) {
-                body.put("reason", answer.reason());
+            result -> {
+              var body = new JsonObject().put("ready", result.ready());
+              if (!result.ready()) {
+                body.put("reason", result.reason());
               }
-              json(rc, answer.ready() ? 200 : 503, body);
+              json(rc, result.ready() ? 200 : 503, body);
             });
   }
 
-  /** Scraping formats every counter: work for a worker, once a second for all who ask. */
+  /** Scrapes on a worker, at most once a second however many clients there are. */
   private void metrics(RoutingContext rc) {
-    PrometheusMeterRegistry served = registry;
-    if (served == null) {
+    PrometheusMeterRegistry meters = registry;
+    if (meters == null) {
       error(rc, 404, "metrics are disabled; set metrics.enabled to true and restart the node");
       return;
     }
     scraped
         .get(
-            (System.nanoTime() - madeNanos) / 1_000_000_000,
-            () -> vertx.executeBlocking(() -> served.scrape(), false))
+            (System.nanoTime() - createdNanos) / 1_000_000_000,
+            () -> vertx.executeBlocking(() -> meters.scrape(), false))
         .onSuccess(
             text -> {
               rc.response().putHeader("content-type", PROMETHEUS);

@@ -9,9 +9,8 @@ import io.vertx.ext.web.Router;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Owns the plain HTTP side of the node: the router with health, metrics and data. It opens no port:
- * the gRPC server mounts it on the public one, because one port is all that firewalls, load
- * balancers and probes then need to know, and both speak HTTP anyway. Thread-safe as a handler.
+ * The node's HTTP router for health, metrics and data. It opens no port: the gRPC server mounts it,
+ * so that firewalls, load balancers and probes need to know only one. Thread-safe as a handler.
  */
 public final class HttpVerticle extends VerticleBase implements Handler<HttpServerRequest> {
   private final Readiness readiness;
@@ -50,13 +49,10 @@ public final class HttpVerticle extends VerticleBase implements Handler<HttpServ
     return Future.succeededFuture();
   }
 
-  /**
-   * Whether a request is for data, which only the leader of a cluster has up to date; all else is
-   * answered where it lands.
-   */
+  /** Whether a request reads data, and so must be proxied to the leader by a follower. */
   public static boolean isData(HttpServerRequest request) {
     String path = request.path();
-    return path != null && DataRoutes.isData(path);
+    return path != null && HttpRoutes.INTERFACES.stream().anyMatch(one -> one.needsLeader(path));
   }
 
   /** Serves a request; 503 while the verticle is not deployed. */

@@ -22,7 +22,7 @@ import org.mesohub.admission.SendBudget.Charge;
  * context.
  */
 public final class Outflow {
-  /** Bytes that are not yet with the socket: one block of an object leaves while another waits. */
+  /** The high-water mark of unsent bytes: one block of an object is sent while another waits. */
   private static final long UNSENT_BYTES_MAX = 2 << 20;
 
   /** A writer that ignores {@link #isFull} is rejected when this much is unsent. */
@@ -31,10 +31,10 @@ public final class Outflow {
   /** Slices are multiples of three bytes, so that base64 needs no padding between them. */
   private static final int SLICE_BYTES = 3 * (64 << 10);
 
-  /** The only slice with the transport while the budget is tight: one HTTP/2 frame. */
+  /** The single slice in flight while the budget is tight: one HTTP/2 frame. */
   private static final int TIGHT_SLICE_BYTES = (16 << 10) - 1;
 
-  /** Slices with the transport otherwise. */
+  /** Most slices in flight otherwise. */
   private static final int SLICES_MAX = 3;
 
   /** A buffer is copied rather than keep an array alive that is longer by more than this. */
@@ -48,16 +48,16 @@ public final class Outflow {
   private final long unsentBytesMax;
   private final Queue<Queued> queue = new ArrayDeque<>();
 
-  /** Queued, or with the transport. */
+  /** Queued or in flight. */
   private long unsentBytes;
 
-  /** With the transport. */
+  /** In flight: passed to the transport and not yet written. */
   private long writingBytes;
 
   private long sentBytes;
   private boolean flushing;
   private boolean closed;
-  private @Nullable Runnable waiting;
+  private @Nullable Runnable drainAction;
   private @Nullable Ending ending;
 
   private static final class Queued {
@@ -91,18 +91,18 @@ public final class Outflow {
     }
   }
 
-  /** One that passes buffers on as they are, and charges nothing. */
+  /** Creates a buffer that writes through without slicing or accounting. */
   public Outflow(WriteStream<Buffer> stream) {
     this(stream, null, UNSENT_BYTES_MAX);
   }
 
-  /** The same, for a caller that has reserved memory for so many unsent bytes. */
+  /** As {@link #Outflow(WriteStream)}, for a caller that has reserved so many unsent bytes. */
   public Outflow(WriteStream<Buffer> stream, long unsentBytesMax) {
     this(stream, null, unsentBytesMax);
   }
 
   /**
-   * @param account closed with this one
+   * @param account closed with this buffer
    */
   public Outflow(WriteStream<Buffer> stream, SendBudget.Account account) {
     this(stream, account, UNSENT_BYTES_MAX);
@@ -115,16 +115,16 @@ public final class Outflow {
     this.unsentBytesMax = unsentBytesMax;
   }
 
-  /** Takes the bytes, be it full or not. They must not change afterwards. */
+  /** Enqueues bytes, even if the buffer is full. They must not change afterwards. */
   public void write(Buffer bytes) {
     enqueue(List.of(new Queued(bytes)));
   }
 
   /**
-   * Takes all buffers, or none when the budget has no room for them.
+   * Enqueues all buffers, or none if they exceed the budget.
    *
    * @param begun see {@link SendBudget.Account#tryAdd}
-   * @param accepted run before anything of them is written, to send headers
+   * @param accepted run before any of them is written, to send headers
    */
   public boolean offer(List<Buffer> buffers, boolean begun, Runnable accepted) {
     var offered = new ArrayList<Queued>(buffers.size());
@@ -161,25 +161,25 @@ public final class Outflow {
     flush();
   }
 
-  /** Passes slices on while the transport may have more; writes may complete at once. */
+  /** Writes slices while the transport has capacity; writes may complete at once. */
   private void flush() {
     if (flushing) {
       return;
     }
     flushing = true;
     try {
-      for (Queued next = queue.peek(); next != null && room() > 0; next = queue.peek()) {
+      for (Queued next = queue.peek(); next != null && sliceBytesMax() > 0; next = queue.peek()) {
         writeSlice(next);
       }
     } finally {
       flushing = false;
     }
     advanceEnding();
-    look();
+    notifyDrained();
   }
 
-  /** Longest slice that may be passed on now. */
-  private int room() {
+  /** The longest slice that may be written now. */
+  private int sliceBytesMax() {
     if (account == null) {
       return Integer.MAX_VALUE;
     }
@@ -191,7 +191,7 @@ public final class Outflow {
 
   private void writeSlice(Queued next) {
     int from = next.offset;
-    int length = Math.min(Math.max(room(), TIGHT_SLICE_BYTES), next.bytes.length() - from);
+    int length = Math.min(Math.max(sliceBytesMax(), TIGHT_SLICE_BYTES), next.bytes.length() - from);
     next.offset += length;
     boolean last = next.offset == next.bytes.length();
     if (last) {
@@ -236,16 +236,16 @@ public final class Outflow {
     return closed || unsentBytes >= max || stream.writeQueueFull();
   }
 
-  /** Does something once, when it is full no more; in place of what was to be done then. */
+  /** Runs an action once, when the buffer is no longer full. Replaces an earlier action. */
   public void onDrain(Runnable action) {
-    waiting = action;
-    stream.drainHandler(drained -> look());
+    drainAction = action;
+    stream.drainHandler(drained -> notifyDrained());
   }
 
-  private void look() {
-    Runnable action = waiting;
+  private void notifyDrained() {
+    Runnable action = drainAction;
     if (action != null && !isFull()) {
-      waiting = null;
+      drainAction = null;
       action.run();
     }
   }
@@ -253,16 +253,17 @@ public final class Outflow {
   /**
    * Ends the response after everything that was written, and closes when that has been sent.
    *
-   * @param finish ends the stream; never run if bytes are dropped, so that no part of a response
-   *     passes for the whole
+   * @param finish ends the stream; never run if bytes are dropped, so that a truncated response
+   *     cannot look complete
    * @param afterSent whether it waits until all is sent, not only until the stream has it
-   * @param stalls watches the client until then, and must {@link #close} this one when it gives up
+   * @param stalls watches the client until then, and must {@link #close} this buffer when it times
+   *     out
    */
   public void end(Runnable finish, boolean afterSent, StallWatch stalls) {
     if (closed) {
       return;
     }
-    waiting = null;
+    drainAction = null;
     ending = new Ending(finish, afterSent, stalls);
     advanceEnding();
     if (!closed) {
@@ -293,7 +294,7 @@ public final class Outflow {
   /** Drops what is queued and releases the account; idempotent. */
   public void close() {
     closed = true;
-    waiting = null;
+    drainAction = null;
     queue.clear();
     if (account != null) {
       account.close();

@@ -2,6 +2,7 @@ package org.mesohub.http;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -9,14 +10,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the node can serve, by a probe whose result is kept for a second and shared by all who
- * ask meanwhile. Thread-safe; futures complete on the caller's context.
+ * The readiness check: a probe whose result is cached for a second and shared by concurrent
+ * callers. Thread-safe; futures complete on the caller's context.
  */
 public final class Readiness {
-  /** How long a result is good, in nanoseconds. */
-  private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** A probe that takes longer has failed, in milliseconds. */
+  private static final long TTL_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /** A probe that takes longer has failed. */
   private static final long PROBE_MS_MAX = 5_000;
 
   private final Vertx vertx;
@@ -25,16 +26,15 @@ public final class Readiness {
   private volatile boolean stopping;
 
   /**
-   * Answer to "can you serve?".
+   * The outcome of a check.
    *
-   * @param ready whether
-   * @param reason why not; empty when ready
+   * @param reason why the node cannot serve; empty when ready
    */
   public record Answer(boolean ready, String reason) {}
 
   private record Result(Future<Answer> answer, long startedNanos) {
-    boolean isGood(long now) {
-      return !answer.isComplete() || now - startedNanos < KEPT_NANOS;
+    boolean isFresh(long now) {
+      return !answer.isComplete() || now - startedNanos < TTL_NANOS;
     }
   }
 
@@ -43,7 +43,7 @@ public final class Readiness {
     this.probe = probe;
   }
 
-  /** From now on the answer is no: the node is about to stop. */
+  /** Makes every later check report that the node is stopping. */
   public void stopping() {
     stopping = true;
   }
@@ -52,24 +52,23 @@ public final class Readiness {
     return stopping;
   }
 
-  /** Never fails. */
+  /** Returns a recent result or runs the probe. Never fails. */
   public Future<Answer> check() {
     if (stopping) {
       return Future.succeededFuture(new Answer(false, "the node is stopping"));
     }
     long now = System.nanoTime();
-    Result known = last.get();
-    if (known == null || !known.isGood(now)) {
-      var promise = io.vertx.core.Promise.<Answer>promise();
+    Result cached = last.get();
+    if (cached == null || !cached.isFresh(now)) {
+      var promise = Promise.<Answer>promise();
       var fresh = new Result(promise.future(), now);
-      if (last.compareAndSet(known, fresh)) {
-        run().onComplete(promise);
-        known = fresh;
-      } else {
+      if (!last.compareAndSet(cached, fresh)) {
         return check();
       }
+      run().onComplete(promise);
+      cached = fresh;
     }
-    return onCallersContext(known.answer());
+    return onCallersContext(cached.answer());
   }
 
   private Future<Answer> run() {

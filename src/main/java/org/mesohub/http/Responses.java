@@ -27,7 +27,7 @@ public final class Responses {
     }
   }
 
-  /** The same for a text. */
+  /** Sends a short text as UTF-8, or only its length for HEAD. */
   public static void end(HttpServerRequest request, String body) {
     end(request, Buffer.buffer(body));
   }

@@ -7,82 +7,83 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Watches a client that leaves its answer unread. How long it may changes while it does: less as
- * soon as others wait for its place. Belongs to one context.
+ * A timeout for a client that stops reading its response. The limit is re-evaluated during a stall,
+ * since it drops when other requests wait for a slot. Confined to one context.
  */
 public final class StallWatch {
-  /** A person who reads an answer page by page may stop for a while, milliseconds. */
+  /** The usual limit in milliseconds; long, since a person may read through a pager. */
   public static final long ALLOWED_MS = 600_000;
 
-  /** Not so long while others wait for a place. */
-  private static final long ALLOWED_IN_CROWD_MS = 20_000;
+  /** The limit while other requests wait for a slot. */
+  private static final long SATURATED_MS = 20_000;
 
   private final Vertx vertx;
   private final LongSupplier allowedMillis;
-  private final LongSupplier taken;
-  private final LongConsumer cut;
+  private final LongSupplier progress;
+  private final LongConsumer onTimeout;
   private long timer = -1;
 
   /**
-   * @param allowedMillis as long as it may now
-   * @param cut told how long it has not read, milliseconds
+   * @param allowedMillis the current limit
+   * @param onTimeout called on timeout with the length of the stall in milliseconds
    */
-  public StallWatch(Vertx vertx, LongSupplier allowedMillis, LongConsumer cut) {
-    this(vertx, allowedMillis, () -> 0, cut);
+  public StallWatch(Vertx vertx, LongSupplier allowedMillis, LongConsumer onTimeout) {
+    this(vertx, allowedMillis, () -> 0, onTimeout);
   }
 
   /**
-   * @param allowedMillis as long as it may now
-   * @param taken changes while the client reads, however slowly
-   * @param cut told how long it has not read, milliseconds
+   * @param allowedMillis the current limit
+   * @param progress a counter that changes while the client reads, however slowly
+   * @param onTimeout called on timeout with the length of the stall in milliseconds
    */
-  public StallWatch(Vertx vertx, LongSupplier allowedMillis, LongSupplier taken, LongConsumer cut) {
+  public StallWatch(
+      Vertx vertx, LongSupplier allowedMillis, LongSupplier progress, LongConsumer onTimeout) {
     this.vertx = vertx;
     this.allowedMillis = allowedMillis;
-    this.taken = taken;
-    this.cut = cut;
+    this.progress = progress;
+    this.onTimeout = onTimeout;
   }
 
-  /** What is allowed when others wait, or do not. */
+  /** Returns the limit in milliseconds, which is shorter while the node is saturated. */
   public static long allowedMillis(long usual, boolean crowded) {
-    return crowded ? Math.min(usual, ALLOWED_IN_CROWD_MS) : usual;
+    return crowded ? Math.min(usual, SATURATED_MS) : usual;
   }
 
-  /** The client has more than it reads, from now on. */
+  /** Starts timing a stall: the send buffer is full. */
   public void begin() {
     end();
-    look(System.nanoTime(), taken.getAsLong());
+    schedule(System.nanoTime(), progress.getAsLong());
   }
 
-  private void look(long sinceNanos, long before) {
+  private void schedule(long sinceNanos, long before) {
     timer =
         vertx.setTimer(
             allowedMillis(allowedMillis.getAsLong(), true),
-            late -> {
+            fired -> {
               long stalled = (System.nanoTime() - sinceNanos) / 1_000_000;
-              long now = taken.getAsLong();
+              long now = progress.getAsLong();
               if (now != before) {
-                look(System.nanoTime(), now);
+                schedule(System.nanoTime(), now);
               } else if (stalled >= allowedMillis.getAsLong()) {
-                cut.accept(stalled);
+                onTimeout.accept(stalled);
               } else {
-                look(sinceNanos, before);
+                schedule(sinceNanos, before);
               }
             });
   }
 
   /**
-   * Closes a connection by HTTP/1 at once; one by HTTP/2 goes on with its other streams. A reset
-   * alone would wait until the client has read all that was written, which it does not.
+   * Closes an HTTP/1 connection at once, since a reset alone would wait for the stalled client to
+   * read what was written. An HTTP/2 connection stays open for its other streams.
    */
   @SuppressWarnings("FutureReturnValueIgnored")
   public static void letGo(HttpConnection connection) {
-    if (connection instanceof Http1xServerConnection known) {
-      known.channelHandlerContext().close();
+    if (connection instanceof Http1xServerConnection http1) {
+      http1.channelHandlerContext().close();
     }
   }
 
-  /** It reads again, or has gone. */
+  /** Stops timing: the client has resumed reading, or has disconnected. */
   public void end() {
     vertx.cancelTimer(timer);
   }

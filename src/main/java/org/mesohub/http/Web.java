@@ -1,7 +1,8 @@
 package org.mesohub.http;
 
+import static org.mesohub.http.MapTiles.NONE;
+
 import io.vertx.core.http.HttpServerRequest;
-import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -15,15 +16,16 @@ import org.mesohub.api.Right;
 import org.mesohub.cache.ResultCache;
 
 /**
- * What data is served from over plain HTTP.
+ * The services that HTTP routes share. Create one with {@link #builder}: new components get no
+ * public constructor.
  *
- * @param guard of what clients take
- * @param crowded whether somebody waits for others to end
- * @param alone whether there are now no other clusters whose rows could be among the answers
- * @param clockMicros time of now, microseconds since 1970
- * @param cluster null when the node is alone in it
- * @param federation null when nothing is known of other clusters
- * @param results null when every answer is made anew
+ * @param guard limits the memory, disk space and streams of each client
+ * @param crowded whether requests are waiting for resources that others hold
+ * @param alone whether this cluster currently has no peers whose rows a response could include
+ * @param clockMicros the current time in microseconds since 1970
+ * @param cluster null for a single node
+ * @param federation null without federation
+ * @param results null to neither cache nor coalesce responses
  * @param partialAllowed whether responses may lack rows of other clusters unless the request says
  *     otherwise
  */
@@ -39,36 +41,25 @@ public record Web(
     @Nullable ResultCache results,
     boolean partialAllowed,
     MapTiles mapTiles) {
-  /** Header by which nodes tell each other where a request that they pass on came from. */
+  /** The header in which a proxying node passes the client's address to the leader. */
   public static final String CALLER_HOST = "mesohub-host";
 
-  /** One whose map has no tiles. */
+  /** Without map tiles. */
   public Web(
       NodeApi node,
       Access access,
       WebGuard guard,
       BooleanSupplier crowded,
       BooleanSupplier alone,
-      LongSupplier clockMicros,
+      LongSupplier clock,
       @Nullable ClusterApi cluster,
       @Nullable FederationApi federation,
       @Nullable ResultCache results,
-      boolean partialAllowed) {
-    this(
-        node,
-        access,
-        guard,
-        crowded,
-        alone,
-        clockMicros,
-        cluster,
-        federation,
-        results,
-        partialAllowed,
-        MapTiles.NONE);
+      boolean partial) {
+    this(node, access, guard, crowded, alone, clock, cluster, federation, results, partial, NONE);
   }
 
-  /** One that gives partial responses only on request. */
+  /** Without map tiles, and with partial responses only on request. */
   public Web(
       NodeApi node,
       Access access,
@@ -82,7 +73,7 @@ public record Web(
     this(node, access, guard, crowded, alone, clockMicros, cluster, federation, results, false);
   }
 
-  /** A node that is alone, without anything to tell of others. */
+  /** With the defaults of {@link #builder}. */
   public Web(NodeApi node, Access access, LongSupplier clockMicros) {
     this(
         node,
@@ -96,31 +87,82 @@ public record Web(
         null);
   }
 
-  /** How late a member that does not lead may be and still answer relaxed reads. */
-  private static final Duration LATE_MAX = Duration.ofSeconds(10);
-
-  /** The same for reads that may miss what came in the last seconds: any member answers them. */
-  @Internal
-  public Web relaxed() {
-    return new Web(
-        node.allowing(LATE_MAX),
-        access,
-        guard,
-        crowded,
-        alone,
-        clockMicros,
-        cluster,
-        federation,
-        results,
-        partialAllowed,
-        mapTiles);
+  /** Starts with the services of a single node without peers, result cache or map tiles. */
+  @Internal(shared = true)
+  public static Builder builder(NodeApi node, Access access, LongSupplier clockMicros) {
+    return new Builder(new Web(node, access, clockMicros));
   }
 
-  /** Who may do what. Callable from any thread; never blocks. */
+  /** Sets the optional components of a {@link Web}, which documents them. */
+  @Internal(shared = true)
+  public static final class Builder {
+    private final Web base;
+    private WebGuard guard;
+    private BooleanSupplier crowded;
+    private BooleanSupplier alone;
+    private @Nullable ClusterApi cluster;
+    private @Nullable FederationApi federation;
+    private @Nullable ResultCache results;
+    private boolean partialAllowed;
+    private MapTiles mapTiles = NONE;
+
+    private Builder(Web base) {
+      this.base = base;
+      guard = base.guard;
+      crowded = base.crowded;
+      alone = base.alone;
+    }
+
+    public Builder limits(WebGuard guard, BooleanSupplier crowded) {
+      this.guard = guard;
+      this.crowded = crowded;
+      return this;
+    }
+
+    public Builder cluster(@Nullable ClusterApi cluster) {
+      this.cluster = cluster;
+      return this;
+    }
+
+    public Builder federation(
+        FederationApi federation, BooleanSupplier alone, boolean partialAllowed) {
+      this.federation = federation;
+      this.alone = alone;
+      this.partialAllowed = partialAllowed;
+      return this;
+    }
+
+    public Builder results(ResultCache results) {
+      this.results = results;
+      return this;
+    }
+
+    public Builder mapTiles(MapTiles mapTiles) {
+      this.mapTiles = mapTiles;
+      return this;
+    }
+
+    public Web build() {
+      return new Web(
+          base.node,
+          base.access,
+          guard,
+          crowded,
+          alone,
+          base.clockMicros,
+          cluster,
+          federation,
+          results,
+          partialAllowed,
+          mapTiles);
+    }
+  }
+
+  /** Authentication and authorization. Callable from any thread; never blocks. */
   public interface Access {
     /**
-     * The name of who has a token, empty where nobody has one. Fails as UNAUTHENTICATED or
-     * FORBIDDEN unless they have a right.
+     * Returns the name of a token's principal, or an empty one if the node requires no tokens.
+     * Throws UNAUTHENTICATED or FORBIDDEN unless the principal has the right.
      *
      * @param token null when the request names none
      */

@@ -11,15 +11,13 @@ import org.mesohub.http.body.SpoolWorkspace;
 import org.mesohub.http.spool.Spool;
 import org.mesohub.statistics.Workspace;
 
-/**
- * Watches over what clients take of a node over plain HTTP; one for all of its ports. Thread-safe.
- */
+/** Limits the memory, disk space and streams of HTTP clients. One per node; thread-safe. */
 public final class WebGuard {
-  /** Most listeners at once; each looks for new rows once a second. */
+  /** Most concurrent event streams; each polls for new rows once a second. */
   @Internal public static final int LISTENERS_MAX = 256;
 
-  /** Pictures that are made at once; each holds its rows. */
-  private static final int PICTURES_MAX = 8;
+  /** Most plots in progress; each buffers its rows. */
+  private static final int PLOTS_MAX = 8;
 
   private static final long SPOOL_BYTES = 64L << 20;
 
@@ -28,17 +26,17 @@ public final class WebGuard {
   private final DayVersions dayVersions = new DayVersions();
   private final SendBudget sendBudget;
   private final Shares listeners = new Shares(LISTENERS_MAX);
-  private final Turns pictures = new Turns(PICTURES_MAX, "plots are being rendered");
+  private final Turns plots = new Turns(PLOTS_MAX, "plots are being rendered");
 
   /**
-   * @param heapBytes all heap that there is
+   * @param heapBytes the maximum heap size
    */
   public WebGuard(long heapBytes) {
     this(heapBytes, new SendBudget(Long.MAX_VALUE));
   }
 
   /**
-   * @param heapBytes all heap that there is
+   * @param heapBytes the maximum heap size
    * @param sendBudget shared with the gRPC ports
    */
   public WebGuard(long heapBytes, SendBudget sendBudget) {
@@ -48,7 +46,7 @@ public final class WebGuard {
         new Spool(Path.of(System.getProperty("java.io.tmpdir")), SPOOL_BYTES, System::nanoTime));
   }
 
-  /** The same with a spool for binary files, which the caller sweeps and closes. */
+  /** Uses a given spool, which the caller sweeps and closes. */
   public WebGuard(long heapBytes, SendBudget sendBudget, Spool spool) {
     this.spool = spool;
     this.memory = new RowMemory(heapBytes);
@@ -80,28 +78,28 @@ public final class WebGuard {
     return new SpoolWorkspace(memory, spool, caller);
   }
 
-  /** Those who hear new rows, by caller. */
+  /** The open event streams, by caller. */
   @Internal
   public Shares listeners() {
     return listeners;
   }
 
   @Internal
-  public Turns pictures() {
-    return pictures;
+  public Turns plots() {
+    return plots;
   }
 
-  /** Whether somebody finds no room because of answers that others have not read. */
+  /** Whether requests wait or were rejected because unread responses hold the memory. */
   public boolean isCrowded() {
     return memory.isCrowded();
   }
 
-  /** Heap that answers hold until they are read, bytes. */
+  /** The heap that responses hold until they are read. */
   public long heldBytes() {
     return memory.heldBytes();
   }
 
-  /** How many hear new rows now. */
+  /** The number of open event streams. */
   public long listening() {
     return listeners.taken();
   }

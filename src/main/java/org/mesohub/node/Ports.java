@@ -67,7 +67,7 @@ final class Ports {
   private final LongSupplier clockMicros;
   private final List<GrpcServerVerticle> servers = new ArrayList<>();
   private final ResultCache results;
-  private @Nullable FederationModule others;
+  private @Nullable FederationModule federation;
   private final RelayTurns objects =
       new RelayTurns(
           (int) Math.max(OBJECTS_MIN, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_OBJECT),
@@ -75,9 +75,9 @@ final class Ports {
   private final SendBudget sendBudget =
       SendBudget.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory());
   private final Spool spool;
-  private final WebGuard web;
+  private final WebGuard webGuard;
   private BooleanSupplier crowded = () -> false;
-  private ToLongFunction<String> expected = caller -> 0;
+  private ToLongFunction<String> expectedNanos = caller -> 0;
 
   Ports(
       Vertx vertx, NodeConfig config, PrometheusMeterRegistry registry, LongSupplier clockMicros) {
@@ -88,83 +88,82 @@ final class Ports {
     this.results = ResultCacheFactory.of(vertx, config);
     this.spool =
         new Spool(config.data().resolve("spill"), config.http().spoolBytes(), System::nanoTime);
-    this.web = new WebGuard(Runtime.getRuntime().maxMemory(), sendBudget, spool);
+    this.webGuard = new WebGuard(Runtime.getRuntime().maxMemory(), sendBudget, spool);
     Gauge.builder("mesohub.http.spool.bytes", spool, Spool::usedBytes)
         .description("Disk space of binary files held for downloads")
         .register(registry);
     var metrics = new NodeMetrics(registry);
     metrics.results(results);
-    metrics.web(web);
+    metrics.web(webGuard);
     SendBudgetMetrics.register(registry, sendBudget);
   }
 
   /**
    * Opens the internal port, then the public one.
    *
-   * @param between done after the one and before the other
+   * @param between runs after the internal port has opened and before the public one does
    */
   Future<?> open(
       LocalNode node,
-      @Nullable ClusterModule side,
+      @Nullable ClusterModule cluster,
       FederationModule federation,
       Principals principals,
       Supplier<Future<?>> between) {
-    others = federation;
+    this.federation = federation;
     vertx.setPeriodic(
         SPOOL_SWEEP_MS, timer -> vertx.executeBlocking(Executors.callable(spool::sweep), false));
     crowded =
-        () -> node.isCrowded() || objects.isCrowded() || web.isCrowded() || sendBudget.isCrowded();
-    expected = node::expectedNanos;
+        () ->
+            node.isCrowded()
+                || objects.isCrowded()
+                || webGuard.isCrowded()
+                || sendBudget.isCrowded();
+    expectedNanos = node::expectedNanos;
     new NodeMetrics(registry).crowded(crowded);
 
     var readiness = new Readiness(vertx, node::ready);
-    var served = new ScopedNode(federation.served(), federation.api());
+    var scoped = new ScopedNode(federation.served(), federation.api());
     var http =
         new HttpVerticle(
             readiness,
             config.metrics().enabled() ? registry : null,
-            new Web(
-                served,
-                new HttpAccess(principals),
-                web,
-                crowded,
-                federation::isAlone,
-                clockMicros,
-                side == null ? null : side.info(),
-                federation.api(),
-                results,
-                config.http().allowPartial(),
-                new MapTiles(config.http().mapTiles(), config.http().mapAttribution())));
+            Web.builder(scoped, new HttpAccess(principals), clockMicros)
+                .limits(webGuard, crowded)
+                .cluster(cluster == null ? null : cluster.info())
+                .federation(federation.api(), federation::isAlone, config.http().allowPartial())
+                .results(results)
+                .mapTiles(new MapTiles(config.http().mapTiles(), config.http().mapAttribution()))
+                .build());
     var services =
         new GrpcServices(
-            served,
+            scoped,
             results,
             objects,
             principals,
             new GrpcMetrics(registry),
             readiness,
-            side == null ? null : side.info(),
+            cluster == null ? null : cluster.info(),
             new GrpcServices.Federated(federation.api(), federation.list(), config.nodeId()),
-            web);
+            webGuard);
     return vertx
         .deployVerticle(http)
         .compose(
             deployed ->
-                side == null ? Future.succeededFuture() : openInternal(services, http, side))
+                cluster == null ? Future.succeededFuture() : openInternal(services, http, cluster))
         .compose(deployed -> between.get())
-        .compose(ready -> openPublic(services, http, side, federation.callers()));
+        .compose(ready -> openPublic(services, http, cluster, federation.callers()));
   }
 
   private Future<?> openPublic(
       GrpcServices services,
       HttpVerticle http,
-      @Nullable ClusterModule side,
+      @Nullable ClusterModule cluster,
       ClusterTrusts callers) {
     HostPort plain = config.plain();
-    Future<?> opened = open(config.listen(), tls(callers), false, services, http, side);
+    Future<?> opened = open(config.listen(), tls(callers), false, services, http, cluster);
     return plain == null
         ? opened
-        : opened.compose(secure -> open(plain, null, true, services, http, side));
+        : opened.compose(secure -> open(plain, null, true, services, http, cluster));
   }
 
   private GrpcOptions.@Nullable Tls tls(ClusterTrusts callers) {
@@ -173,21 +172,29 @@ final class Ports {
   }
 
   private Future<?> open(
-      HostPort at,
+      HostPort address,
       GrpcOptions.@Nullable Tls tls,
       boolean contractOnly,
       GrpcServices services,
       HttpVerticle http,
-      @Nullable ClusterModule side) {
+      @Nullable ClusterModule cluster) {
     var options =
         new GrpcOptions(
-            at.host(), at.port(), GrpcOptions.DRAIN_MS, tls, contractOnly, allowedHosts());
+            address.host(),
+            address.port(),
+            GrpcOptions.DRAIN_MS,
+            tls,
+            contractOnly,
+            allowedHosts());
     PortGuard guard = guard();
     RelayOptions relay =
-        side == null
+        cluster == null
             ? null
             : new RelayOptions(
-                config.nodeId(), side.leadership(), side.leadership(), config.cluster().tls());
+                config.nodeId(),
+                cluster.leadership(),
+                cluster.leadership(),
+                config.cluster().tls());
     return vertx
         .deployVerticle(
             () -> {
@@ -198,24 +205,24 @@ final class Ports {
               return server;
             },
             new DeploymentOptions().setInstances(cores()))
-        .recover(failure -> Future.failedFuture(told(failure, at)));
+        .recover(failure -> Future.failedFuture(told(failure, address)));
   }
 
-  /** A failure to listen, with the place: the system says only that something is taken. */
-  static Throwable told(Throwable failure, HostPort at) {
+  /** Adds the address to a failure to bind, which the system's message lacks. */
+  static Throwable told(Throwable failure, HostPort address) {
     return failure instanceof BindException
         ? new IllegalStateException(
             "cannot listen on %s (%s): stop the process that uses it, or set another address in the configuration"
-                .formatted(at, failure.getMessage()),
+                .formatted(address, failure.getMessage()),
             failure)
         : failure;
   }
 
-  private Future<?> openInternal(GrpcServices services, HttpVerticle http, ClusterModule side) {
+  private Future<?> openInternal(GrpcServices services, HttpVerticle http, ClusterModule cluster) {
     Member self = Objects.requireNonNull(config.cluster().members()).self();
     var options = new GrpcOptions(self.host(), self.internalPort(), GrpcOptions.DRAIN_MS);
     PortGuard guard = guard();
-    var at = new HostPort(self.host(), self.internalPort());
+    var address = new HostPort(self.host(), self.internalPort());
     // Without certificates a browser can reach this port as well.
     var hosts = new HostGuard(config.cluster().tls() == null ? allowedHosts() : AllowedHosts.ANY);
     return vertx
@@ -224,9 +231,9 @@ final class Ports {
                 new InternalServerVerticle(
                     options,
                     services,
-                    side.services(services.metrics()),
+                    cluster.services(services.metrics()),
                     guard,
-                    side.leadership(),
+                    cluster.leadership(),
                     config.cluster().tls(),
                     request -> {
                       if (hosts.admits(request)) {
@@ -234,7 +241,7 @@ final class Ports {
                       }
                     }),
             new DeploymentOptions().setInstances(cores()))
-        .recover(failure -> Future.failedFuture(told(failure, at)));
+        .recover(failure -> Future.failedFuture(told(failure, address)));
   }
 
   /** The configured hosts, and the names that the rest of the configuration gives this cluster. */
@@ -258,7 +265,7 @@ final class Ports {
     return new PortGuard(
         PortLimits.of(Runtime.getRuntime().maxMemory()),
         crowded,
-        expected,
+        expectedNanos,
         sendBudget,
         config.http().allowPartial());
   }
@@ -270,7 +277,7 @@ final class Ports {
     }
   }
 
-  /** What listens where, the store's engine included. */
+  /** Describes every listener, including that of the embedded engine. */
   List<String> addresses(NodeStore store) {
     List<String> all = new ArrayList<>();
     all.add(
@@ -292,11 +299,10 @@ final class Ports {
     return List.copyOf(all);
   }
 
-  /** Takes no new calls from clients, lets running ones finish for a while, then closes. */
+  /** Stops accepting calls, drains those in flight for a limited time, then closes. */
   Future<?> close() {
-    FederationModule told = others;
-    if (told != null) {
-      told.leave();
+    if (federation != null) {
+      federation.leave();
     }
     List<GrpcServerVerticle> open;
     synchronized (servers) {
@@ -314,7 +320,7 @@ final class Ports {
         .onComplete(closed -> results.close());
   }
 
-  /** Event loops worth having. */
+  /** The number of event loops: one per core, and at least two. */
   static int cores() {
     return Math.max(2, Runtime.getRuntime().availableProcessors());
   }

@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.NodeApi;
+import org.mesohub.http.HttpInterface.Endpoint;
 
-/** {@code openapi.json} against the paths that there are. */
+/** {@code openapi.json} against the router and the descriptors. */
 class DescriptionTest {
   /** For the pages of this node only, and no interface. */
   private static final String PAGES = "/pages/";
@@ -78,5 +79,34 @@ class DescriptionTest {
     assertThat(described)
         .allSatisfy(
             path -> assertThat(open).anySatisfy(begin -> assertThat(path).startsWith(begin)));
+  }
+
+  @Test
+  void everyEndpointIsDescribedWithTheResponsesOfAnExchange() throws Exception {
+    byte[] text = getClass().getResourceAsStream("openapi.json").readAllBytes();
+    JsonObject paths = new JsonObject(Buffer.buffer(text)).getJsonObject("paths");
+    List<Endpoint<?>> endpoints =
+        HttpRoutes.INTERFACES.stream()
+            .<Endpoint<?>>flatMap(descriptor -> descriptor.endpoints().stream())
+            .filter(one -> one.kind() == Endpoint.Kind.DATA && !one.path().startsWith(PAGES))
+            .toList();
+    assertThat(endpoints).hasSizeGreaterThan(15);
+    for (Endpoint<?> endpoint : endpoints) {
+      String pattern = endpoint.path().replaceAll(":(\\w+)", "{$1}");
+      assertThat(paths.fieldNames())
+          .filteredOn(path -> pattern.endsWith("*") ? endpoint.covers(path) : path.equals(pattern))
+          .as(pattern)
+          .isNotEmpty()
+          .allSatisfy(
+              path ->
+                  assertThat(
+                          paths
+                              .getJsonObject(path)
+                              .getJsonObject("get")
+                              .getJsonObject("responses")
+                              .fieldNames())
+                      .as(path)
+                      .contains("200", "304", "400", "401", "429", "503"));
+    }
   }
 }

@@ -3,7 +3,6 @@ package org.mesohub.http.body;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.query.AnswerBatch;
 
@@ -11,39 +10,30 @@ import org.mesohub.query.AnswerBatch;
 public final class BatchDrain {
   private BatchDrain() {}
 
-  /**
-   * Gives every batch to {@code take}, one after the other, on workers. The answer is closed in any
-   * case.
-   */
-  public static Future<AnswerStream> of(AnswerStream answer, Consumer<AnswerBatch> take) {
-    Function<AnswerBatch, Boolean> taken =
-        batch -> {
-          take.accept(batch);
-          return true;
-        };
+  /** Calls the consumer on workers, one batch at a time. Closes the stream whatever the outcome. */
+  public static Future<AnswerStream> of(AnswerStream stream, Consumer<AnswerBatch> consumer) {
     Promise<AnswerStream> end = Promise.promise();
-    next(answer, taken, end);
-    return end.future().eventually(() -> close(answer));
+    next(stream, consumer, end);
+    return end.future().andThen(done -> stream.close());
   }
 
-  /** Without a future inside of another for each batch. */
+  /** Loops by callback, since composing would nest one future per batch. */
   private static void next(
-      AnswerStream answer, Function<AnswerBatch, Boolean> take, Promise<AnswerStream> end) {
-    answer
-        .next(take)
+      AnswerStream stream, Consumer<AnswerBatch> consumer, Promise<AnswerStream> end) {
+    stream
+        .next(
+            batch -> {
+              consumer.accept(batch);
+              return true;
+            })
         .onComplete(
             more -> {
               if (more == null) {
-                end.complete(answer);
+                end.complete(stream);
               } else {
-                next(answer, take, end);
+                next(stream, consumer, end);
               }
             },
             end::fail);
-  }
-
-  private static Future<Void> close(AnswerStream answer) {
-    answer.close();
-    return Future.succeededFuture();
   }
 }

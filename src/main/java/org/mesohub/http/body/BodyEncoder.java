@@ -17,7 +17,7 @@ import org.mesohub.format.ByteBuilder;
 public final class BodyEncoder {
   private static final int BUFFER_BYTES = 32 * 1024;
 
-  private final ByteArrayOutputStream packed = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream compressed = new ByteArrayOutputStream();
   private final boolean gzipped;
 
   /** Created on first use: waiting requests and cached responses need no compressor. */
@@ -35,7 +35,7 @@ public final class BodyEncoder {
     }
   }
 
-  /** Whether a client takes gzip. */
+  /** Whether a client accepts gzip. */
   public static boolean isAccepted(HttpServerRequest request) {
     String accepted = request.getHeader("accept-encoding");
     return accepted != null && accepted.matches("(?is)(.*[, ])?gzip(?!;q=0(\\.0*)?($|,)).*");
@@ -45,27 +45,17 @@ public final class BodyEncoder {
     return gzipped;
   }
 
-  /** The bytes appended, which may be used again afterwards. */
-  public Buffer pack(ByteBuilder text) {
-    return pack(text.array(), text.size(), false);
+  /** Encodes and flushes the next part of the body. The builder may be reused afterwards. */
+  public Buffer encode(ByteBuilder text) {
+    return encode(text.array(), text.size(), false);
   }
 
-  /** The bytes appended last, and what ends the body. */
-  public Buffer last(ByteBuilder text) {
-    return pack(text.array(), text.size(), true);
+  /** Encodes the last part of the body and the gzip trailer. */
+  public Buffer finish(ByteBuilder text) {
+    return encode(text.array(), text.size(), true);
   }
 
-  /** The same of bytes that are there already. */
-  Buffer pack(Buffer bytes) {
-    return pack(bytes.getBytes(), bytes.length(), false);
-  }
-
-  /** What ends the body. */
-  Buffer last() {
-    return pack(new byte[0], 0, true);
-  }
-
-  private Buffer pack(byte[] bytes, int length, boolean last) {
+  Buffer encode(byte[] bytes, int length, boolean last) {
     if (!gzipped) {
       return Buffer.buffer(length).appendBytes(bytes, 0, length);
     }
@@ -73,7 +63,7 @@ public final class BodyEncoder {
       return Buffer.buffer();
     }
     try {
-      GZIPOutputStream out = gzip == null ? new FastGzip(packed) : gzip;
+      GZIPOutputStream out = gzip == null ? new FastGzip(compressed) : gzip;
       gzip = out;
       out.write(bytes, 0, length);
       if (last) {
@@ -84,8 +74,8 @@ public final class BodyEncoder {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    Buffer result = Buffer.buffer(packed.toByteArray());
-    packed.reset();
+    Buffer result = Buffer.buffer(compressed.toByteArray());
+    compressed.reset();
     return result;
   }
 }

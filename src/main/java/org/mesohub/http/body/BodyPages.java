@@ -15,17 +15,17 @@ import org.mesohub.cache.Pages;
  * first bytes that may lack rows.
  */
 final class BodyPages implements Pages {
-  /** Longer pieces are cut, since what is kept has a longest page. */
+  /** Longer buffers are split, since the cache limits the size of a page. */
   private static final int PAGE_BYTES_MAX = 256 * 1024;
 
-  private final BodySource pieces;
-  private @Nullable Buffer left;
+  private final BodySource body;
+  private @Nullable Buffer remainder;
   private String incomplete = "";
   private boolean begun;
   private boolean ended;
 
-  BodyPages(BodySource pieces) {
-    this.pieces = pieces;
+  BodyPages(BodySource body) {
+    this.body = body;
   }
 
   @Override
@@ -34,39 +34,39 @@ final class BodyPages implements Pages {
       begun = true;
       return Future.succeededFuture(new Page(List.of(), 0));
     }
-    if (left != null) {
-      return Future.succeededFuture(cut(left));
+    if (remainder != null) {
+      return Future.succeededFuture(split(remainder));
     }
-    return ended ? Future.succeededFuture(null) : pieces.next().map(this::page);
+    return ended ? Future.succeededFuture(null) : body.next().map(this::page);
   }
 
-  private Page page(@Nullable Buffer piece) {
-    if (piece != null && !incomplete.equals(pieces.incomplete())) {
-      incomplete = pieces.incomplete();
-      left = piece;
+  private Page page(@Nullable Buffer bytes) {
+    if (bytes != null && !incomplete.equals(body.incomplete())) {
+      incomplete = body.incomplete();
+      remainder = bytes;
       return new Page(List.of(Buffer.buffer(incomplete), Buffer.buffer(), Buffer.buffer()), 0);
     }
-    if (piece != null) {
-      return cut(piece);
+    if (bytes != null) {
+      return split(bytes);
     }
     ended = true;
-    var notes = new JsonObject();
-    pieces.notes().forEach(notes::put);
-    return new Page(List.of(notes.toBuffer(), Buffer.buffer()), 0);
+    var trailers = new JsonObject();
+    body.trailers().forEach(trailers::put);
+    return new Page(List.of(trailers.toBuffer(), Buffer.buffer()), 0);
   }
 
-  private Page cut(Buffer piece) {
-    int length = piece.length();
+  private Page split(Buffer bytes) {
+    int length = bytes.length();
     if (length <= PAGE_BYTES_MAX) {
-      left = null;
-      return new Page(List.of(piece), 0);
+      remainder = null;
+      return new Page(List.of(bytes), 0);
     }
-    left = piece.slice(PAGE_BYTES_MAX, length);
-    return new Page(List.of(piece.slice(0, PAGE_BYTES_MAX)), 0);
+    remainder = bytes.slice(PAGE_BYTES_MAX, length);
+    return new Page(List.of(bytes.slice(0, PAGE_BYTES_MAX)), 0);
   }
 
   @Override
   public void close() {
-    pieces.close();
+    body.close();
   }
 }

@@ -29,7 +29,7 @@ public final class BodyPump {
   private final HttpServerRequest request;
   private final HttpServerResponse response;
   private final Outflow outflow;
-  private final BodySource pieces;
+  private final BodySource body;
   private final Runnable head;
   private final Consumer<Throwable> refuse;
   private boolean begun;
@@ -40,33 +40,33 @@ public final class BodyPump {
   private final StallWatch stalls;
 
   /**
-   * @param allowedMillis how long the client may leave the answer unread as things are now
+   * @param allowedMillis the current limit of a stall, see {@link StallWatch}
    * @param account charged for what the client has not read yet
    * @param head sets status and headers, just before the first bytes
-   * @param refuse tells a failure, while nothing is sent
+   * @param refuse sends the error response for a failure before the first byte
    */
   public BodyPump(
       Vertx vertx,
       LongSupplier allowedMillis,
       SendBudget.Account account,
       HttpServerRequest request,
-      BodySource pieces,
+      BodySource body,
       Runnable head,
       Consumer<Throwable> refuse) {
 
     this.request = request;
     this.response = request.response();
     this.outflow = new Outflow(response, account);
-    this.stalls = new StallWatch(vertx, allowedMillis, outflow::sentBytes, this::cut);
-    this.pieces = pieces;
+    this.stalls = new StallWatch(vertx, allowedMillis, outflow::sentBytes, this::cancelStalled);
+    this.body = body;
     this.head = head;
     this.refuse = refuse;
   }
 
   public void start() {
-    response.exceptionHandler(gone -> abandon());
-    response.closeHandler(gone -> abandon());
-    if (response.closed()) { // before anybody listened
+    response.exceptionHandler(closed -> abandon());
+    response.closeHandler(closed -> abandon());
+    if (response.closed()) { // before the handlers were set
       abandon();
     } else {
       run();
@@ -82,11 +82,11 @@ public final class BodyPump {
     if (!done) {
       done = true;
       stalls.end();
-      pieces.close();
+      body.close();
     }
   }
 
-  /** One turn after another without recursion, whether futures complete at once or later. */
+  /** A trampoline: pulls buffers without recursion, even if their futures complete at once. */
   private void run() {
     again = true;
     if (running || pending) {
@@ -96,24 +96,24 @@ public final class BodyPump {
     while (again && !done) {
       again = false;
       if (begun && outflow.isFull()) {
-        await();
+        awaitDrain();
       } else {
         pending = true;
-        ask().onComplete(this::write, this::fail);
+        pull().onComplete(this::write, this::fail);
       }
     }
     running = false;
   }
 
-  private Future<@Nullable Buffer> ask() {
+  private Future<@Nullable Buffer> pull() {
     try {
-      return pieces.next();
+      return body.next();
     } catch (RuntimeException e) {
       return Future.failedFuture(e);
     }
   }
 
-  private void await() {
+  private void awaitDrain() {
     stalls.begin();
     outflow.onDrain(
         () -> {
@@ -122,32 +122,32 @@ public final class BodyPump {
         });
   }
 
-  private void cut(long stalledMillis) {
+  private void cancelStalled(long stalledMillis) {
     LOG.info("a response was cancelled: the client has not read for {} ms", stalledMillis);
     finish();
-    breakOff();
+    abort();
   }
 
-  private void write(@Nullable Buffer piece) {
+  private void write(@Nullable Buffer bytes) {
     pending = false;
     if (done) {
       return;
     }
-    if (Responses.isHead(request) && (piece == null || piece.length() > 0)) {
-      // The status of a GET is settled now.
+    if (Responses.isHead(request) && (bytes == null || bytes.length() > 0)) {
+      // The first bytes determine the status that a GET would have.
       head.run();
       abandon();
       response.end();
       return;
     }
-    if (piece == null) {
+    if (bytes == null) {
       begin();
-      pieces.notes().forEach(response::putTrailer);
+      body.trailers().forEach(response::putTrailer);
       finish();
       outflow.end(response::end, false, stalls);
       return;
     }
-    if (piece.length() == 0 || outflow.offer(List.of(piece), begun, this::begin)) {
+    if (bytes.length() == 0 || outflow.offer(List.of(bytes), begun, this::begin)) {
       run();
     } else {
       fail(SendBudget.exhausted());
@@ -171,17 +171,17 @@ public final class BodyPump {
     if (!begun) {
       outflow.close();
       refuse.accept(failure);
-    } else if (failure instanceof BodySource.Told) {
+    } else if (failure instanceof BodySource.Truncated) {
       LOG.info("a response ended early: {}", failure.getMessage());
-      Exchange.forgetTags();
+      Exchange.invalidateTags();
       outflow.end(response::end, false, stalls);
     } else {
       LOG.warn("a response was interrupted", failure);
-      breakOff();
+      abort();
     }
   }
 
-  private void breakOff() {
+  private void abort() {
     boolean unread = response.ended() || outflow.hasBacklog();
     outflow.close();
     Responses.abort(response);

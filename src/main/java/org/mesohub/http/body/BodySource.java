@@ -7,29 +7,29 @@ import org.jspecify.annotations.Nullable;
 
 /** A pull-based response body, produced one buffer at a time at the reader's pace. */
 public interface BodySource {
-  /** Of a body that is there already. */
+  /** The size of the slices of a body that is already in memory or on disk. */
   int PART_BYTES = 64 * 1024;
 
   /**
-   * The next bytes, perhaps none yet; null at the end. At most one in flight. May fail as {@link
-   * Told}.
+   * Returns the next bytes, which may be empty, or null at the end. At most one call is in flight.
+   * May fail as {@link Truncated}.
    */
   Future<@Nullable Buffer> next();
 
   /**
-   * The bytes before it tell that the answer is not complete: they end as they should, and so does
-   * the connection. The same body is never kept for others.
+   * Ends a body that is incomplete but well-formed. The response ends normally instead of being
+   * aborted, and is never cached.
    */
-  final class Told extends RuntimeException {
+  final class Truncated extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    public Told(Throwable why) {
-      super(why.getMessage(), why);
+    public Truncated(Throwable cause) {
+      super(cause.getMessage(), cause);
     }
   }
 
-  /** What is known of the answer when {@link #next} gave null, as trailers. */
-  default Map<String, String> notes() {
+  /** The trailers; valid once {@link #next} has returned null. */
+  default Map<String, String> trailers() {
     return Map.of();
   }
 
@@ -38,51 +38,36 @@ public interface BodySource {
     return "";
   }
 
-  /** Lets go of everything; idempotent. */
+  /** Releases all resources; idempotent. */
   void close();
 
-  /** The same; something else is let go of with it. */
-  static BodySource closing(BodySource pieces, Runnable close) {
-    return new BodySource() {
-      @Override
-      public Future<@Nullable Buffer> next() {
-        return pieces.next();
-      }
-
-      @Override
-      public String incomplete() {
-        return pieces.incomplete();
-      }
-
-      @Override
-      public Map<String, String> notes() {
-        return pieces.notes();
-      }
-
+  /** Returns a body that also runs an action when it is closed. */
+  static BodySource closing(BodySource body, Runnable close) {
+    return new ForwardingBody(body) {
       @Override
       public void close() {
-        pieces.close();
+        body.close();
         close.run();
       }
     };
   }
 
   /**
-   * A body that is there already. It is given in parts, as a connection takes a piece of any size:
-   * the end would come long before the client has read.
+   * Wraps a finished body. It is sliced because a connection accepts a buffer of any size, which
+   * would defeat back-pressure.
    */
   static BodySource of(Buffer body) {
     return new BodySource() {
-      private int given;
+      private int offset;
 
       @Override
       public Future<@Nullable Buffer> next() {
-        if (given == body.length()) {
+        if (offset == body.length()) {
           return Future.succeededFuture(null);
         }
-        int from = given;
-        given = Math.min(body.length(), from + PART_BYTES);
-        return Future.succeededFuture(body.slice(from, given));
+        int from = offset;
+        offset = Math.min(body.length(), from + PART_BYTES);
+        return Future.succeededFuture(body.slice(from, offset));
       }
 
       @Override

@@ -15,81 +15,76 @@ import org.mesohub.query.AnswerBatch;
 /** A response body that is built in memory after all of its input has been read. */
 public final class BufferedBody implements BodySource {
   private final RowMemory.Share memory;
-  private final Function<BufferedBody, Future<Buffer>> make;
+  private final Function<BufferedBody, Future<Buffer>> build;
   private @Nullable AnswerStream reading;
   private @Nullable BodySource body;
-  private @Nullable Throwable missing;
+  private @Nullable Throwable truncation;
   private volatile boolean closed;
 
   /**
-   * @param memory of this body alone
-   * @param make makes the body of what it lets this one {@link #read}
+   * @param memory closed with this body
+   * @param build builds the bytes, reading its input through {@link #read}
    */
-  public BufferedBody(RowMemory.Share memory, Function<BufferedBody, Future<Buffer>> make) {
+  public BufferedBody(RowMemory.Share memory, Function<BufferedBody, Future<Buffer>> build) {
     this.memory = memory;
-    this.make = make;
+    this.build = build;
   }
 
   /**
-   * Reads an answer to its end, or until nobody waits for the body any more.
+   * Reads a result to its end. Fails as UNAVAILABLE if this body is closed first.
    *
-   * @param begin is given the columns
-   * @param take is given every batch, one after the other, on workers
+   * @param begin receives the columns
+   * @param consumer receives every batch in order, on workers
    */
   public Future<AnswerStream> read(
-      PreparedRead read, Consumer<List<Column>> begin, Consumer<AnswerBatch> take) {
+      PreparedRead read, Consumer<List<Column>> begin, Consumer<AnswerBatch> consumer) {
     return read.begin()
-        .map(this::wanted)
+        .map(this::requireOpen)
         .compose(
-            answer -> {
-              reading = answer;
-              begin.accept(answer.header().columns());
-              return BatchDrain.of(answer, take);
+            result -> {
+              reading = result;
+              begin.accept(result.header().columns());
+              return BatchDrain.of(result, consumer);
             })
-        .map(this::wanted);
+        .map(this::requireOpen);
   }
 
-  /** Whether somebody still waits for the body. */
-  public boolean isWanted() {
+  /** Whether a client still waits for the body. */
+  public boolean isOpen() {
     return !closed;
   }
 
-  private AnswerStream wanted(AnswerStream answer) {
+  private AnswerStream requireOpen(AnswerStream result) {
     if (closed) {
-      answer.close();
+      result.close();
       throw new ApiException(ApiException.Reason.UNAVAILABLE, "the request was cancelled");
     }
-    return answer;
+    return result;
   }
 
-  /** The body lacks something: it is sent, and not kept for others. */
-  public void lacks(Throwable why) {
-    missing = why;
+  /** Marks the body as incomplete: it is sent, but not cached. */
+  public void truncate(Throwable cause) {
+    truncation = cause;
   }
 
   @Override
   public Future<@Nullable Buffer> next() {
-    BodySource made = body;
-    return made == null ? make.apply(this).compose(this::begin) : next(made);
+    BodySource built = body;
+    return built == null ? build.apply(this).compose(this::begin) : next(built);
   }
 
   private Future<@Nullable Buffer> begin(Buffer bytes) {
     memory.holdBytes(bytes.length());
-    BodySource made = BodySource.of(bytes);
-    body = made;
-    return next(made);
+    BodySource built = BodySource.of(bytes);
+    body = built;
+    return next(built);
   }
 
-  private Future<@Nullable Buffer> next(BodySource made) {
-    Throwable why = missing;
-    return why == null
-        ? made.next()
-        : made.next()
-            .compose(
-                piece ->
-                    piece == null
-                        ? Future.failedFuture(new Told(why))
-                        : Future.succeededFuture(piece));
+  private Future<@Nullable Buffer> next(BodySource built) {
+    Throwable cause = truncation;
+    Future<@Nullable Buffer> next = built.next();
+    return next.compose(
+        slice -> slice == null && cause != null ? Future.failedFuture(new Truncated(cause)) : next);
   }
 
   @Override

@@ -15,7 +15,7 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
 
-/** A read whose peers' failures are checked when it begins and before every batch is handed on. */
+/** A read whose peers' failures are checked when it begins and before every batch is returned. */
 public record CheckedRead(PreparedRead read, Completeness completeness) implements PreparedRead {
   @Override
   public long commit() {

@@ -3,59 +3,41 @@ package org.mesohub.http.body;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Compresses for one client a body that several share uncompressed. */
-final class CompressedBody implements BodySource {
+/** Compresses, for one client, a body that several share uncompressed. */
+final class CompressedBody extends ForwardingBody {
   private final Vertx vertx;
-  private final BodySource plain;
-  private final BodyEncoder packer;
+  private final BodyEncoder encoder = new BodyEncoder(true);
   private boolean ended;
-  private @Nullable Told told;
+  private @Nullable Truncated truncation;
 
-  CompressedBody(Vertx vertx, BodySource plain, BodyEncoder packer) {
+  CompressedBody(Vertx vertx, BodySource plain) {
+    super(plain);
     this.vertx = vertx;
-    this.plain = plain;
-    this.packer = packer;
   }
 
   @Override
   public Future<@Nullable Buffer> next() {
     if (ended) {
-      Told why = told;
-      return why == null ? Future.succeededFuture(null) : Future.failedFuture(why);
+      return truncation == null ? Future.succeededFuture(null) : Future.failedFuture(truncation);
     }
-    return plain
-        .next()
-        .recover(
+    return super.next()
+        .compose(
+            this::compress,
             failure -> {
-              if (!(failure instanceof Told why)) {
+              if (!(failure instanceof Truncated truncated)) {
                 return Future.failedFuture(failure);
               }
-              told = why;
-              return Future.succeededFuture(null);
-            })
-        .compose(this::pack);
+              truncation = truncated;
+              return compress(null);
+            });
   }
 
-  private Future<@Nullable Buffer> pack(@Nullable Buffer piece) {
-    ended = piece == null;
-    return vertx.executeBlocking(() -> piece == null ? packer.last() : packer.pack(piece), false);
-  }
-
-  @Override
-  public String incomplete() {
-    return plain.incomplete();
-  }
-
-  @Override
-  public Map<String, String> notes() {
-    return plain.notes();
-  }
-
-  @Override
-  public void close() {
-    plain.close();
+  private Future<@Nullable Buffer> compress(@Nullable Buffer bytes) {
+    ended = bytes == null;
+    Buffer plain = bytes == null ? Buffer.buffer() : bytes;
+    return vertx.executeBlocking(
+        () -> encoder.encode(plain.getBytes(), plain.length(), bytes == null), false);
   }
 }

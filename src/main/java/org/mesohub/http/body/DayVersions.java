@@ -34,9 +34,9 @@ public final class DayVersions {
         .compose(
             now -> {
               var key = new Key(now.epoch(), valid.firstDay(), valid.lastDay());
-              Long known = hashes.getIfPresent(key);
-              return known != null
-                  ? Future.succeededFuture(known)
+              Long cached = hashes.getIfPresent(key);
+              return cached != null
+                  ? Future.succeededFuture(cached)
                   : node.days(range).map(days -> hashes.get(key, absent -> hash(days)));
             });
   }

@@ -13,7 +13,6 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.FederationApi.Told;
 import org.mesohub.http.PartialPolicy;
 import org.mesohub.http.Responses;
 import org.mesohub.http.spool.ByteRange;
@@ -27,13 +26,13 @@ import org.mesohub.http.spool.SpoolFile;
  * <p>Readers of Parquet fetch a file in several requests and send no validator, while rows may be
  * stored in between. A request that begins a read therefore pins the file for that client and URL;
  * the ranges that follow come from the same bytes, or fail. A body that does not fit into the spool
- * is streamed without a length. Belongs to the event loop of its request.
+ * is streamed without a length. Confined to the request's event loop.
  */
 final class Download implements BodySource {
   private static final Pattern BINARY =
       Pattern.compile("^image/|parquet|netcdf|arrow|spreadsheetml|octet-stream|x-download");
 
-  /** Smaller files are found again in the result cache. */
+  /** Smaller files are served from the result cache instead. */
   private static final long REUSED_BYTES_MIN = 4 << 20;
 
   private enum State {
@@ -44,8 +43,8 @@ final class Download implements BodySource {
   }
 
   /**
-   * @param reader stands for the client and the URL
-   * @param content stands for the bytes; empty when they may differ each time
+   * @param reader identifies the client and the URL
+   * @param content identifies the bytes; empty when they may differ each time
    */
   record Keys(String caller, String reader, String content) {}
 
@@ -104,7 +103,7 @@ final class Download implements BodySource {
 
   private Future<@Nullable Buffer> start() {
     String current = spool.tagOf(keys.content);
-    if (!current.isEmpty() && names("if-none-match", current)) {
+    if (!current.isEmpty() && matches("if-none-match", current)) {
       pin(current);
       headers.put("etag", current);
       source.close();
@@ -124,13 +123,13 @@ final class Download implements BodySource {
   }
 
   private Future<@Nullable Buffer> spoolNext() {
-    Promise<@Nullable Buffer> piece = ((ContextInternal) context).promise();
-    source.next().onComplete(piece);
-    return piece
+    Promise<@Nullable Buffer> pulled = ((ContextInternal) context).promise();
+    source.next().onComplete(pulled);
+    return pulled
         .future()
         .compose(
             bytes -> bytes == null ? seal(true) : write(bytes),
-            failure -> failure instanceof Told ? seal(false) : Future.failedFuture(failure));
+            failure -> failure instanceof Truncated ? seal(false) : Future.failedFuture(failure));
   }
 
   private Future<@Nullable Buffer> write(Buffer bytes) {
@@ -184,20 +183,20 @@ final class Download implements BodySource {
     if (closed || written == null) {
       return Future.succeededFuture(null);
     }
-    SpoolFile sealed = spool.seal(written, source.notes());
+    SpoolFile sealed = spool.seal(written, source.trailers());
     if (reusable && !keys.content.isEmpty()) {
       spool.remember(keys.content, sealed.tag());
     }
     return send(sealed);
   }
 
-  private Future<@Nullable Buffer> send(SpoolFile whole) {
-    file = whole;
+  private Future<@Nullable Buffer> send(SpoolFile sealedFile) {
+    file = sealedFile;
     source.close();
     state = State.SENDING;
-    String tag = whole.tag();
+    String tag = sealedFile.tag();
     if ((!pinned.isEmpty() && !pinned.equals(tag))
-        || (request.headers().contains("if-match") && !names("if-match", tag))) {
+        || (request.headers().contains("if-match") && !matches("if-match", tag))) {
       // The reason that maps to 412.
       throw new ApiException(
           ApiException.Reason.TOKEN_EXPIRED,
@@ -205,15 +204,15 @@ final class Download implements BodySource {
               + " Range");
     }
     pin(tag);
-    whole
+    sealedFile
         .headers()
         .forEach((name, value) -> headers.put(name, ResponseMetadata.headerValue(value)));
     headers.put("etag", tag);
     headers.put("accept-ranges", "bytes");
-    if (incomplete().isEmpty() && names("if-none-match", tag)) {
+    if (incomplete().isEmpty() && matches("if-none-match", tag)) {
       status = 304;
     } else {
-      selectRange(whole);
+      selectRange(sealedFile);
     }
     return next();
   }
@@ -224,23 +223,23 @@ final class Download implements BodySource {
     }
   }
 
-  private void selectRange(SpoolFile whole) {
+  private void selectRange(SpoolFile sealedFile) {
     String condition = request.getHeader("if-range");
     ByteRange range =
-        condition == null || condition.equals(whole.tag())
-            ? ByteRange.parse(range(), whole.length())
+        condition == null || condition.equals(sealedFile.tag())
+            ? ByteRange.parse(range(), sealedFile.length())
             : null;
-    end = whole.length();
+    end = sealedFile.length();
     if (range != null) {
       status = range.isSatisfiable() ? 206 : 416;
-      headers.put("content-range", range.contentRange(whole.length()));
+      headers.put("content-range", range.contentRange(sealedFile.length()));
       end = range.to();
       offset = Math.min(range.from(), end);
     }
     headers.put("content-length", Long.toString(end - offset));
   }
 
-  private boolean names(String header, String tag) {
+  private boolean matches(String header, String tag) {
     String tags = request.getHeader(header);
     return tags != null && (tags.equals("*") || tags.contains(tag));
   }
@@ -259,7 +258,7 @@ final class Download implements BodySource {
     return result;
   }
 
-  /** Sets status and headers, once there are bytes or the end. */
+  /** Sets the status and headers. Call it after the first bytes or the end of the body. */
   void head() {
     headers.forEach(request.response().setStatusCode(status)::putHeader);
   }
@@ -272,8 +271,8 @@ final class Download implements BodySource {
   }
 
   @Override
-  public Map<String, String> notes() {
-    return state == State.SENDING ? Map.of() : source.notes();
+  public Map<String, String> trailers() {
+    return state == State.SENDING ? Map.of() : source.trailers();
   }
 
   @Override

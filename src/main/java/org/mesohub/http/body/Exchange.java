@@ -8,14 +8,13 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.RoutingContext;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.access.NetworkView;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.WorkingMemory.Reservation;
+import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
@@ -35,153 +35,123 @@ import org.mesohub.api.Refusal;
 import org.mesohub.cache.Pages;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.Completeness;
 import org.mesohub.http.Credentials;
 import org.mesohub.http.PartialPolicy;
-import org.mesohub.http.PublicUrl;
 import org.mesohub.http.Responses;
 import org.mesohub.http.StallWatch;
 import org.mesohub.http.Web;
-import org.mesohub.http.spool.Spool;
+import org.mesohub.http.WebGuard;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
+import org.mesohub.web.FormulaGuardParam;
+import org.mesohub.web.Params;
 
-/** One HTTP data request with the means to respond to it. Confined to the request's event loop. */
+/**
+ * One HTTP data request and the only means to respond to it. Each way to respond applies the
+ * caller's network scope, the federation scope and the completeness check:
+ *
+ * <ul>
+ *   <li>{@link #serve} for a body made from rows, with an ETag and the result cache;
+ *   <li>{@link #serveList} for one made from a station list, with an ETag and the result cache;
+ *   <li>{@link #reply} for a small one that is already in memory, with an ETag of its bytes;
+ *   <li>{@link #subscribe} for an endless stream of this cluster's rows.
+ * </ul>
+ *
+ * <p>Confined to the request's event loop.
+ */
 public final class Exchange {
   private static final long SECOND_MICROS = 1_000_000;
 
-  /** In every tag, so that none outlives the process: another release may write other bodies. */
-  private static volatile UUID tagSeed = UUID.randomUUID();
-
-  /** Trailers that browsers may read, and headers. */
+  /** Headers and trailers that cross-origin scripts may read. */
   private static final String EXPOSED =
-      "etag, "
-          + ResponseMetadata.COMMIT
-          + ", "
-          + ResponseMetadata.TRAILERS
-          + ", accept-ranges, content-range";
+      "etag, %s, %s, accept-ranges, content-range"
+          .formatted(ResponseMetadata.COMMIT, ResponseMetadata.TRAILERS);
 
   private static final Pattern TOKEN = Pattern.compile("(?i)([?&])(token|apikey)=[^&]*");
 
+  /**
+   * Part of every derived ETag, so that none outlives the process: releases may render differently.
+   */
+  static volatile UUID tagSeed = UUID.randomUUID();
+
   private final Web web;
   private final RoutingContext rc;
-  private final Refuser refuser;
+  private final OptionSyntax syntax;
+  private final ErrorFormat errors;
   private final Context context;
   private NodeApi node;
-  private @Nullable Consumer<Throwable> onNotFound;
   private Completeness completeness;
   private Caller caller = Caller.ANYBODY;
-  private @Nullable String token;
   private NetworkView view = NetworkView.ALL;
+  private @Nullable String token;
+  private @Nullable Params params;
+  private @Nullable Scope scope;
   private @Nullable Reservation reservation;
+  private @Nullable Consumer<Throwable> onNotFound;
 
-  /** How an interface words its refusals. */
-  public interface Refuser {
-    /** Media type and body for a status code. */
-    Map.Entry<String, String> body(int status, Refusal refusal);
+  /**
+   * Prepared reads and the body that is made from them.
+   *
+   * @param body receives the reads, checked for completeness; may be called several times
+   */
+  public record Content(
+      PreparedReads reads, BiFunction<List<PreparedRead>, BodyEncoder, BodySource> body) {
+    public static Future<Content> of(
+        Future<PreparedReads> reads, BiFunction<List<PreparedRead>, BodyEncoder, BodySource> body) {
+      return reads.map(prepared -> new Content(prepared, body));
+    }
   }
 
-  /** One that words its refusals as plain text. */
-  public Exchange(Web web, RoutingContext rc) {
-    this(
-        web,
-        rc,
-        (status, refusal) -> Map.entry("text/plain; charset=utf-8", refusal.text() + "\n"));
-  }
-
-  public Exchange(Web web, RoutingContext rc, Refuser refuser) {
+  /** Until {@link #admit} succeeds the exchange has no caller, and the node refuses its reads. */
+  public Exchange(Web web, RoutingContext rc, OptionSyntax syntax, ErrorFormat errors) {
     this.web = web;
     this.rc = rc;
-    this.refuser = refuser;
+    this.syntax = syntax;
+    this.errors = errors;
     this.context = rc.vertx().getOrCreateContext();
     this.node = web.node();
     this.completeness = completeness(false);
   }
 
-  /** Does something for who may read; whatever fails is told. */
-  public void serve(@Nullable String tokenOfUrl, Runnable action) {
-    rc.response().putHeader("access-control-allow-origin", "*");
-    rc.response().putHeader("cache-control", "private, no-cache");
-    rc.response().putHeader("access-control-expose-headers", EXPOSED);
+  /** Sends a file that is the same for everyone and needs no token. */
+  public static void sendAsset(Web web, RoutingContext rc, String mediaType, Buffer body) {
+    new Exchange(web, rc, Params::parse, ErrorFormat.TEXT).sendWithLength(mediaType, body);
+  }
+
+  /** Authenticates the caller, limits {@code source} to its scope and runs the route. */
+  public void admit(NodeApi source, Runnable route) {
     guarded(
         () -> {
-          token = token(tokenOfUrl);
+          String inUrl = syntax.token(this);
+          rc.response()
+              .putHeader("access-control-allow-origin", "*")
+              .putHeader("cache-control", "private, no-cache")
+              .putHeader("access-control-expose-headers", EXPOSED);
+          // The header takes precedence, since URLs end up in logs and histories.
+          String inHeader = Credentials.token(rc.request().getHeader("authorization"));
+          token = inHeader != null || inUrl.isEmpty() ? inHeader : inUrl;
           caller = web.access().reader(token, host(), rc.request());
           view = NetworkView.of(caller.scope(), web.federation());
-          node = web.node().calledBy(caller);
+          node = source.calledBy(caller);
           completeness = completeness(PartialPolicy.allows(rc.request(), web.partialAllowed()));
-          action.run();
+          route.run();
         });
   }
 
   private Completeness completeness(boolean partialAllowed) {
-    String option = String.valueOf(rc.request().path()).startsWith("/erddap/") ? "&." : "&";
-    return new Completeness(partialAllowed, option + "partial=allow", option + "scope=local");
-  }
-
-  /** Whether the client accepts a response that may lack rows of other clusters. */
-  boolean allowsPartial() {
-    return completeness.isPartialAllowed();
-  }
-
-  /**
-   * Declares that the response depends on what peers returned outside of its reads. If one failed,
-   * this throws UNAVAILABLE, or marks the response as partial when the client accepts that.
-   */
-  public void require(List<PeerOutcome> peers) {
-    completeness.check(peers);
-  }
-
-  /** The failures that {@link #require} has accepted. */
-  public List<PeerOutcome> missing() {
-    return completeness.missing();
-  }
-
-  /** A partial response is neither stored nor validated. */
-  private void markIncomplete(String ofBody) {
-    String clusters = ofBody.isEmpty() ? completeness.header() : ofBody;
-    if (!clusters.isEmpty()) {
-      rc.response()
-          .putHeader(ResponseMetadata.INCOMPLETE, clusters)
-          .putHeader("cache-control", "no-store");
-      rc.response().headers().remove("etag");
-    }
-  }
-
-  /** The URL at which the client reaches this node's root, without a slash at the end. */
-  public String baseUrl() {
-    return PublicUrl.base(rc.request());
-  }
-
-  /** Runs a step whose failure is told to the client. */
-  public void guarded(Runnable step) {
-    try {
-      step.run();
-    } catch (RuntimeException | StackOverflowError e) {
-      refuse(e);
-    }
-  }
-
-  /**
-   * Goes on with a result, or tells the failure, on the context of this request: what several wait
-   * for completes on that of whoever asked first.
-   */
-  public <T> void then(Future<T> future, Consumer<T> next) {
-    future.onComplete(
-        value -> context.runOnContext(turn -> guarded(() -> next.accept(value))),
-        failure -> context.runOnContext(turn -> refuse(failure)));
+    return new Completeness(
+        partialAllowed, syntax.prefix() + "partial=allow", syntax.prefix() + "scope=local");
   }
 
   private String host() {
-    String relayed = rc.request().getHeader(Web.CALLER_HOST);
+    String proxied = rc.request().getHeader(Web.CALLER_HOST);
     SocketAddress from = rc.request().remoteAddress();
-    return relayed != null ? relayed : from == null ? "" : String.valueOf(from.hostAddress());
-  }
-
-  /** That of the header goes first: URLs are kept in logs and histories. */
-  private @Nullable String token(@Nullable String ofUrl) {
-    String ofHeader = Credentials.token(rc.request().getHeader("authorization"));
-    return ofHeader != null || ofUrl == null || ofUrl.isEmpty() ? ofHeader : ofUrl;
+    return proxied != null ? proxied : from == null ? "" : String.valueOf(from.hostAddress());
   }
 
   public Vertx vertx() {
@@ -192,28 +162,73 @@ public final class Exchange {
     return rc.request();
   }
 
-  /** Answers of reads that others may share. */
-  ResultCache results() {
-    ResultCache results = web.results();
-    return results == null ? ResultCache.keepingNone(vertx()) : results;
+  /** The normalized path. */
+  public String path() {
+    return rc.normalizedPath();
   }
 
-  /** Who takes turns with others: a principal, or, where nobody has to prove who it is, a host. */
+  public String pathParam(String name) {
+    return rc.pathParam(name);
+  }
+
+  public Params params() {
+    if (params == null) {
+      params = syntax.parse(rc.request().query());
+    }
+    return params;
+  }
+
+  public FormulaGuard formulaGuard() {
+    return FormulaGuardParam.parse(syntax.option(this, "formulaGuard"));
+  }
+
+  /** The clusters that reads may query: the option {@code scope}, unless it was overridden. */
+  public Scope scope() {
+    if (scope == null) {
+      String word = syntax.option(this, "scope");
+      scope =
+          switch (word.toLowerCase(Locale.ROOT)) {
+            case "local" -> Scope.LOCAL;
+            case "all" -> Scope.ALL;
+            case "", "auto" -> Scope.AUTO;
+            default ->
+                throw new InvalidQueryException(
+                    "scope: '" + word + "' is not one of auto, local and all");
+          };
+    }
+    return scope;
+  }
+
+  public void overrideScope(Scope fixed) {
+    scope = fixed;
+  }
+
+  /** Whether the response may include rows of other clusters. */
+  public boolean isFederated() {
+    return scope() != Scope.LOCAL && !web.alone().getAsBoolean();
+  }
+
+  /** The unit of fair queueing and quotas: a principal, or a host if no token is required. */
   public Caller caller() {
     return caller;
   }
 
-  /** What the caller may see; part of the key of whatever is cached for it. */
+  /** The networks that the caller may see; part of the key of whatever is cached for it. */
   public NetworkView view() {
     return view;
   }
 
-  /** Disk space for temporary files. */
-  public Spool spool() {
-    return web.guard().spool();
+  /** The time, rounded up to a second so that concurrent requests "until now" are identical. */
+  public long nowMicros() {
+    long now = web.clockMicros().getAsLong();
+    return Math.floorDiv(now + SECOND_MICROS - 1, SECOND_MICROS) * SECOND_MICROS;
   }
 
-  /** Memory for one answer, out of the caller's share. */
+  public WebGuard guard() {
+    return web.guard();
+  }
+
+  /** Returns a new allowance for buffered rows, out of the caller's share. */
   public RowMemory.Share memory() {
     return web.guard().memory().share(caller.name());
   }
@@ -245,42 +260,235 @@ public final class Exchange {
 
   /** Runs a task when there is working memory for it. Not after {@link #reserve}. */
   public <T> Future<T> withMemory(long bytes, Supplier<Future<T>> task) {
-    return web.guard()
-        .memory()
-        .working()
-        .reserve(caller, bytes)
-        .during(vertx().getOrCreateContext(), task);
+    Reservation own = web.guard().memory().working().reserve(caller, bytes);
+    return own.during(vertx().getOrCreateContext(), task);
   }
 
-  /** The node itself. */
+  /** This cluster, limited to the caller's networks. It queries no peer. */
   public NodeApi local() {
     return node;
   }
 
-  /** Whether rows of other clusters could be among an answer. */
-  public boolean asksOthers(Scope scope) {
-    return !web.alone().getAsBoolean() && scope != Scope.LOCAL;
+  /** Unchecked, so not for routes: the user must pass the peers' outcomes to {@link #require}. */
+  public NodeApi node(Scope reach) {
+    return node.reaching(new Reach(reach, Reach.NO_DEADLINE));
   }
 
-  /** The node for reads, which may ask other clusters as the request says. */
-  public NodeApi node(Scope scope) {
-    return node.reaching(new Reach(scope, Reach.NO_DEADLINE));
+  /**
+   * Declares that the response depends on what peers returned outside of its reads. If one failed,
+   * this throws UNAVAILABLE, or marks the response as partial when the client accepts that.
+   */
+  public void require(List<PeerOutcome> peers) {
+    completeness.check(peers);
   }
 
-  /** The next whole second, so that all who ask for the time up to now within one ask the same. */
-  public long nowMicros() {
-    long now = web.clockMicros().getAsLong();
-    return Math.floorDiv(now + SECOND_MICROS - 1, SECOND_MICROS) * SECOND_MICROS;
+  /** The failures that {@link #require} has accepted. */
+  public List<PeerOutcome> missing() {
+    return completeness.missing();
   }
 
-  public BodyEncoder packer() {
-    return new BodyEncoder(BodyEncoder.isAccepted(rc.request()));
+  /** Starts a checked read that the response is planned with. The caller closes the stream. */
+  public Future<AnswerStream> query(Query query, boolean latest) {
+    return new CheckedRead(PreparedReads.deferred(node(scope()), query, latest), completeness)
+        .begin();
   }
 
-  /** Answers with a whole body. */
-  public void reply(String mediaType, Buffer body) {
-    markIncomplete("");
+  /** Lists all stations, checked and uncached. */
+  public Future<List<NodeApi.StationInfo>> listStations() {
+    return node(scope())
+        .listStations(Selection.ALL)
+        .map(
+            listed -> {
+              require(listed.peers());
+              return listed.items();
+            });
+  }
+
+  /**
+   * Continues with a result or refuses with the failure, on this request's context: a shared future
+   * completes on that of the first request.
+   */
+  public <T> void then(Future<T> future, Consumer<T> next) {
+    future.onComplete(
+        value -> context.runOnContext(turn -> guarded(() -> next.accept(value))),
+        failure -> context.runOnContext(turn -> refuse(failure)));
+  }
+
+  private void guarded(Runnable step) {
+    try {
+      step.run();
+    } catch (RuntimeException | StackOverflowError e) {
+      refuse(e);
+    }
+  }
+
+  /**
+   * Responds with a body made from rows, or with 304. A federated response has no ETag, because the
+   * versions of other clusters are unknown.
+   *
+   * @param key all that the body depends on beside its reads, the URL and the caller's view, such
+   *     as times resolved by the clock and station metadata; part of the cache key and of the ETag
+   * @param days null to derive the ETag from the names of the prepared reads. Otherwise it derives
+   *     from the versions of these days, without preparing anything; the reads must then depend on
+   *     nothing but those days and the key
+   * @param prepare receives the node to prepare the reads on, and must not begin them
+   */
+  public void serve(
+      String mediaType,
+      String key,
+      @Nullable TimeRange days,
+      Function<NodeApi, Future<Content>> prepare) {
+    boolean tagged = !isFederated();
+    Consumer<Boolean> read =
+        byName ->
+            then(prepare.apply(node(scope())), content -> serve(mediaType, key, byName, content));
+    if (tagged && days != null) {
+      then(
+          web.guard().dayVersions().of(node, days),
+          versions -> {
+            if (!sentNotModified(tag(versions + " " + days, key))) {
+              read.accept(false);
+            }
+          });
+    } else {
+      read.accept(tagged);
+    }
+  }
+
+  private void serve(String mediaType, String key, boolean tagByName, Content content) {
+    PreparedReads reads = content.reads;
+    AnswerName name = reads.name();
+    if (tagByName && name != null && name.lasting() && sentNotModified(tag(name.text(), key))) {
+      reads.close();
+      return;
+    }
+    Function<BodyEncoder, BodySource> body =
+        encoder -> {
+          Completeness own = completeness.copy();
+          List<PreparedRead> checked =
+              reads.list().stream().<PreparedRead>map(read -> new CheckedRead(read, own)).toList();
+          return own.reporting(content.body.apply(checked, encoder));
+        };
+    sendCached(mediaType, name, key, body, reads::close);
+  }
+
+  /**
+   * Responds with a body made from a station list, or with 304.
+   *
+   * @param list the name of the list, which changes with it
+   * @param key as in {@link #serve}
+   */
+  public void serveList(
+      String mediaType, String key, AnswerName list, Function<BodyEncoder, BodySource> body) {
+    if (!sentNotModified(tag(list.text(), key))) {
+      sendCached(mediaType, list, key, body, () -> {});
+    }
+  }
+
+  /** Responds with a finished body, or with 304 if the client has these bytes. */
+  public void reply(String mediaType, ByteBuilder body) {
+    if (Download.applies(rc.request(), mediaType)) {
+      download(mediaType, "", BodySource.of(new BodyEncoder(false).finish(body)));
+      return;
+    }
+    var crc = new CRC32();
+    crc.update(body.array(), 0, body.size());
+    if (!sentNotModified("W/\"%x-%x\"".formatted(body.size(), crc.getValue()))) {
+      var encoder = new BodyEncoder(BodyEncoder.isAccepted(rc.request()));
+      stream(mediaType, encoder.isGzip(), BodySource.of(encoder.finish(body)));
+    }
+  }
+
+  /** Responds with a constant text: uncompressed, with a length and without an ETag. */
+  public void replyConstant(String mediaType, String text) {
+    sendWithLength(mediaType, Buffer.buffer(text));
+  }
+
+  /** Streams server-sent events. Throws FORBIDDEN if the selection names a hidden network. */
+  public void subscribe(Selection selection, Supplier<BodySource> open) {
+    node.checkAccess(selection);
+    BodySource events = open.get();
+    rc.response().putHeader("cache-control", "no-cache").putHeader("x-accel-buffering", "no");
+    stream("text/event-stream", false, events);
+  }
+
+  public void redirect(String url) {
+    rc.response().setStatusCode(302).putHeader("location", url).end();
+  }
+
+  private String tag(String version, String key) {
+    String hash = TextHash.of(Stream.of(tagSeed.toString(), requestKey(), version, key));
+    return "W/\"" + hash.substring(0, 32) + "\"";
+  }
+
+  /** Sets the ETag, and ends the response with 304 if the request names it. */
+  private boolean sentNotModified(String tag) {
+    rc.response().putHeader("etag", tag);
+    String held = rc.request().getHeader("if-none-match");
+    boolean matches = held != null && held.contains(tag) && missing().isEmpty();
+    if (matches) {
+      rc.response().setStatusCode(304).end();
+    }
+    return matches;
+  }
+
+  /** Invalidates all derived ETags: a truncated response has been sent under one of them. */
+  static void invalidateTags() {
+    tagSeed = UUID.randomUUID();
+  }
+
+  /** The URL, which has no spaces, with the caller's view in place of its token. */
+  private String requestKey() {
+    return view.key() + TOKEN.matcher(rc.request().uri()).replaceAll("$1");
+  }
+
+  /**
+   * Coalesces the body with identical concurrent requests and, if its name is lasting, caches it.
+   * {@code Cache-Control: no-cache} bypasses both. Binary files are not compressed, so that their
+   * length and ranges are those of the file.
+   *
+   * @param name of the body's input; null if the body cannot be shared
+   * @param close called once, when no client needs the input any more
+   */
+  private void sendCached(
+      String mediaType,
+      @Nullable AnswerName name,
+      String key,
+      Function<BodyEncoder, BodySource> create,
+      Runnable close) {
+    boolean isFile = Download.applies(rc.request(), mediaType);
+    boolean gzip =
+        !isFile && !mediaType.startsWith("image/") && BodyEncoder.isAccepted(rc.request());
+    String control = String.valueOf(rc.request().getHeader("cache-control"));
+    boolean bypass = control.toLowerCase(Locale.ROOT).contains("no-cache") || !missing().isEmpty();
+    ResultCache results = web.results();
+    BodySource body;
+    String contentKey = "";
+    if (name == null || results == null || bypass) {
+      body = BodySource.closing(create.apply(new BodyEncoder(gzip)), close);
+    } else {
+      // A body that may differ when it is recomputed is compressed for each client.
+      boolean sharedGzip = gzip && name.lasting();
+      boolean partial = !name.lasting() && completeness.isPartialAllowed();
+      String form =
+          (partial ? "partial http " : "http ") + sharedGzip + " " + requestKey() + " " + key;
+      Supplier<Pages> pages = () -> new BodyPages(create.apply(new BodyEncoder(sharedGzip)));
+      var shared = new SharedBody(results.open(name, form, pages, close));
+      body = gzip && !sharedGzip ? new CompressedBody(vertx(), shared) : shared;
+      if (isFile && name.lasting()) {
+        contentKey = TextHash.of(Stream.of(name.text(), requestKey(), key));
+      }
+    }
+    if (isFile) {
+      download(mediaType, contentKey, body);
+    } else {
+      stream(mediaType, gzip, body);
+    }
+  }
+
+  private void sendWithLength(String mediaType, Buffer body) {
     HttpServerResponse response = rc.response().putHeader("content-type", mediaType);
+    markIncomplete("");
     if (Responses.isHead(rc.request()) || body.length() <= SendBudget.EXEMPT_BYTES) {
       Responses.end(rc.request(), body);
     } else {
@@ -290,56 +498,26 @@ public final class Exchange {
     }
   }
 
-  public void reply(String mediaType, String body) {
-    reply(mediaType, Buffer.buffer(body));
-  }
-
-  /** The same, packed where that is wanted, or 304 when the client has these very bytes. */
-  public void reply(String mediaType, ByteBuilder body) {
-    if (Download.applies(rc.request(), mediaType)) {
-      download(mediaType, "", BodySource.of(new BodyEncoder(false).last(body)));
-      return;
-    }
-    BodyEncoder packer = packer();
-    unlessKnown(
-        tag(body.size(), body.array(), body.size()),
-        () -> stream(mediaType, packer, BodySource.of(packer.last(body))));
-  }
-
-  /** Answers with a body that is made while it is read. */
-  public void stream(String mediaType, BodyEncoder packer, BodySource pieces) {
+  private void stream(String mediaType, boolean gzip, BodySource body) {
     HttpServerResponse response = rc.response();
-    Runnable head =
+    pump(
+        body,
         () -> {
           response.putHeader("content-type", mediaType).putHeader("vary", "accept-encoding");
           response.putHeader("trailer", ResponseMetadata.TRAILERS);
-          markIncomplete(pieces.incomplete());
-          if (packer.isGzip()) {
+          markIncomplete(body.incomplete());
+          if (gzip) {
             response.putHeader("content-encoding", "gzip");
           }
-        };
-    pump(pieces, head);
+        });
   }
 
-  /**
-   * @param content stands for the bytes; empty when they may differ each time
-   */
-  private void download(String mediaType, String content, BodySource pieces) {
-    String reader =
-        TextHash.of(
-            Stream.of(
-                caller.name(),
-                host(),
-                String.valueOf(rc.request().getHeader("user-agent")),
-                Boolean.toString(allowsPartial()),
-                question()));
-    var download =
-        new Download(
-            context,
-            rc.request(),
-            web.guard().spool(),
-            new Download.Keys(caller.name(), reader, content),
-            pieces);
+  private void download(String mediaType, String contentKey, BodySource body) {
+    String agent = String.valueOf(rc.request().getHeader("user-agent"));
+    String partial = Boolean.toString(completeness.isPartialAllowed());
+    String reader = TextHash.of(Stream.of(caller.name(), host(), agent, partial, requestKey()));
+    var keys = new Download.Keys(caller.name(), reader, contentKey);
+    var download = new Download(context, rc.request(), web.guard().spool(), keys, body);
     pump(
         download,
         () -> {
@@ -349,109 +527,32 @@ public final class Exchange {
         });
   }
 
-  private void pump(BodySource pieces, Runnable head) {
+  private void pump(BodySource body, Runnable head) {
     HttpServerRequest request = rc.request();
     String name = caller.equals(Caller.ANYBODY) ? host() : caller.name();
-    new BodyPump(
-            vertx(),
-            () -> StallWatch.allowedMillis(StallWatch.ALLOWED_MS, web.crowded().getAsBoolean()),
-            web.guard()
-                .sendBudget()
-                .open(name, String.valueOf(request.path()), request.connection()),
-            request,
-            BodySource.closing(pieces, this::release),
-            head,
-            this::refuse)
-        .start();
+    LongSupplier allowedMillis =
+        () -> StallWatch.allowedMillis(StallWatch.ALLOWED_MS, web.crowded().getAsBoolean());
+    SendBudget.Account account =
+        web.guard().sendBudget().open(name, String.valueOf(request.path()), request.connection());
+    BodySource releasing = BodySource.closing(body, this::release);
+    new BodyPump(vertx(), allowedMillis, account, request, releasing, head, this::refuse).start();
   }
 
-  /** Answers with a body made of reads, which are checked for {@link Completeness}. */
-  public void stream(
-      String mediaType,
-      Future<PreparedReads> reads,
-      String what,
-      BiFunction<List<PreparedRead>, BodyEncoder, BodySource> make) {
-    then(
-        reads,
-        read ->
-            stream(
-                mediaType,
-                read.name(),
-                what,
-                packer -> {
-                  Completeness ofBody = completeness.copy();
-                  List<PreparedRead> checked =
-                      read.list().stream()
-                          .<PreparedRead>map(one -> new CheckedRead(one, ofBody))
-                          .toList();
-                  return ofBody.reporting(make.apply(checked, packer));
-                },
-                read::close));
-  }
-
-  /**
-   * Answers with the body of somebody who asks the same now, or, unless rows of other clusters may
-   * be in it, with one that was kept. Clients who want their own get that. Binary files are not
-   * compressed, so that their length and ranges are those of the file.
-   *
-   * @param name of what the body is made of; null when nobody else may have it
-   * @param what whatever the body depends on beside that and the URL
-   * @param make makes the body; may be called several times
-   * @param close called once, when nobody needs it any more
-   */
-  public void stream(
-      String mediaType,
-      @Nullable AnswerName name,
-      String what,
-      Function<BodyEncoder, BodySource> make,
-      Runnable close) {
-    boolean isFile = Download.applies(rc.request(), mediaType);
-    var packer = new BodyEncoder(!isFile && !mediaType.startsWith("image/") && packer().isGzip());
-    AnswerName common =
-        web.results() == null || isOwnWanted() || !missing().isEmpty() ? null : name;
-    BodySource body =
-        common == null
-            ? BodySource.closing(make.apply(packer), close)
-            : shared(common, what, packer, make, close);
-    if (!isFile) {
-      stream(mediaType, packer, body);
-    } else if (common != null && common.lasting()) {
-      download(mediaType, TextHash.of(Stream.of(common.text(), question(), what)), body);
-    } else {
-      download(mediaType, "", body);
+  /** A partial response is neither stored nor validated. */
+  private void markIncomplete(String ofBody) {
+    String clusters = ofBody.isEmpty() ? completeness.header() : ofBody;
+    if (!clusters.isEmpty()) {
+      rc.response().headers().remove("etag");
+      rc.response().putHeader(Completeness.HEADER, clusters).putHeader("cache-control", "no-store");
     }
   }
 
-  private BodySource shared(
-      AnswerName name,
-      String what,
-      BodyEncoder packer,
-      Function<BodyEncoder, BodySource> make,
-      Runnable close) {
-    // What may not be the same when it is made again is packed for each client.
-    boolean packed = name.lasting() && packer.isGzip();
-    boolean partial = !name.lasting() && allowsPartial();
-    String form = (partial ? "partial http " : "http ") + packed + " " + question() + " " + what;
-    Supplier<Pages> pages = () -> new BodyPages(make.apply(new BodyEncoder(packed)));
-    var shared = new SharedBody(results().open(name, form, pages, close));
-    return packer.isGzip() && !packed ? new CompressedBody(vertx(), shared, packer) : shared;
-  }
-
-  /** The URL, which has no spaces, with the caller's view in place of its token. */
-  private String question() {
-    return view.key() + TOKEN.matcher(rc.request().uri()).replaceAll("$1");
-  }
-
-  private boolean isOwnWanted() {
-    String control = rc.request().getHeader("cache-control");
-    return control != null && control.toLowerCase(Locale.ROOT).contains("no-cache");
-  }
-
-  /** Hands the next NOT_FOUND before the first byte to a handler, which answers or refuses. */
+  /** Hands the next NOT_FOUND before the first byte to a handler, which responds or refuses. */
   public void onNotFound(Consumer<Throwable> handler) {
     onNotFound = handler;
   }
 
+  /** Sends an error response, unless a response has begun, and audits a denial. */
   public void refuse(Throwable failure) {
     release();
     Refusal refusal = Refusal.of(completeness.qualified(failure));
@@ -463,19 +564,17 @@ public final class Exchange {
     if (status == 401 || status == 403 || (status == 429 && caller.equals(Caller.ANYBODY))) {
       web.access().refused(token, host(), rc.request(), refusal);
     }
+    response.headers().remove("etag").remove("content-encoding");
     Consumer<Throwable> handler = onNotFound;
     if (handler != null && status == 404) {
       onNotFound = null;
-      response.headers().remove("etag");
       guarded(() -> handler.accept(failure));
       return;
     }
-    Map.Entry<String, String> body = refuser.body(status, refusal);
     response
         .setStatusCode(status)
-        .putHeader("content-type", body.getKey())
+        .putHeader("content-type", errors.mediaType())
         .putHeader("cache-control", "no-store");
-    response.headers().remove("etag").remove("content-encoding");
     markIncomplete(Completeness.header(failure));
     if (status == 401) {
       response.putHeader("www-authenticate", "Bearer, Basic realm=\"mesohub\"");
@@ -483,57 +582,6 @@ public final class Exchange {
     if (status == 429 || status == 503) {
       response.putHeader("retry-after", "1");
     }
-    Responses.end(rc.request(), body.getValue());
-  }
-
-  /**
-   * Answers 304 when the client has what it would get, else goes on. What it would get depends on
-   * the days of a range, and on what the parts say; other clusters' days are not known here, so
-   * that answers with theirs have no tag.
-   */
-  public void unlessUnchanged(TimeRange range, Scope scope, List<Object> parts, Runnable next) {
-    if (asksOthers(scope)) {
-      next.run();
-      return;
-    }
-    then(
-        web.guard().dayVersions().of(node, range),
-        versions -> unlessKnown(tag(versions, tagSeed + question() + range + parts), next));
-  }
-
-  /** The same for an answer that depends on nothing but its URL and what has a name. */
-  public void unlessUnchanged(String name, Runnable next) {
-    unlessKnown(tag(0, rc.request().uri() + " " + name), next);
-  }
-
-  private void unlessKnown(String tag, Runnable next) {
-    rc.response().putHeader("etag", tag);
-    String known = rc.request().getHeader("if-none-match");
-    if (known != null && known.contains(tag) && missing().isEmpty()) {
-      rc.response().setStatusCode(304).end();
-    } else {
-      next.run();
-    }
-  }
-
-  /** Makes all tags others: an answer ended early, and its tag must not call it unchanged. */
-  static void forgetTags() {
-    tagSeed = UUID.randomUUID();
-  }
-
-  /** Differs when tags given before are no good any more. */
-  public static UUID tagSeed() {
-    return tagSeed;
-  }
-
-  private static String tag(long number, String text) {
-    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return tag(number, bytes, bytes.length);
-  }
-
-  private static String tag(long number, byte[] bytes, int length) {
-    var crc = new CRC32();
-    crc.update(bytes, 0, length);
-    return "W/\"%x-%x\"".formatted(number, crc.getValue());
+    Responses.end(rc.request(), errors.body().apply(rc, refusal));
   }
 }

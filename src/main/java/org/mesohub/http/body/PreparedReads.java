@@ -14,27 +14,12 @@ import org.mesohub.query.Query;
  * that bodies of the same rows have the same cache key.
  */
 public record PreparedReads(List<PreparedRead> list) {
-  /**
-   * More are settled one by one, when their turn comes: then the body has no name. Of latest rows
-   * there is at most one read for each variable, and all are settled.
-   */
-  private static final int SETTLED_MAX = 16;
-
-  /**
-   * @param latest the latest row of each station instead of all rows
-   */
-  public static Future<PreparedReads> prepare(NodeApi node, List<Query> queries, boolean latest) {
-    if (!latest && queries.size() > SETTLED_MAX) {
-      return Future.succeededFuture(
-          new PreparedReads(
-              queries.stream()
-                  .map(query -> PreparedRead.unnamed(() -> node.query(query)))
-                  .toList()));
-    }
-    return all(queries.stream().map(query -> prepare(node, query, latest)).toList());
+  /** A read that pins nothing until it begins, and has no name. */
+  public static PreparedRead deferred(NodeApi node, Query query, boolean latest) {
+    return PreparedRead.unnamed(() -> latest ? node.latest(query) : node.query(query));
   }
 
-  /** One read that may be begun several times. */
+  /** Prepares a read that may be begun several times. */
   public static Future<PreparedRead> prepare(NodeApi node, Query query, boolean latest) {
     return RestartableRead.of(() -> node.prepare(query, latest));
   }
@@ -50,7 +35,7 @@ public record PreparedReads(List<PreparedRead> list) {
         .onFailure(failed -> prepared.forEach(read -> read.onSuccess(PreparedRead::close)));
   }
 
-  /** What bodies of the same rows have in common; null when nothing is known. */
+  /** The name that all reads of the same rows share; null if one of the reads has none. */
   @Nullable AnswerName name() {
     if (list.isEmpty()) {
       return null;

@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PeerOutcome;
@@ -29,10 +30,10 @@ public final class ResponseMetadata {
   /** Trailer: which networks' rows are under which licence, where one is named. */
   static final String LICENCES = "mesohub-licences";
 
-  /** Trailer: clusters that did not answer in full; not there when all did. */
+  /** Trailer: the clusters whose responses were incomplete; absent if there are none. */
   public static final String INCOMPLETE = "mesohub-incomplete";
 
-  /** All trailers, as headers name them. */
+  /** The value of the {@code Trailer} header. */
   static final String TRAILERS = SOURCES + ", " + LICENCES + ", " + INCOMPLETE;
 
   /** Longest trailer in characters. */
@@ -52,22 +53,16 @@ public final class ResponseMetadata {
             HEADER_LENGTH_MAX);
   }
 
-  static Map<String, String> trailers(AnswerStream answer) {
-    return trailers(answer.sources(), answer.peers());
-  }
-
-  /** For a body that returns only some of the rows it reads. */
+  /** The trailers of a response with rows from these sources. */
   public static Map<String, String> trailers(AnswerSources credits, List<PeerOutcome> peers) {
     Map<String, String> trailers = texts(credits, peers);
     trailers.replaceAll((name, text) -> fieldValue(text));
     return trailers;
   }
 
-  /** The same in full for a body, under names that netCDF allows: with {@code _} for {@code -}. */
-  static Map<String, String> attributes(AnswerStream answer) {
-    return attributes(answer.sources(), answer.peers());
-  }
-
+  /**
+   * The untruncated trailers as file attributes, with {@code _} for {@code -} as netCDF requires.
+   */
   public static Map<String, String> attributes(AnswerSources credits, List<PeerOutcome> peers) {
     Map<String, String> attributes = new LinkedHashMap<>();
     texts(credits, peers).forEach((name, text) -> attributes.put(name.replace('-', '_'), text));
@@ -75,11 +70,11 @@ public final class ResponseMetadata {
   }
 
   private static Map<String, String> texts(AnswerSources credits, List<PeerOutcome> peers) {
-    Map<String, String> notes = new LinkedHashMap<>();
+    Map<String, String> texts = new LinkedHashMap<>();
     String sources =
         credits.list().stream().map(ResponseMetadata::text).collect(Collectors.joining(", "));
     if (!sources.isEmpty()) {
-      notes.put(SOURCES, sources);
+      texts.put(SOURCES, sources);
     }
     String licences =
         credits.licences().stream()
@@ -87,16 +82,17 @@ public final class ResponseMetadata {
             .map(ResponseMetadata::text)
             .collect(Collectors.joining("; "));
     if (!licences.isEmpty()) {
-      notes.put(LICENCES, licences);
+      texts.put(LICENCES, licences);
     }
     String incomplete = incomplete(peers);
     if (!incomplete.isEmpty()) {
-      notes.put(INCOMPLETE, incomplete);
+      texts.put(INCOMPLETE, incomplete);
     }
-    return notes;
+    return texts;
   }
 
-  private static String text(Source source) {
+  /** {@code cluster/source (licence)}, without the parts that are empty. */
+  public static String text(Source source) {
     String from =
         source.cluster().isEmpty() ? source.source() : source.cluster() + "/" + source.source();
     return source.licence().isEmpty() ? from : from + " (" + source.licence() + ")";
@@ -109,7 +105,7 @@ public final class ResponseMetadata {
         + String.join(", ", licensed.networks());
   }
 
-  /** The clusters that did not answer in full, with their states; empty when all did. */
+  /** The clusters whose responses were incomplete, with their states; empty if there are none. */
   public static String incomplete(List<PeerOutcome> peers) {
     return peers.stream()
         .filter(PeerOutcome::isIncomplete)
@@ -141,49 +137,41 @@ public final class ResponseMetadata {
     return value.toString();
   }
 
-  /** The same as members of a JSON object, always in one order: name → JSON. */
-  public static Map<String, String> members(AnswerStream answer) {
+  /** Sources, licences and peers as members of a JSON object, in a fixed order: name → JSON. */
+  public static Map<String, String> members(AnswerStream result) {
     Map<String, String> members = new LinkedHashMap<>();
-    members.put("sources", sources(answer.sources().list()).encode());
-    members.put("licences", licences(answer.sources().licences()).encode());
-    members.put("peers", peers(answer.peers()).encode());
+    members.put("sources", sources(result.sources().list()).encode());
+    members.put("licences", licences(result.sources().licences()).encode());
+    members.put("peers", peers(result.peers()).encode());
     return members;
   }
 
   public static JsonArray sources(List<Source> sources) {
-    var array = new JsonArray();
-    for (Source source : sources) {
-      array.add(
-          new JsonObject()
-              .put("cluster", source.cluster())
-              .put("source", source.source())
-              .put("licence", source.licence()));
-    }
-    return array;
+    return array(
+        sources,
+        one ->
+            JsonObject.of(
+                "cluster", one.cluster(), "source", one.source(), "licence", one.licence()));
   }
 
   public static JsonArray licences(List<Licensed> licences) {
-    var array = new JsonArray();
-    for (Licensed licensed : licences) {
-      array.add(
-          new JsonObject()
-              .put("cluster", licensed.cluster())
-              .put("licence", licensed.licence())
-              .put("networks", new JsonArray(licensed.networks())));
-    }
-    return array;
+    return array(
+        licences,
+        one ->
+            JsonObject.of("cluster", one.cluster(), "licence", one.licence())
+                .put("networks", new JsonArray(one.networks())));
   }
 
   public static JsonArray peers(List<PeerOutcome> peers) {
-    var array = new JsonArray();
-    for (PeerOutcome peer : peers) {
-      array.add(
-          new JsonObject()
-              .put("cluster", peer.cluster())
-              .put("state", peer.state().name())
-              .put("rows", peer.rows())
-              .put("text", peer.text()));
-    }
-    return array;
+    return array(
+        peers,
+        one ->
+            JsonObject.of("cluster", one.cluster(), "state", one.state().name())
+                .put("rows", one.rows())
+                .put("text", one.text()));
+  }
+
+  public static <T> JsonArray array(List<T> items, Function<T, Object> toJson) {
+    return new JsonArray(items.stream().map(toJson).toList());
   }
 }

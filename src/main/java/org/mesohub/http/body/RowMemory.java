@@ -19,7 +19,7 @@ public final class RowMemory {
   private final WorkingMemory working;
 
   /**
-   * @param heapBytes all heap that there is
+   * @param heapBytes the maximum heap size
    */
   public RowMemory(long heapBytes) {
     this.held = new Shares(heapBytes / HEAP_PARTS / RowFunction.CELL_BYTES);
@@ -31,7 +31,7 @@ public final class RowMemory {
     return working;
   }
 
-  /** What one answer holds; nothing at first. */
+  /** The memory that one response holds; initially none. */
   public final class Share {
     private final String caller;
     private long own;
@@ -42,8 +42,8 @@ public final class RowMemory {
     }
 
     /**
-     * Tells how much it is now. Fails when it is too much: as OVERLOADED when that is because of
-     * other answers.
+     * Sets the amount held. Throws if it exceeds the limit of one response, or as OVERLOADED if
+     * other responses hold the memory.
      */
     public synchronized void hold(long cells) {
       if (closed) {
@@ -62,7 +62,7 @@ public final class RowMemory {
       }
     }
 
-    /** As {@link #hold(long)}, but returns false when it is too much. */
+    /** As {@link #hold(long)}, but returns false instead of throwing. */
     public synchronized boolean tryHold(long cells) {
       if (closed) {
         return true;
@@ -76,22 +76,25 @@ public final class RowMemory {
       return true;
     }
 
-    /** The most that it can hold. */
+    /** The limit of one response. */
     public long cellsMax() {
       return held.mostOfOne();
     }
 
-    /** The same with an estimate of further cells, which never makes a response too large. */
+    /**
+     * As {@link #hold(long)}, with an estimate of further cells, which never makes a response too
+     * large.
+     */
     public void hold(long cells, long expected) {
       hold(Math.max(cells, Math.min(cells + expected, held.mostOfOne())));
     }
 
-    /** The same for what is ready to be sent. */
+    /** As {@link #hold(long)}, for encoded bytes. */
     public void holdBytes(long bytes) {
       hold((bytes + RowFunction.CELL_BYTES - 1) / RowFunction.CELL_BYTES);
     }
 
-    /** Gives everything back; idempotent. */
+    /** Releases the memory; idempotent. */
     public synchronized void close() {
       held.give(caller, own);
       own = 0;
@@ -99,19 +102,17 @@ public final class RowMemory {
     }
   }
 
-  /**
-   * @param caller whose answer it is
-   */
+  /** Returns an empty share for one of a caller's responses. */
   public Share share(String caller) {
     return new Share(caller);
   }
 
-  /** Whether somebody was turned away lately because of others. */
+  /** Whether a request was recently rejected, or waits, because others hold the memory. */
   public boolean isCrowded() {
     return held.isCrowded() || working.isCrowded();
   }
 
-  /** What all answers hold. */
+  /** The heap that all responses hold. */
   public long heldBytes() {
     return held.taken() * RowFunction.CELL_BYTES + working.reservedBytes();
   }

@@ -21,8 +21,8 @@ import org.mesohub.cache.Pages;
 final class SharedBody implements BodySource {
   private final Pages pages;
   private final CRC32C sent = new CRC32C();
-  private final CRC32C again = new CRC32C();
-  private final Map<String, String> notes = new TreeMap<>();
+  private final CRC32C skipped = new CRC32C();
+  private final Map<String, String> trailers = new TreeMap<>();
   private String incomplete = "";
   private long sentBytes;
   private long skipBytes;
@@ -33,20 +33,20 @@ final class SharedBody implements BodySource {
 
   @Override
   public Future<@Nullable Buffer> next() {
-    return pages.next().map(page -> page == null ? null : take(page));
+    return pages.next().map(page -> page == null ? null : accept(page));
   }
 
-  private Buffer take(Page page) {
+  private Buffer accept(Page page) {
     switch (page.messages().size()) {
       case 0 -> {
-        again.reset();
+        skipped.reset();
         skipBytes = sentBytes;
       }
       case 1 -> {
-        Buffer left = skip(page.messages().get(0));
-        update(sent, left);
-        sentBytes += left.length();
-        return left;
+        Buffer unsent = skip(page.messages().get(0));
+        update(sent, unsent);
+        sentBytes += unsent.length();
+        return unsent;
       }
       case 3 -> incomplete = page.messages().get(0).toString();
       default -> {
@@ -54,7 +54,7 @@ final class SharedBody implements BodySource {
           throw differs();
         }
         new JsonObject(page.messages().get(0))
-            .forEach(note -> notes.put(note.getKey(), String.valueOf(note.getValue())));
+            .forEach(trailer -> trailers.put(trailer.getKey(), String.valueOf(trailer.getValue())));
       }
     }
     return Buffer.buffer();
@@ -70,13 +70,13 @@ final class SharedBody implements BodySource {
     if (skipBytes == 0) {
       return bytes;
     }
-    int had = (int) Math.min(skipBytes, bytes.length());
-    update(again, bytes.slice(0, had));
-    skipBytes -= had;
-    if (skipBytes == 0 && again.getValue() != sent.getValue()) {
+    int count = (int) Math.min(skipBytes, bytes.length());
+    update(skipped, bytes.slice(0, count));
+    skipBytes -= count;
+    if (skipBytes == 0 && skipped.getValue() != sent.getValue()) {
       throw differs();
     }
-    return bytes.slice(had, bytes.length());
+    return bytes.slice(count, bytes.length());
   }
 
   private static void update(CRC32C checksum, Buffer bytes) {
@@ -89,8 +89,8 @@ final class SharedBody implements BodySource {
   }
 
   @Override
-  public Map<String, String> notes() {
-    return notes;
+  public Map<String, String> trailers() {
+    return trailers;
   }
 
   @Override

@@ -28,7 +28,7 @@ public final class SpoolSpace implements SpillSpace {
   public File create() {
     SpoolFile file = spool.create(caller);
     if (file == null) {
-      throw noRoom();
+      throw noSpace();
     }
     if (!register(file)) {
       spool.release(file);
@@ -83,7 +83,7 @@ public final class SpoolSpace implements SpillSpace {
       return cancelled();
     }
     return files.stream().mapToLong(SpoolFile::length).sum() + bytes <= spool.fileBytesMax()
-        ? noRoom()
+        ? noSpace()
         : InvalidQueryException.tooLarge(
             String.format(
                 Locale.ROOT,
@@ -91,7 +91,7 @@ public final class SpoolSpace implements SpillSpace {
                 spool.fileBytesMax()));
   }
 
-  private static ApiException noRoom() {
+  private static ApiException noSpace() {
     return new ApiException(
         ApiException.Reason.OVERLOADED,
         "this response must sort its rows on disk, and the spool (http.spool) or the disk is full; try again later, or request fewer days, stations or variables");

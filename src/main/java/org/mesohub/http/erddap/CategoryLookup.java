@@ -15,23 +15,17 @@ import org.mesohub.web.erddap.Dataset;
  * Looks up the values of ERDDAP category attributes, some of which come from a dataset's columns,
  * and the datasets that have them.
  */
-final class CategoryLookup {
-  private final Function<Dataset, Future<List<Column>>> columns;
-
-  CategoryLookup(Function<Dataset, Future<List<Column>>> columns) {
-    this.columns = columns;
-  }
-
+record CategoryLookup(Function<Dataset, Future<List<Column>>> columns) {
   private Future<Collection<String>> of(Dataset dataset, String attribute) {
     return Categories.isOfColumns(attribute)
         ? columns
             .apply(dataset)
-            .map(answer -> Categories.of(attribute, dataset, dataset.columns(answer)))
+            .map(stored -> Categories.of(attribute, dataset, dataset.columns(stored)))
         : Future.succeededFuture(Categories.of(attribute, dataset, List.of()));
   }
 
   /**
-   * All that there is under an attribute, sorted.
+   * The values of an attribute, sorted.
    *
    * @param datasets the first has the columns of all
    */
@@ -45,7 +39,7 @@ final class CategoryLookup {
   }
 
   /**
-   * Those that have all of some values; they are looked at one by one.
+   * The datasets that have all the given values, tested one at a time.
    *
    * @param wanted attribute → value
    */
@@ -58,21 +52,15 @@ final class CategoryLookup {
   }
 
   private Future<List<Dataset>> having(List<Dataset> datasets, String attribute, String value) {
-    Future<List<Dataset>> found = Future.succeededFuture(new ArrayList<>());
+    var found = new ArrayList<Dataset>();
+    Future<?> tested = Future.succeededFuture();
     for (Dataset dataset : datasets) {
-      found =
-          found.compose(
-              before ->
-                  has(dataset, attribute, value)
-                      .map(
-                          has -> {
-                            if (has) {
-                              before.add(dataset);
-                            }
-                            return before;
-                          }));
+      tested =
+          tested
+              .compose(before -> has(dataset, attribute, value))
+              .map(has -> has && found.add(dataset));
     }
-    return found;
+    return tested.map(found);
   }
 
   /** The columns that every dataset has need no read, which may go to other clusters. */

@@ -1,30 +1,30 @@
 package org.mesohub.http.erddap;
 
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.Refusal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
-import org.mesohub.http.Web;
+import org.mesohub.http.HttpInterface;
+import org.mesohub.http.HttpInterface.Audience;
+import org.mesohub.http.HttpInterface.Endpoint;
+import org.mesohub.http.PublicUrl;
+import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.http.mesonet.MesonetRoutes;
+import org.mesohub.http.body.OptionSyntax;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
-import org.mesohub.web.FormulaGuardParam;
 import org.mesohub.web.Params;
 import org.mesohub.web.erddap.AllDatasets;
 import org.mesohub.web.erddap.Categories;
-import org.mesohub.web.erddap.DapText;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.DatasetList;
 import org.mesohub.web.erddap.ErrorText;
@@ -34,79 +34,77 @@ import org.mesohub.web.erddap.TableRequest;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableWriter;
 
-/** {@code /erddap/...}: what clients of ERDDAP's tabledap, and other ERDDAPs, ask for. */
-public final class ErddapRoutes {
+/** {@code /erddap/...}: the part of ERDDAP that tabledap clients and other ERDDAP servers use. */
+public record ErddapRoutes(MetadataCaches caches) {
   private static final String TEXT = "text/plain;charset=UTF-8";
 
-  /** The release whose answers these are like. */
+  /** The ERDDAP release whose responses are emulated. */
   private static final String VERSION = "2.25";
 
-  private final Web web;
-  private final MetadataCaches caches;
+  public static final HttpInterface<ErddapRoutes> INTERFACE =
+      new HttpInterface<>(
+          "erddap",
+          "/erddap/info/index.csv and /erddap/tabledap/observations.csv?...   ERDDAP tables",
+          new Syntax(),
+          new ErrorFormat(
+              TEXT, (rc, refusal) -> ErrorText.of(refusal.httpStatus(), refusal.text())),
+          Audience.CLIENTS,
+          (vertx, web, caches) -> new ErddapRoutes(caches),
+          List.of(Endpoint.get("/erddap/*", ErddapRoutes::serve)));
 
-  public ErddapRoutes(Web web, MetadataCaches caches) {
-    this.web = web;
-    this.caches = caches;
-  }
+  /** Lists take plain parameters, and options with or without the dot that tables need. */
+  private static final class Syntax extends OptionSyntax.Dap {
+    private static final Pattern TABLE =
+        Pattern.compile("/erddap/tabledap/(?!index(\\.[^.]*)?$).*");
 
-  public void mount(Router router) {
-    router
-        .route("/erddap/*")
-        .method(HttpMethod.GET)
-        .method(HttpMethod.HEAD)
-        .handler(
-            rc -> {
-              var exchange = new Exchange(web, rc, ErddapRoutes::refusal);
-              exchange.guarded(
-                  () ->
-                      exchange.serve(
-                          DapText.token(rc.request().query()), () -> serve(exchange, rc)));
-            });
-  }
-
-  private static Map.Entry<String, String> refusal(int status, Refusal refusal) {
-    return Map.entry(TEXT, ErrorText.of(status, refusal.text()));
+    @Override
+    public String option(Exchange exchange, String name) {
+      if (TABLE.matcher(exchange.path()).matches()) {
+        return super.option(exchange, name);
+      }
+      String plain = name.toLowerCase(Locale.ROOT);
+      return exchange.params().get(exchange.params().has(plain) ? plain : "." + plain);
+    }
   }
 
   private static ApiException notFound(String text) {
     return new ApiException(ApiException.Reason.NOT_FOUND, text);
   }
 
-  private void serve(Exchange exchange, RoutingContext rc) {
-    String[] path = rc.normalizedPath().replaceFirst("^/erddap/?", "").split("/", -1);
+  private void serve(Exchange exchange) {
+    String[] path = exchange.path().replaceFirst("^/erddap/?", "").split("/", -1);
     String file = path[path.length - 1];
     int dot = file.lastIndexOf('.');
     String name = dot < 0 ? file : file.substring(0, dot);
     String type = dot < 0 ? "" : file.substring(dot + 1);
-    String query = rc.request().query();
+
     switch (path.length + ":" + path[0]) {
-      case "1:", "1:index.html" -> redirect(exchange, "/info/index.html");
-      case "1:version" -> exchange.reply(TEXT, "ERDDAP_version=" + VERSION + "\n");
-      case "1:version_string" -> exchange.reply(TEXT, "ERDDAP_version_string=" + VERSION + "\n");
+      case "1:", "1:index.html" -> exchange.redirect(base(exchange) + "/info/index.html");
+      case "1:version" -> exchange.replyConstant(TEXT, "ERDDAP_version=" + VERSION + "\n");
+      case "1:version_string" ->
+          exchange.replyConstant(TEXT, "ERDDAP_version_string=" + VERSION + "\n");
       case "2:tabledap" -> {
         if (name.equals("index")) {
           exchange.then(confirmed(exchange), known -> index(exchange, known, type));
         } else {
-          table(exchange, name, type, query);
+          table(exchange, name, type);
         }
       }
-      case "2:info" -> list(exchange, type, query, Map.of());
-      case "2:search" -> list(exchange, type, query, DatasetList.categories(Params.parse(query)));
+      case "2:info" -> list(exchange, type, Map.of());
+      case "2:search" -> list(exchange, type, DatasetList.categories(exchange.params()));
       case "3:info" -> info(exchange, path[1], type);
       case "2:categorize" -> categories(exchange, "Categorize", Categories.ALL, "", type);
       case "3:categorize" ->
           exchange.then(
               confirmed(exchange)
                   .compose(
-                      known ->
-                          categoryBook(exchange, known)
-                              .values(known.datasets(), category(path[1]))),
+                      known -> lookup(exchange, known).values(known.datasets(), category(path[1]))),
               values -> categories(exchange, "Category", values, "/" + path[1], type));
-      case "4:categorize" -> list(exchange, type, query, Map.of(category(path[1]), path[2]));
+      case "4:categorize" -> list(exchange, type, Map.of(category(path[1]), path[2]));
       default ->
           exchange.refuse(
               notFound(
-                  rc.request().path()
+                  exchange.request().path()
                       + " is not served; use /erddap/tabledap/DATASET.csv?VARIABLES&CONSTRAINTS,"
                       + " /erddap/info/index.csv or"
                       + " /erddap/search/index.csv?searchFor=WORDS"));
@@ -131,79 +129,47 @@ public final class ErddapRoutes {
   }
 
   /**
-   * @param wanted what datasets must have: attribute → value
+   * @param wanted the categories that datasets must have: attribute → value
    */
-  private void list(
-      Exchange exchange, String type, @Nullable String query, Map<String, String> wanted) {
-    Params params = Params.parse(query);
+  private void list(Exchange exchange, String type, Map<String, String> wanted) {
+    Params params = exchange.params();
     exchange.then(
-        confirmed(exchange)
-            .compose(
-                known ->
-                    categoryBook(exchange, known)
-                        .having(
-                            DatasetList.advanced(known.datasets(), params, exchange.nowMicros()),
-                            wanted)
-                        .map(
-                            found -> {
-                              if (found.isEmpty()) {
-                                // A match may be in a lost chunk.
-                                known.readable().requireComplete(TimeRange.ALL);
-                              }
-                              return found;
-                            })),
-        found -> {
-          if (found.isEmpty()) {
-            throw notFound(ErrorText.nothingFound());
-          }
-          reply(exchange, DatasetList.of(found, base(exchange), type, params), type);
+        confirmed(exchange),
+        known -> {
+          List<Dataset> matches =
+              DatasetList.advanced(known.datasets(), params, exchange.nowMicros());
+          exchange.then(
+              lookup(exchange, known).having(matches, wanted),
+              found -> {
+                if (found.isEmpty()) {
+                  known.readable().requireComplete(TimeRange.ALL); // a match may be in a lost chunk
+                  throw notFound(ErrorText.nothingFound());
+                }
+                reply(exchange, DatasetList.of(found, base(exchange), type, params), type);
+              });
         });
   }
 
-  /**
-   * @param path below {@code /erddap}
-   */
-  private static void redirect(Exchange exchange, String path) {
-    exchange
-        .request()
-        .response()
-        .setStatusCode(302)
-        .putHeader("location", base(exchange) + path)
-        .end();
-  }
-
   private static String base(Exchange exchange) {
-    return exchange.baseUrl() + "/erddap";
+    return PublicUrl.base(exchange.request()) + "/erddap";
   }
 
   private static void reply(Exchange exchange, DatasetList list, String type) {
-    String guard = listOption(exchange, "formulaguard");
-    exchange.reply(list.mediaType(type), list.write(type, FormulaGuardParam.parse(guard)));
-  }
-
-  /** Lists take options with or without the point that tables need. */
-  private static String listOption(Exchange exchange, String name) {
-    Params params = Params.parse(exchange.request().query());
-    return params.get(params.has(name) ? name : "." + name);
-  }
-
-  private static Scope listScope(Exchange exchange) {
-    return MesonetRoutes.scope(listOption(exchange, "scope"));
+    exchange.reply(list.mediaType(type), list.write(type, exchange.formulaGuard()));
   }
 
   private Future<StationCache.Known> confirmed(Exchange exchange) {
-    return caches.stations(exchange).confirmed(exchange, listScope(exchange), Selection.ALL);
+    return caches.stations(exchange).confirmed(exchange, exchange.scope(), Selection.ALL);
   }
 
-  private CategoryLookup categoryBook(Exchange exchange, StationCache.Known known) {
-    Scope scope = listScope(exchange);
+  private CategoryLookup lookup(Exchange exchange, StationCache.Known known) {
     return new CategoryLookup(
-        dataset -> caches.columns(exchange).confirmed(exchange, scope, known, dataset));
+        dataset -> caches.columns(exchange).confirmed(exchange, known, dataset));
   }
 
-  /** rerddap takes every dataset that this list lacks for a grid. */
+  /** Includes {@code allDatasets}: rerddap treats any dataset that is not listed here as a grid. */
   private static void index(Exchange exchange, StationCache.Known known, String type) {
-    Params params = Params.parse(exchange.request().query());
+    Params params = exchange.params();
     List<Dataset> found =
         DatasetList.advanced(AllDatasets.before(known.datasets()), params, exchange.nowMicros());
     reply(exchange, DatasetList.of(found, base(exchange), type, params), type);
@@ -215,37 +181,37 @@ public final class ErddapRoutes {
       return;
     }
     exchange.then(
-        table(exchange, id, listScope(exchange)).confirmed(),
+        call(exchange, id).confirmed(),
         schema -> reply(exchange, DatasetList.info(schema.dataset(), schema.columns()), type));
   }
 
-  private void table(Exchange exchange, String id, String type, @Nullable String query) {
+  private void table(Exchange exchange, String id, String type) {
     boolean ofDatasets = id.equals(AllDatasets.DATASET.id());
     if (List.of("", "html", "subset").contains(type)) {
+      String stations =
+          ofDatasets || !type.equals("subset")
+              ? ""
+              : "?" + TableRequest.stations(exchange.request().query());
       String page =
           type.equals("subset")
-              ? "/tabledap/"
-                  + id
-                  + ".htmlTable"
-                  + (ofDatasets ? "" : "?" + TableRequest.stations(query))
+              ? "/tabledap/" + id + ".htmlTable" + stations
               : "/info/" + id + "/index.html";
-      Future<?> exists =
-          ofDatasets ? Future.succeededFuture() : table(exchange, id, Scope.AUTO).cached();
-      exchange.then(exists, found -> redirect(exchange, page));
+      exchange.overrideScope(Scope.AUTO);
+      Future<?> exists = ofDatasets ? Future.succeededFuture() : call(exchange, id).cached();
+      exchange.then(exists, found -> exchange.redirect(base(exchange) + page));
       return;
     }
     FileType format = FileType.parse(type);
-    List<String> parts = DapText.parts(query);
-    Scope scope = MesonetRoutes.scope(DapText.option(parts, ".scope"));
-    FormulaGuard guard = FormulaGuardParam.parse(DapText.option(parts, ".formulaGuard"));
+    exchange.scope(); // rejects an invalid scope even where no cluster is queried
+    FormulaGuard guard = exchange.formulaGuard();
     if (ofDatasets) {
-      allDatasets(exchange, format, scope, guard);
+      allDatasets(exchange, format, guard);
     } else {
-      table(exchange, id, scope).serve(format, guard);
+      call(exchange, id).serve(format, guard);
     }
   }
 
-  private void allDatasets(Exchange exchange, FileType format, Scope scope, FormulaGuard guard) {
+  private void allDatasets(Exchange exchange, FileType format, FormulaGuard guard) {
     TableRequest request =
         TableRequest.parse(
             AllDatasets.DATASET,
@@ -259,19 +225,14 @@ public final class ErddapRoutes {
     }
     TableWriter writer = format.writer(AllDatasets.DATASET, request.written(), guard);
     String base = base(exchange);
+    Function<StationCache.Known, Future<ByteBuilder>> render =
+        known ->
+            exchange
+                .vertx()
+                .executeBlocking(
+                    () -> file(writer, AllDatasets.select(request, known.datasets(), base)), false);
     exchange.then(
-        caches
-            .stations(exchange)
-            .confirmed(exchange, scope, Selection.ALL)
-            .compose(
-                known -> {
-                  known.readable().requireComplete(TimeRange.ALL);
-                  return exchange
-                      .vertx()
-                      .executeBlocking(
-                          () -> file(writer, AllDatasets.select(request, known.datasets(), base)),
-                          false);
-                }),
+        caches.completeStations(exchange).compose(render),
         body -> exchange.reply(writer.mediaType(), body));
   }
 
@@ -286,7 +247,7 @@ public final class ErddapRoutes {
     return out;
   }
 
-  private TableCall table(Exchange exchange, String id, Scope scope) {
-    return new TableCall(exchange, caches.stations(exchange), caches.columns(exchange), id, scope);
+  private TableCall call(Exchange exchange, String id) {
+    return new TableCall(exchange, caches.stations(exchange), caches.columns(exchange), id);
   }
 }

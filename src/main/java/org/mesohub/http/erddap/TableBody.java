@@ -31,35 +31,35 @@ public final class TableBody implements BodySource {
   private final Vertx vertx;
   private final PreparedRead read;
   private final Function<List<Column>, TableAnswer> tables;
-  private final BodyEncoder packer;
+  private final BodyEncoder encoder;
   private final RowMemory.Share memory;
   private final ByteBuilder text = new ByteBuilder(BUFFER_BYTES);
   private final Map<String, String> trailers = new LinkedHashMap<>();
   private @Nullable TableAnswer table;
-  private @Nullable AnswerStream answer;
-  private boolean whole;
+  private @Nullable AnswerStream result;
+  private boolean inputEnded;
   private boolean ended;
   private boolean closed;
 
   /**
-   * @param tables makes the table for the columns of the read
+   * @param tables creates the table for the columns of the read
    */
   public TableBody(
       Vertx vertx,
       PreparedRead read,
       Function<List<Column>, TableAnswer> tables,
-      BodyEncoder packer,
+      BodyEncoder encoder,
       RowMemory.Share memory) {
     this.vertx = vertx;
     this.read = read;
     this.tables = tables;
-    this.packer = packer;
+    this.encoder = encoder;
     this.memory = memory;
   }
 
   @Override
   public Future<@Nullable Buffer> next() {
-    AnswerStream current = answer;
+    AnswerStream current = result;
     if (ended) {
       return Future.succeededFuture(null);
     }
@@ -67,19 +67,15 @@ public final class TableBody implements BodySource {
     if (current == null || begun == null) {
       return open();
     }
-    if (whole) {
+    if (inputEnded) {
       return vertx.executeBlocking(() -> finish(begun, current), false);
     }
     return current
         .next(new RowEncoder(begun))
         .map(
-            piece -> {
-              if (piece == null) {
-                whole = true;
-
-                return Buffer.buffer();
-              }
-              return piece;
+            bytes -> {
+              inputEnded = bytes == null;
+              return bytes == null ? Buffer.buffer() : bytes;
             });
   }
 
@@ -90,7 +86,7 @@ public final class TableBody implements BodySource {
               if (closed) {
                 opened.close();
               }
-              answer = opened;
+              result = opened;
               table = tables.apply(opened.header().columns());
               table.begin(opened.header().columns());
               return Buffer.buffer();
@@ -109,30 +105,30 @@ public final class TableBody implements BodySource {
     public Buffer apply(AnswerBatch batch) {
       target.add(batch, text);
       account(target);
-      return packed(false);
+      return encode(false);
     }
 
     @Override
-    public boolean isEmpty(Buffer piece) {
-      return piece.length() == 0;
+    public boolean isEmpty(Buffer bytes) {
+      return bytes.length() == 0;
     }
   }
 
-  /** On a worker. */
-  private Buffer finish(TableAnswer table, AnswerStream answer) {
+  /** Runs on a worker. */
+  private Buffer finish(TableAnswer table, AnswerStream result) {
     ended =
         table.finishWith(
             text,
             () -> {
-              AnswerSources sources = table.sources(answer.sources());
-              trailers.putAll(ResponseMetadata.trailers(sources, answer.peers()));
-              return ResponseMetadata.attributes(sources, answer.peers());
+              AnswerSources sources = table.sources(result.sources());
+              trailers.putAll(ResponseMetadata.trailers(sources, result.peers()));
+              return ResponseMetadata.attributes(sources, result.peers());
             });
     account(table);
     if (ended && table.isEmpty()) {
       throw new ApiException(ApiException.Reason.NOT_FOUND, ErrorText.nothingFound());
     }
-    return packed(ended);
+    return encode(ended);
   }
 
   private void account(TableAnswer target) {
@@ -142,14 +138,14 @@ public final class TableBody implements BodySource {
     }
   }
 
-  private Buffer packed(boolean last) {
-    Buffer piece = last ? packer.last(text) : packer.pack(text);
+  private Buffer encode(boolean last) {
+    Buffer bytes = last ? encoder.finish(text) : encoder.encode(text);
     text.clear();
-    return piece;
+    return bytes;
   }
 
   @Override
-  public Map<String, String> notes() {
+  public Map<String, String> trailers() {
     return trailers;
   }
 
@@ -160,7 +156,7 @@ public final class TableBody implements BodySource {
       table.cancel();
     }
     memory.close();
-    AnswerStream current = answer;
+    AnswerStream current = result;
     if (current != null) {
       current.close();
     }

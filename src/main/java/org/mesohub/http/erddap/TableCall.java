@@ -14,6 +14,7 @@ import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.body.SpoolSpace;
@@ -41,7 +42,7 @@ import org.mesohub.web.table.UnknownColumn;
 /**
  * One request for the rows or the description of a dataset. Rows are planned with cached stations
  * and columns, so that they depend only on the clusters that may hold them. Descriptions, time
- * bounds and every "not found" rest on confirmed ones.
+ * bounds and every "not found" use confirmed ones.
  */
 final class TableCall {
   /** With less memory than this, merging runs would take more than spilling them frees. */
@@ -68,13 +69,13 @@ final class TableCall {
     }
   }
 
-  TableCall(Exchange exchange, StationCache stations, ColumnCache columns, String id, Scope scope) {
+  TableCall(Exchange exchange, StationCache stations, ColumnCache columns, String id) {
     this.exchange = exchange;
     this.stations = stations;
     this.columns = columns;
     this.id = id;
     this.query = exchange.request().query();
-    this.scope = scope;
+    this.scope = exchange.scope();
   }
 
   /** Includes everything that any cluster acknowledged before the call. */
@@ -94,21 +95,19 @@ final class TableCall {
                 throw unknown();
               }
               return columns
-                  .confirmed(exchange, scope, known, found.get())
+                  .confirmed(exchange, known, found.get())
                   .map(stored -> new Schema(found.get(), stored, known));
             });
   }
 
-  /** Asks no other cluster; a network that is unknown here is assumed to be at one. */
+  /** Queries no peer; a network that is unknown here is assumed to be at one. */
   Future<Schema> cached() {
     return stations
         .local()
         .compose(
             known ->
                 find(known)
-                    .or(
-                        () ->
-                            exchange.asksOthers(scope) ? Dataset.ofNetworkId(id) : Optional.empty())
+                    .or(() -> exchange.isFederated() ? Dataset.ofNetworkId(id) : Optional.empty())
                     .map(
                         dataset ->
                             columns
@@ -177,7 +176,7 @@ final class TableCall {
             exchange.then(
                 places(schema, request),
                 places -> stream(schema, request.at(places), nowMicros, format, guard));
-    if (exchange.asksOthers(scope)) {
+    if (exchange.isFederated()) {
       confirmingNotFound(send);
     } else {
       send.run();
@@ -220,7 +219,7 @@ final class TableCall {
     if (!request.needsPlaces()) {
       return Future.succeededFuture(Places.NONE);
     }
-    if (exchange.asksOthers(scope)) {
+    if (exchange.isFederated()) {
       return stations
           .known(exchange, scope, request.query().selection(), any -> true)
           .map(Known::places);
@@ -270,42 +269,32 @@ final class TableCall {
                         nowMicros)
                     .at(request.places());
 
-    String mediaType = writer.mediaType();
-    String key = cacheKey(request, format);
-    Runnable send =
-        () ->
-            exchange.stream(
-                mediaType,
+    Function<TableRequest, TableWriter> writers =
+        full -> format.writer(dataset, full.written(), guard);
+    exchange.serve(
+        writer.mediaType(),
+        cacheKey(request, format),
+        // The elevations of derived variables may come from any day or station list.
+        request.derives() ? null : rows.selection().range(),
+        node ->
+            Content.of(
                 PreparedReads.of(
-                    () ->
-                        DerivedReads.prepare(
-                            exchange.node(scope), rows, request.isLatest(), request.derived())),
-                key,
-                (reads, packer) ->
-                    body(
-                        reads.get(0),
-                        requests,
-                        full -> format.writer(dataset, full.written(), guard),
-                        packer));
-    if (request.derives()) {
-      send.run(); // no entity tag, as elevations may come from any day or station list
-    } else {
-      exchange.unlessUnchanged(rows.selection().range(), scope, List.of(key), send);
-    }
+                    () -> DerivedReads.prepare(node, rows, request.isLatest(), request.derived())),
+                (reads, encoder) -> body(reads.get(0), requests, writers, encoder)));
   }
 
   private BodySource body(
       PreparedRead read,
       Function<List<Column>, TableRequest> requests,
       Function<TableRequest, TableWriter> writers,
-      BodyEncoder packer) {
+      BodyEncoder encoder) {
     RowMemory.Share memory = exchange.memory();
     long cellsMax = Math.max(SPILL_CELLS_MIN, memory.cellsMax());
-    var space = new SpoolSpace(exchange.spool(), exchange.caller().name());
+    var space = new SpoolSpace(exchange.guard().spool(), exchange.caller().name());
     Function<List<Column>, TableAnswer> tables =
         requests.andThen(full -> new TableAnswer(full, writers.apply(full), space, cellsMax));
     return BodySource.closing(
-        new TableBody(exchange.vertx(), read, tables, packer, memory), space::close);
+        new TableBody(exchange.vertx(), read, tables, encoder, memory), space::close);
   }
 
   /** What a body depends on beside its rows and its URL. */

@@ -1,21 +1,20 @@
 package org.mesohub.http.events;
 
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.Refusal;
-import org.mesohub.http.Web;
+import org.mesohub.http.HttpInterface;
+import org.mesohub.http.HttpInterface.Audience;
+import org.mesohub.http.HttpInterface.Endpoint;
 import org.mesohub.http.WebGuard;
-import org.mesohub.http.body.BodyEncoder;
+import org.mesohub.http.body.BodySource;
+import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.http.body.OptionSyntax;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.observation.Column;
@@ -24,81 +23,58 @@ import org.mesohub.web.erddap.DapText;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.NewRows;
 import org.mesohub.web.erddap.TableRequest;
+import org.mesohub.web.table.TableColumn;
 
 /** {@code /events?VARIABLES&CONSTRAINTS}: new observations as server-sent events. */
-public final class EventRoutes {
-  /** Part of a query that names the commit after which rows are new. */
-  private static final String SINCE = ".since";
+public record EventRoutes(MetadataCaches caches) {
+  public static final HttpInterface<EventRoutes> INTERFACE =
+      new HttpInterface<>(
+          "events",
+          "/events?...      new observations as they arrive, as server-sent events",
+          new OptionSyntax.Dap(),
+          new ErrorFormat(
+              "application/json",
+              (rc, refusal) -> JsonObject.of("error", refusal.text()).encode() + "\n"),
+          Audience.CLIENTS,
+          (vertx, web, caches) -> new EventRoutes(caches),
+          List.of(Endpoint.get("/events", EventRoutes::serve)));
 
-  private final Web web;
-  private final MetadataCaches caches;
-
-  public EventRoutes(Web web, MetadataCaches caches) {
-    this.web = web;
-    this.caches = caches;
-  }
-
-  public void mount(Router router) {
-    router
-        .route("/events")
-        .method(HttpMethod.GET)
-        .method(HttpMethod.HEAD)
-        .handler(
-            rc -> {
-              var exchange = new Exchange(web, rc, EventRoutes::refusal);
-              exchange.guarded(
-                  () ->
-                      exchange.serve(
-                          DapText.token(rc.request().query()), () -> serve(exchange, rc)));
-            });
-  }
-
-  private static Map.Entry<String, String> refusal(int status, Refusal refusal) {
-    return Map.entry(
-        "application/json", new JsonObject().put("error", refusal.text()).encode() + "\n");
-  }
-
-  private void serve(Exchange exchange, RoutingContext rc) {
-    long since = since(rc.request().getHeader("last-event-id"), rc.request().query());
+  private void serve(Exchange exchange) {
+    String query = exchange.request().query();
+    long since = since(exchange.request().getHeader("last-event-id"), query);
     exchange.then(
         Future.all(caches.stations(exchange).local(), caches.columns(exchange).columns(Set.of())),
         both -> {
           StationCache.Known known = both.resultAt(0);
-          List<Column> answer = both.resultAt(1);
+          List<TableColumn> columns = Dataset.ANY.columns(both.<List<Column>>resultAt(1));
           TableRequest request =
-              TableRequest.parse(
-                      Dataset.ANY,
-                      Dataset.ANY.columns(answer),
-                      rc.request().query(),
-                      exchange.nowMicros())
-                  .at(known.places());
+              TableRequest.parse(Dataset.ANY, columns, query, exchange.nowMicros());
           if (!request.functions().isEmpty()) {
             throw new InvalidQueryException(
                 "events: functions need a complete result and cannot be applied to a stream;"
                     + " remove them");
           }
-          var rows = new NewRows(request);
-          exchange.local().checkAccess(rows.query().selection());
-          Shares listeners = web.guard().listeners();
-          String caller = exchange.caller().name();
-          if (!listeners.tryTake(caller, 1)) {
-            throw new ApiException(
-                ApiException.Reason.OVERLOADED,
-                "%d event streams are open; the limit is %d, lower for a single client; try again later"
-                    .formatted(listeners.taken(), WebGuard.LISTENERS_MAX));
-          }
-          rc.response().putHeader("cache-control", "no-cache").putHeader("x-accel-buffering", "no");
-          exchange.stream(
-              "text/event-stream",
-              new BodyEncoder(false),
-              new EventStreamBody(exchange, rows, since, () -> listeners.give(caller, 1)));
+          var rows = new NewRows(request.at(known.places()));
+          exchange.subscribe(rows.query().selection(), () -> open(exchange, rows, since));
         });
   }
 
-  /** Below 0 when nothing is said. */
+  private static BodySource open(Exchange exchange, NewRows rows, long since) {
+    Shares listeners = exchange.guard().listeners();
+    String caller = exchange.caller().name();
+    if (!listeners.tryTake(caller, 1)) {
+      throw new ApiException(
+          ApiException.Reason.OVERLOADED,
+          "%d event streams are open; the limit is %d, lower for a single client; try again later"
+              .formatted(listeners.taken(), WebGuard.LISTENERS_MAX));
+    }
+    return new EventStreamBody(exchange, rows, since, () -> listeners.give(caller, 1));
+  }
+
+  /** The commit after which rows are new, by the header or else {@code .since}; -1 for neither. */
   private static long since(@Nullable String header, @Nullable String query) {
-    String said = header == null ? "" : header.strip();
-    String text = said.isEmpty() ? DapText.option(DapText.parts(query), SINCE) : said;
+    String id = header == null ? "" : header.strip();
+    String text = id.isEmpty() ? DapText.option(DapText.parts(query), ".since") : id;
     if (text.isEmpty()) {
       return -1;
     }

@@ -13,22 +13,22 @@ import org.mesohub.web.erddap.NewRows;
 
 /** A response body that streams new rows as server-sent events until the client disconnects. */
 final class EventStreamBody implements BodySource {
-  /** Longest silence, so that connections in between stay open, milliseconds. */
-  private static final long SILENCE_MS = 15_000;
+  /** The interval of keepalive comments, which stop proxies from closing an idle stream. */
+  private static final long KEEPALIVE_MS = 15_000;
 
-  private static final String WELCOME = "retry: 2000\n\n";
+  private static final String PREAMBLE = "retry: 2000\n\n";
 
   private final NewRounds rounds;
   private final NewRows rows;
   private final Runnable onClose;
   private final ByteBuilder text = new ByteBuilder(16 * 1024);
-  private long saidNanos = System.nanoTime();
-  private boolean welcomed;
+  private long sentNanos = System.nanoTime();
+  private boolean begun;
   private boolean closed;
   private @Nullable Round round;
 
   /**
-   * @param since commit after which rows are new; below 0 for that of now
+   * @param since the commit after which rows are new; negative for the current one
    */
   EventStreamBody(Exchange exchange, NewRows rows, long since, Runnable onClose) {
     this.rounds =
@@ -39,20 +39,20 @@ final class EventStreamBody implements BodySource {
 
   @Override
   public Future<@Nullable Buffer> next() {
-    if (!welcomed) {
-      welcomed = true;
-      return Future.succeededFuture(Buffer.buffer(WELCOME));
+    if (!begun) {
+      begun = true;
+      return Future.succeededFuture(Buffer.buffer(PREAMBLE));
     }
     Round current = round;
     return current == null
         ? rounds.next().map(this::begin)
-        : current.rows().next(this::encode).map(piece -> piece == null ? passed() : said(piece));
+        : current.rows().next(this::encode).map(bytes -> bytes == null ? endRound() : sent(bytes));
   }
 
   private Buffer begin(@Nullable Round found) {
     if (found == null) {
-      boolean silent = System.nanoTime() - saidNanos > SILENCE_MS * 1_000_000;
-      return silent ? said(Buffer.buffer(":\n\n")) : Buffer.buffer();
+      boolean idle = System.nanoTime() - sentNanos > KEEPALIVE_MS * 1_000_000;
+      return idle ? sent(Buffer.buffer(":\n\n")) : Buffer.buffer();
     }
     if (closed) {
       found.rows().close();
@@ -63,7 +63,7 @@ final class EventStreamBody implements BodySource {
     return Buffer.buffer();
   }
 
-  /** On a worker. */
+  /** Runs on a worker. */
   private Buffer encode(AnswerBatch batch) {
     text.clear();
     Round current = round;
@@ -73,7 +73,7 @@ final class EventStreamBody implements BodySource {
     return Buffer.buffer(text.size()).appendBytes(text.array(), 0, text.size());
   }
 
-  private Buffer passed() {
+  private Buffer endRound() {
     text.clear();
     Round current = round;
     if (current != null) {
@@ -81,14 +81,14 @@ final class EventStreamBody implements BodySource {
       rounds.told(current);
       NewRows.complete(current.upTo(), text);
     }
-    return said(Buffer.buffer(text.toString()));
+    return sent(Buffer.buffer(text.toString()));
   }
 
-  private Buffer said(Buffer piece) {
-    if (piece.length() > 0) {
-      saidNanos = System.nanoTime();
+  private Buffer sent(Buffer bytes) {
+    if (bytes.length() > 0) {
+      sentNanos = System.nanoTime();
     }
-    return piece;
+    return bytes;
   }
 
   @Override

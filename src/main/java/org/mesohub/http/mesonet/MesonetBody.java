@@ -44,17 +44,17 @@ final class MesonetBody implements BodySource {
 
   private final Vertx vertx;
   private final MesonetRequest request;
-  private final Deque<PreparedRead> left;
+  private final Deque<PreparedRead> reads;
   private final Deque<Step> steps;
   private final int errorCode;
   private final MesonetAnswer json;
-  private final BodyEncoder packer;
+  private final BodyEncoder encoder;
   private final RowMemory.Share memory;
   private ByteBuilder text = new ByteBuilder(BUFFER_BYTES);
 
   private final Map<String, PeerOutcome> peers = new LinkedHashMap<>();
   private final Map<String, String> trailers = new LinkedHashMap<>();
-  private @Nullable AnswerStream answer;
+  private @Nullable AnswerStream result;
 
   /** A batch whose rows from {@link #nextRow} on are still to be encoded. */
   private @Nullable AnswerBatch unfinished;
@@ -67,7 +67,7 @@ final class MesonetBody implements BodySource {
   private boolean ended;
   private boolean closed;
   private boolean begun;
-  private @Nullable Throwable told;
+  private @Nullable Throwable truncation;
 
   /**
    * @param reads one for each step
@@ -80,53 +80,54 @@ final class MesonetBody implements BodySource {
       List<PreparedRead> reads,
       int errorCode,
       MesonetAnswer json,
-      BodyEncoder packer,
+      BodyEncoder encoder,
       RowMemory.Share memory) {
     this.vertx = vertx;
     this.request = request;
-    this.left = new ArrayDeque<>(reads);
+    this.reads = new ArrayDeque<>(reads);
     this.steps = new ArrayDeque<>(steps);
     this.errorCode = errorCode;
     this.json = json;
-    this.packer = packer;
+    this.encoder = encoder;
     this.memory = memory;
     json.head(text);
   }
 
   @Override
   public Future<@Nullable Buffer> next() {
-    Throwable why = told;
-    return why == null ? piece().recover(this::failed) : Future.failedFuture(new Told(why));
+    return truncation == null
+        ? nextPart().recover(this::failed)
+        : Future.failedFuture(new Truncated(truncation));
   }
 
-  /** Once stations were sent, the summary tells what is expected to go wrong now and then. */
-  private Future<@Nullable Buffer> failed(Throwable why) {
-    boolean expected = why instanceof ApiException || why instanceof InvalidQueryException;
+  /** Once stations have been sent, an expected failure is reported in the summary. */
+  private Future<@Nullable Buffer> failed(Throwable failure) {
+    boolean expected = failure instanceof ApiException || failure instanceof InvalidQueryException;
     if (!begun || !expected || !json.hasSummary()) {
-      return Future.failedFuture(why);
+      return Future.failedFuture(failure);
     }
-    told = why;
+    truncation = failure;
     return vertx.executeBlocking(
         () -> {
-          json.breakOff(text, errorCode, Refusal.of(why).text());
-          return packer.last(text);
+          json.breakOff(text, errorCode, Refusal.of(failure).text());
+          return encoder.finish(text);
         },
         false);
   }
 
-  private Future<@Nullable Buffer> piece() {
+  private Future<@Nullable Buffer> nextPart() {
     AnswerBatch rest = unfinished;
     if (rest != null) {
       return encode(rest, nextRow);
     }
-    AnswerStream current = answer;
+    AnswerStream current = result;
     if (current != null) {
       // Not encoded in the callback, which reads ahead while this batch is still being sent.
       return current
           .next(batch -> batch)
           .compose(batch -> batch == null ? ended(current) : encode(batch, 0));
     }
-    PreparedRead next = json.isFull() ? null : left.poll();
+    PreparedRead next = json.isFull() ? null : reads.poll();
     if (next != null) {
       return open(next);
     }
@@ -138,12 +139,12 @@ final class MesonetBody implements BodySource {
   }
 
   private Future<@Nullable Buffer> encode(AnswerBatch batch, int from) {
-    return vertx.executeBlocking(() -> rows(batch, from), false).compose(this::of);
+    return vertx.executeBlocking(() -> rows(batch, from), false).compose(this::emit);
   }
 
-  private Future<@Nullable Buffer> of(Buffer piece) {
+  private Future<@Nullable Buffer> emit(Buffer part) {
     begun |= hasOutput();
-    return Future.succeededFuture(piece);
+    return Future.succeededFuture(part);
   }
 
   private Future<@Nullable Buffer> open(PreparedRead read) {
@@ -153,14 +154,14 @@ final class MesonetBody implements BodySource {
               if (closed) {
                 opened.close();
               } else {
-                answer = opened;
+                result = opened;
                 json.begin(opened.header().columns(), steps.element());
               }
               return Buffer.buffer();
             });
   }
 
-  /** On a worker. */
+  /** Runs on a worker. */
   private Buffer rows(AnswerBatch batch, int from) {
     RowSources sources = batch.sources();
     nextRow =
@@ -176,7 +177,7 @@ final class MesonetBody implements BodySource {
             PIECE_BYTES);
     unfinished = nextRow < batch.rows().rows() ? batch : null;
     charge();
-    return packed();
+    return flush();
   }
 
   /** Held stations are written all at once, so their text is charged in advance. */
@@ -189,21 +190,21 @@ final class MesonetBody implements BodySource {
     return json.objects() > 0 && !request.isTable();
   }
 
-  private Buffer packed() {
+  private Buffer flush() {
     if (!hasOutput()) {
       return Buffer.buffer();
     }
-    Buffer piece = packer.pack(text);
+    Buffer part = encoder.encode(text);
     if (text.size() > 2 * PIECE_BYTES) {
       text = new ByteBuilder(BUFFER_BYTES);
     } else {
       text.clear();
     }
-    return piece;
+    return part;
   }
 
   private Future<@Nullable Buffer> ended(AnswerStream done) {
-    answer = null;
+    result = null;
     if (unattributed) {
       json.sources().include(done.sources());
       unattributed = false;
@@ -219,10 +220,10 @@ final class MesonetBody implements BodySource {
                 json.complete(completed, text);
               }
               charge();
-              return packed();
+              return flush();
             },
             false)
-        .compose(this::of);
+        .compose(this::emit);
   }
 
   /** Adds outcomes to the summary, which lists each cluster once, with its first failure. */
@@ -252,11 +253,11 @@ final class MesonetBody implements BodySource {
       notes.put("CLUSTERS", ResponseMetadata.peers(List.copyOf(peers.values())).encode());
     }
     json.tail(text, notes);
-    return packer.last(text);
+    return encoder.finish(text);
   }
 
   @Override
-  public Map<String, String> notes() {
+  public Map<String, String> trailers() {
     return trailers;
   }
 
@@ -264,7 +265,7 @@ final class MesonetBody implements BodySource {
   public void close() {
     closed = true;
     memory.close();
-    AnswerStream current = answer;
+    AnswerStream current = result;
     if (current != null) {
       current.close();
     }

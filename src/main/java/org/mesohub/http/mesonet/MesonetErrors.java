@@ -2,10 +2,9 @@ package org.mesohub.http.mesonet;
 
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.mesohub.api.Refusal;
-import org.mesohub.http.body.Exchange;
+import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.web.mesonet.MesonetText;
 import org.mesohub.web.mesonet.Output;
 
@@ -14,22 +13,23 @@ import org.mesohub.web.mesonet.Output;
  * the server's message only for {@code RESPONSE_CODE} -1, so it gets that code with status 200.
  * Other clients get the error's status.
  */
-record MesonetErrors(RoutingContext rc) implements Exchange.Refuser {
+final class MesonetErrors {
+  static final ErrorFormat FORMAT = new ErrorFormat(Output.JSON.mediaType, MesonetErrors::body);
+
   private static final Pattern TOKEN = Pattern.compile("(^|&)token=");
 
   /** Readers of other formats, such as pandas, also use urllib but never see a summary. */
   private static final Pattern OTHER_OUTPUT = Pattern.compile("(?i)(^|&)output=(csv|geojson)");
 
-  @Override
-  public Map.Entry<String, String> body(int status, Refusal refusal) {
+  private MesonetErrors() {}
+
+  private static String body(RoutingContext rc, Refusal refusal) {
     if (!isMesoPy(rc.request())) {
-      return Map.entry(
-          Output.JSON.mediaType,
-          MesonetText.refusal(status == 401 || status == 403, refusal.text()));
+      int status = refusal.httpStatus();
+      return MesonetText.refusal(status == 401 || status == 403, refusal.text());
     }
     rc.addHeadersEndHandler(headers -> rc.response().setStatusCode(200));
-    return Map.entry(
-        Output.JSON.mediaType, MesonetText.refusal(MesonetText.EXPLAINED, refusal.text()));
+    return MesonetText.refusal(MesonetText.EXPLAINED, refusal.text());
   }
 
   /** The {@code RESPONSE_CODE} of a response that fails after it has begun. */
@@ -37,7 +37,7 @@ record MesonetErrors(RoutingContext rc) implements Exchange.Refuser {
     return isMesoPy(request) ? MesonetText.EXPLAINED : MesonetText.REFUSED;
   }
 
-  /** It sends urllib's default user agent, and always a token in the URL. */
+  /** MesoPy sends urllib's default user agent, and always a token in the URL. */
   private static boolean isMesoPy(HttpServerRequest request) {
     String agent = request.getHeader("user-agent");
     String query = request.query();

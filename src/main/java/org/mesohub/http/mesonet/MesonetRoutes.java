@@ -3,37 +3,33 @@ package org.mesohub.http.mesonet;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
-import org.mesohub.api.PreparedRead;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.http.HttpInterface;
+import org.mesohub.http.HttpInterface.Audience;
+import org.mesohub.http.HttpInterface.Endpoint;
 import org.mesohub.http.Web;
+import org.mesohub.http.body.BodyEncoder;
+import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.BufferedBody;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.http.body.Exchange.Content;
+import org.mesohub.http.body.OptionSyntax;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.MetadataCaches;
-import org.mesohub.http.metadata.StationCache;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
 import org.mesohub.web.Params;
-import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.MesonetAnswer;
 import org.mesohub.web.mesonet.MesonetPlan;
 import org.mesohub.web.mesonet.MesonetPlan.Step;
@@ -45,104 +41,108 @@ import org.mesohub.web.mesonet.StationFilter.Found;
 import org.mesohub.web.pages.FieldRequest;
 
 /** {@code /v2/...}: the Mesonet API of MesoWest and Synoptic Data. */
-public final class MesonetRoutes {
+public record MesonetRoutes(Web web, MetadataCaches caches) {
   private static final String JSON = "application/json; charset=utf-8";
 
   /** Heap per station while metadata is written: the text, its growing buffer and a copy. */
   private static final long METADATA_BYTES = 2_048;
 
-  /** Most reads of latest values that are prepared up front, which makes a response cacheable. */
-  private static final int PREPARED_MAX = 128;
+  /** Most reads that are prepared up front, which makes a response cacheable. */
+  private static final int PREPARED_MAX = 16;
+
+  /** The limit for latest values instead, which take one read per variable. */
+  private static final int PREPARED_LATEST_MAX = 128;
 
   /** Most candidates for a small limit whose response is cached. */
   private static final int KEYED_CANDIDATES_MAX = 2_000;
 
-  private final Web web;
-  private final MetadataCaches caches;
+  public static final HttpInterface<MesonetRoutes> INTERFACE =
+      new HttpInterface<>(
+          "mesonet",
+          "/v2/stations/... the Mesonet API of MesoWest and Synoptic Data",
+          new Syntax(),
+          MesonetErrors.FORMAT,
+          Audience.CLIENTS,
+          (vertx, web, caches) -> new MesonetRoutes(web, caches),
+          List.of(
+              observations("/v2/stations/timeseries", Kind.TIMESERIES),
+              observations("/v2/stations/latest", Kind.LATEST),
+              observations("/v2/stations/nearesttime", Kind.NEAREST),
+              observations("/v2/stations/precip", Kind.PRECIPITATION),
+              observations("/v2/stations/precipitation", Kind.PRECIPITATION),
+              observations("/v2/stations/statistics", Kind.STATISTICS),
+              observations("/v2/stations/climatology", Kind.CLIMATOLOGY),
+              observations("/v2/stations/latency", Kind.LATENCY),
+              observations("/v2/stations/qcsegments", Kind.QC_SEGMENTS),
+              observations("/v2/qcsegments", Kind.QC_SEGMENTS),
+              Endpoint.get("/v2/stations/metadata", MesonetRoutes::metadata),
+              Endpoint.get("/v2/networks", MesonetRoutes::networks),
+              catalogue("/v2/variables", MesonetText::variables),
+              catalogue("/v2/networktypes", MesonetText::networkTypes),
+              catalogue("/v2/qctypes", MesonetText::checks),
+              new Endpoint<>("/v2/*", Endpoint.Kind.UNKNOWN, MesonetRoutes::notServed)));
 
-  public MesonetRoutes(Web web, MetadataCaches caches) {
-    this.web = web;
-    this.caches = caches;
+  private static final class Syntax implements OptionSyntax {
+    @Override
+    public Params parse(@Nullable String query) {
+      return MesonetRequest.params(query);
+    }
+
+    @Override
+    public String token(Exchange exchange) {
+      return exchange.params().get(exchange.params().has("token") ? "token" : "apikey");
+    }
   }
 
-  public void mount(Router router) {
-    path(router, "/v2/stations/timeseries", (e, p) -> observations(e, p, Kind.TIMESERIES));
-    path(router, "/v2/stations/latest", (e, p) -> observations(e, p, Kind.LATEST));
-    path(router, "/v2/stations/nearesttime", (e, p) -> observations(e, p, Kind.NEAREST));
-    path(router, "/v2/stations/precip", (e, p) -> observations(e, p, Kind.PRECIPITATION));
-    path(router, "/v2/stations/precipitation", (e, p) -> observations(e, p, Kind.PRECIPITATION));
-    path(router, "/v2/stations/statistics", (e, p) -> observations(e, p, Kind.STATISTICS));
-    path(router, "/v2/stations/climatology", (e, p) -> observations(e, p, Kind.CLIMATOLOGY));
-    path(router, "/v2/stations/latency", (e, p) -> observations(e, p, Kind.LATENCY));
-    path(router, "/v2/stations/qcsegments", (e, p) -> observations(e, p, Kind.QC_SEGMENTS));
-    path(router, "/v2/qcsegments", (e, p) -> observations(e, p, Kind.QC_SEGMENTS));
-    path(router, "/v2/stations/metadata", this::metadata);
-    path(router, "/v2/variables", (e, p) -> e.reply(JSON, MesonetText.variables(p)));
-    path(router, "/v2/networks", this::networks);
-    path(router, "/v2/networktypes", (e, p) -> e.reply(JSON, MesonetText.networkTypes(p)));
-    path(router, "/v2/qctypes", (e, p) -> e.reply(JSON, MesonetText.checks(p)));
-    router.route("/v2/*").handler(rc -> exchange(rc).refuse(notServed(rc)));
+  private static Endpoint<MesonetRoutes> observations(String path, Kind kind) {
+    return Endpoint.get(path, (routes, exchange) -> routes.select(exchange, kind));
   }
 
-  private void path(Router router, String path, BiConsumer<Exchange, Params> action) {
-    router
-        .route(path)
-        .method(HttpMethod.GET)
-        .method(HttpMethod.HEAD)
-        .handler(
-            rc -> {
-              Exchange exchange = exchange(rc);
-              exchange.guarded(
-                  () -> {
-                    Params params = MesonetRequest.params(rc.request().query());
-                    String token = params.has("token") ? params.get("token") : params.get("apikey");
-                    exchange.serve(token, () -> action.accept(exchange, params));
-                  });
-            });
+  private static Endpoint<MesonetRoutes> catalogue(
+      String path, Function<Params, ByteBuilder> body) {
+    return Endpoint.get(path, (routes, e) -> e.reply(JSON, body.apply(e.params())));
   }
 
-  private Exchange exchange(RoutingContext rc) {
-    return new Exchange(web, rc, new MesonetErrors(rc));
+  private void notServed(Exchange exchange) {
+    exchange.refuse(
+        new ApiException(
+            ApiException.Reason.NOT_FOUND,
+            exchange.request().path()
+                + " is not served; the available paths are /v2/stations/timeseries, latest,"
+                + " nearesttime, precip, statistics, climatology, latency, qcsegments"
+                + " and metadata, /v2/variables, /v2/networks, /v2/networktypes and /v2/qctypes"));
   }
 
-  private static ApiException notServed(RoutingContext rc) {
-    return new ApiException(
-        ApiException.Reason.NOT_FOUND,
-        rc.request().path()
-            + " is not served; the available paths are /v2/stations/timeseries, latest,"
-            + " nearesttime, precip, statistics, climatology, latency, qcsegments"
-            + " and metadata, /v2/variables, /v2/networks, /v2/networktypes and"
-            + " /v2/qctypes");
+  private void metadata(Exchange exchange) {
+    var request = MesonetRequest.parse(Kind.METADATA, exchange.params(), exchange.nowMicros());
+    Selection selection = request.resolvesIn(List.of()) ? request.listing() : Selection.ALL;
+    exchange.then(
+        caches.stations(exchange).confirmed(exchange, exchange.scope(), selection),
+        known -> {
+          MesonetStations.requireReadable(known, request);
+          exchange.serveList(
+              request.output().mediaType,
+              "",
+              known.name(),
+              body(
+                  exchange,
+                  () -> METADATA_BYTES * request.stations(known.sites()).size(),
+                  () ->
+                      MesonetText.metadata(
+                          request, request.stations(known.sites()), notes(exchange))));
+        });
   }
 
-  private void metadata(Exchange exchange, Params params) {
-    MesonetRequest request = MesonetRequest.parse(Kind.METADATA, params, exchange.nowMicros());
-    reply(
-        exchange,
-        request.output().mediaType,
-        "",
-        caches
-            .stations(exchange)
-            .confirmed(
-                exchange,
-                scope(params),
-                request.resolvesIn(List.of()) ? request.listing() : Selection.ALL),
-        known -> MesonetStations.requireReadable(known, request),
-        sites -> METADATA_BYTES * request.stations(sites).size(),
-        sites -> MesonetText.metadata(request, request.stations(sites), notes(exchange)));
-  }
-
-  private void networks(Exchange exchange, Params params) {
-    NetworkChoice choice = NetworkChoice.parse(params);
+  private void networks(Exchange exchange) {
+    NetworkChoice choice = NetworkChoice.parse(exchange.params());
     long now = FieldRequest.wholeMinute(exchange.nowMicros());
-    reply(
-        exchange,
-        JSON,
-        "" + now,
-        caches.stations(exchange).confirmed(exchange, scope(params), Selection.ALL),
-        known -> known.readable().requireComplete(TimeRange.ALL),
-        sites -> 0,
-        sites -> MesonetText.networks(sites, choice, now, notes(exchange)));
+    exchange.then(
+        caches.completeStations(exchange),
+        known -> {
+          Supplier<ByteBuilder> text =
+              () -> MesonetText.networks(known.sites(), choice, now, notes(exchange));
+          exchange.serveList(JSON, "" + now, known.name(), body(exchange, () -> 0L, text));
+        });
   }
 
   /** The clusters whose stations a partial list lacks, for its summary. */
@@ -153,181 +153,97 @@ public final class MesonetRoutes {
   }
 
   /**
-   * Answers with what a worker makes of all stations.
-   *
-   * @param what it depends on beside them and the URL
-   * @param check fails when stations that it needs are in lost chunks
-   * @param heapBytes estimates the memory needed to build the body
+   * A body that is rendered on a worker once there is the memory that {@code heapBytes} estimates.
    */
-  private void reply(
-      Exchange exchange,
-      String mediaType,
-      String what,
-      Future<StationCache.Known> stations,
-      Consumer<StationCache.Known> check,
-      ToLongFunction<List<Site>> heapBytes,
-      Function<List<Site>, ByteBuilder> body) {
-    exchange.then(
-        stations.map(
-            known -> {
-              check.accept(known);
-              return known;
-            }),
-        known ->
-            exchange.unlessUnchanged(
-                known.name().text() + " " + what,
-                () ->
-                    exchange.stream(
-                        mediaType,
-                        known.name(),
-                        what,
-                        packer ->
-                            new BufferedBody(
-                                exchange.memory(),
-                                whole ->
-                                    build(
-                                        exchange,
-                                        () -> heapBytes.applyAsLong(known.sites()),
-                                        () -> packer.last(body.apply(known.sites())))),
-                        () -> {})));
-  }
-
-  /** Builds a body on a worker once there is memory for it. */
-  private static Future<Buffer> build(
-      Exchange exchange, Callable<Long> heapBytes, Callable<Buffer> body) {
+  private static Function<BodyEncoder, BodySource> body(
+      Exchange exchange, Callable<Long> heapBytes, Supplier<ByteBuilder> text) {
     Vertx vertx = exchange.vertx();
-    return vertx
-        .executeBlocking(heapBytes, false)
-        .compose(bytes -> exchange.withMemory(bytes, () -> vertx.executeBlocking(body, false)));
+    return encoder -> {
+      Supplier<Future<Buffer>> render =
+          () -> vertx.executeBlocking(() -> encoder.finish(text.get()), false);
+      return new BufferedBody(
+          exchange.memory(),
+          body ->
+              vertx
+                  .executeBlocking(heapBytes, false)
+                  .compose(bytes -> exchange.withMemory(bytes, render)));
+    };
   }
 
-  private void observations(Exchange exchange, Params params, Kind kind) {
-    MesonetRequest request = MesonetRequest.parse(kind, params, exchange.nowMicros());
-    Scope scope = kind == Kind.LATENCY ? localOnly(exchange, params) : scope(params);
-    exchange.then(
-        new MesonetStations(web, caches.stations(exchange)).of(exchange, scope, request),
-        sites ->
-            admit(
-                exchange,
-                request,
-                () -> request.candidates(sites),
-                found ->
-                    exchange.unlessUnchanged(
-                        request.dependsOn(),
-                        scope,
-                        List.of(found.hashCode(), request.clockKey()),
-                        () -> observations(exchange, request, scope, found))));
-  }
-
-  /** Clusters do not share the history of their rows. */
-  private static Scope localOnly(Exchange exchange, Params params) {
-    if (exchange.asksOthers(scope(params))) {
-      throw new InvalidQueryException(
-          "scope: arrival times are known only for the rows of this cluster; add scope=local");
+  /** Selects the stations of a request for observations, and reserves memory for so many. */
+  private void select(Exchange exchange, Kind kind) {
+    MesonetRequest request = MesonetRequest.parse(kind, exchange.params(), exchange.nowMicros());
+    if (kind == Kind.LATENCY) { // clusters do not share the history of their rows
+      if (exchange.isFederated()) {
+        throw new InvalidQueryException(
+            "scope: arrival times are known only for the rows of this cluster; add scope=local");
+      }
+      exchange.overrideScope(Scope.LOCAL);
     }
-    return Scope.LOCAL;
-  }
-
-  /** Continues with the selected stations once there is memory for a request of so many. */
-  private static void admit(
-      Exchange exchange,
-      MesonetRequest request,
-      Supplier<List<Found>> select,
-      Consumer<List<Found>> next) {
-    List<Found> stations = select.get();
-    Future<Void> reserved = exchange.reserve(MesonetPlan.heapBytes(request, stations));
-    if (reserved.succeeded()) {
-      next.accept(stations);
-    } else {
-      // Selected again: a waiting request must not hold the list.
-      exchange.then(reserved, granted -> next.accept(select.get()));
-    }
-  }
-
-  private void observations(
-      Exchange exchange, MesonetRequest request, Scope scope, List<Found> found) {
     exchange.then(
-        readsFew(request, found)
-            ? Future.succeededFuture("")
-            : exchange.vertx().executeBlocking(() -> told(request, found), false),
-        told -> observations(exchange, request, scope, found, told));
+        new MesonetStations(web, caches.stations(exchange), exchange, request).sites(),
+        sites -> {
+          List<Found> found = request.candidates(sites);
+          Future<Void> reserved = exchange.reserve(MesonetPlan.heapBytes(request, found));
+          if (reserved.succeeded()) {
+            serve(exchange, request, found);
+          } else {
+            // Selected again: a waiting request must not hold the list.
+            exchange.then(reserved, granted -> serve(exchange, request, request.candidates(sites)));
+          }
+        });
   }
 
-  private void observations(
-      Exchange exchange, MesonetRequest request, Scope scope, List<Found> found, String told) {
-    List<Step> steps = MesonetPlan.steps(request, found);
+  private static void serve(Exchange exchange, MesonetRequest request, List<Found> found) {
     int errorCode = MesonetErrors.code(exchange.request());
-    exchange.stream(
-        request.output().mediaType,
-        readsFew(request, found)
-            ? deferred(exchange.node(scope), steps)
-            : prepare(exchange.node(scope), steps),
-        told + " " + errorCode,
-        (reads, packer) ->
-            new MesonetBody(
-                    exchange.vertx(),
-                    request,
-                    steps,
-                    reads,
-                    errorCode,
-                    new MesonetAnswer(request, found),
-                    packer,
-                    exchange.memory())
-                .report(exchange.missing()));
-  }
-
-  /** Whether a cache key over all candidates would cost more than reading up to the limit. */
-  private static boolean readsFew(MesonetRequest request, List<Found> found) {
     int limit = request.filter().limit();
-    return limit > 0 && found.size() > Math.max(KEYED_CANDIDATES_MAX, 10L * limit);
+    // With a small limit, a cache key over all candidates would cost more than the reads.
+    boolean uncached = limit > 0 && found.size() > Math.max(KEYED_CANDIDATES_MAX, 10L * limit);
+    String key =
+        request.range() + " " + request.attimeMicros() + " " + request.clockKey() + " " + errorCode;
+    Function<NodeApi, Future<Content>> content =
+        node -> {
+          List<Step> steps = MesonetPlan.steps(request, found);
+          return Content.of(
+              prepare(node, steps, uncached),
+              (reads, encoder) -> {
+                var json = new MesonetAnswer(request, found);
+                return new MesonetBody(
+                        exchange.vertx(),
+                        request,
+                        steps,
+                        reads,
+                        errorCode,
+                        json,
+                        encoder,
+                        exchange.memory())
+                    .report(exchange.missing());
+              });
+        };
+    exchange.then(
+        uncached
+            ? Future.succeededFuture(Integer.toString(found.hashCode()))
+            : exchange
+                .vertx()
+                .executeBlocking(() -> TextHash.of(found.stream().map(Found::toString)), false),
+        stations ->
+            exchange.serve(
+                request.output().mediaType, key + " " + stations, request.dependsOn(), content));
   }
 
-  private static Future<PreparedReads> prepare(NodeApi node, List<Step> steps) {
-    if (steps.stream().noneMatch(Step::latest)) {
-      return PreparedReads.prepare(node, steps.stream().map(Step::query).toList(), false);
-    }
-    if (steps.size() > PREPARED_MAX) {
-      return deferred(node, steps);
+  /** Too many reads are deferred until their turn comes; their response is then not cached. */
+  static Future<PreparedReads> prepare(NodeApi node, List<Step> steps, boolean defer) {
+    int max = steps.stream().anyMatch(Step::latest) ? PREPARED_LATEST_MAX : PREPARED_MAX;
+    if (defer || steps.size() > max) {
+      return Future.succeededFuture(
+          new PreparedReads(
+              steps.stream()
+                  .map(step -> PreparedReads.deferred(node, step.query(), step.latest()))
+                  .toList()));
     }
     return PreparedReads.all(
         steps.stream()
             .map(step -> PreparedReads.prepare(node, step.query(), step.latest()))
             .toList());
-  }
-
-  /** Reads that are planned when their turn comes; their response is not cached. */
-  private static Future<PreparedReads> deferred(NodeApi node, List<Step> steps) {
-    return Future.succeededFuture(
-        new PreparedReads(steps.stream().map(step -> deferred(node, step)).toList()));
-  }
-
-  private static PreparedRead deferred(NodeApi node, Step step) {
-    return PreparedRead.unnamed(
-        () -> step.latest() ? node.latest(step.query()) : node.query(step.query()));
-  }
-
-  /** What an answer tells beside rows, in short: its times, and all that is known of stations. */
-  private static String told(MesonetRequest request, List<Found> found) {
-    return TextHash.of(
-        Stream.concat(
-            Stream.of(request.range() + " " + request.attimeMicros() + " " + request.clockKey()),
-            found.stream().map(Found::toString)));
-  }
-
-  /** Whom to ask: an addition to the original, as other nodes have it. */
-  public static Scope scope(Params params) {
-    return scope(params.get("scope"));
-  }
-
-  /** Whom a word means; nothing said is {@code auto}. */
-  public static Scope scope(String word) {
-    return switch (word.toLowerCase(Locale.ROOT)) {
-      case "local" -> Scope.LOCAL;
-      case "all" -> Scope.ALL;
-      case "", "auto" -> Scope.AUTO;
-      default ->
-          throw new InvalidQueryException(
-              "scope: '" + word + "' is not one of auto, local and all");
-    };
   }
 }

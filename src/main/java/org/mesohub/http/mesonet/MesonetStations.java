@@ -1,10 +1,9 @@
 package org.mesohub.http.mesonet;
 
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.List;
-import org.mesohub.api.AnswerStream;
 import org.mesohub.api.FederationApi;
-import org.mesohub.api.NodeApi;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.BatchDrain;
 import org.mesohub.http.body.Exchange;
@@ -21,23 +20,22 @@ import org.mesohub.web.mesonet.ObservedSites;
  * Provides the station list that a request for observations selects from. A station that it lacked
  * would be missing from the response unnoticed.
  */
-record MesonetStations(Web web, StationCache book) {
+record MesonetStations(Web web, StationCache cache, Exchange exchange, MesonetRequest request) {
   /** Heap per station that is derived from rows. */
   private static final long SITE_BYTES = 512;
 
-  Future<List<Site>> of(Exchange exchange, Scope scope, MesonetRequest request) {
-    return listed(exchange, scope, request)
+  Future<List<Site>> sites() {
+    return listed(exchange.scope())
         .compose(
             known -> {
               requireReadable(known, request);
-              return exchange.asksOthers(scope) && hasLegacyPeer()
-                  ? observed(exchange, scope, request)
-                      .compose(
-                          seen ->
-                              exchange
-                                  .vertx()
-                                  .executeBlocking(() -> seen.mergedWith(known.sites()), false))
-                  : Future.succeededFuture(known.sites());
+              if (!exchange.isFederated() || !hasLegacyPeer()) {
+                return Future.succeededFuture(known.sites());
+              }
+              Vertx vertx = exchange.vertx();
+              return observed()
+                  .compose(
+                      seen -> vertx.executeBlocking(() -> seen.mergedWith(known.sites()), false));
             });
   }
 
@@ -51,17 +49,16 @@ record MesonetStations(Web web, StationCache book) {
     }
   }
 
-  private Future<StationCache.Known> listed(
-      Exchange exchange, Scope scope, MesonetRequest request) {
+  private Future<StationCache.Known> listed(Scope scope) {
     // The cached local list may lag behind puts, which shows only for stations that are named.
     Future<?> refreshed =
         request.filter().namesStations()
             ? Future.succeededFuture()
-            : book.confirmed(exchange, Scope.LOCAL, Selection.ALL);
+            : cache.confirmed(exchange, Scope.LOCAL, Selection.ALL);
     return refreshed
         .compose(
             ready ->
-                book.known(
+                cache.known(
                     exchange,
                     scope,
                     request.listing(),
@@ -70,7 +67,7 @@ record MesonetStations(Web web, StationCache book) {
             known ->
                 request.resolvesIn(known.sites())
                     ? Future.succeededFuture(known)
-                    : book.confirmed(exchange, scope, Selection.ALL));
+                    : cache.confirmed(exchange, scope, Selection.ALL));
   }
 
   /** Peers of the 2018 contract have rows but no station list. */
@@ -80,27 +77,22 @@ record MesonetStations(Web web, StationCache book) {
         && federation.peers().stream().anyMatch(peer -> peer.dial().equals("contract"));
   }
 
-  private static Future<ObservedSites> observed(
-      Exchange exchange, Scope scope, MesonetRequest request) {
-    NodeApi node = exchange.node(scope);
+  private Future<ObservedSites> observed() {
     var query = new Query(request.discovery(), List.of(), "source", 0, false, 0);
-    Future<AnswerStream> rows = request.isAnyAge() ? node.latest(query) : node.query(query);
-    return rows.compose(
-        answer -> {
-          var seen = new ObservedSites(answer.header().columns());
-          RowMemory.Share memory = exchange.memory();
-          return BatchDrain.of(
-                  answer,
-                  batch -> {
-                    seen.add(batch.rows());
-                    memory.holdBytes(SITE_BYTES * seen.size());
-                  })
-              .andThen(done -> memory.close())
-              .map(
-                  ended -> {
-                    exchange.require(ended.peers());
-                    return seen;
-                  });
-        });
+    return exchange
+        .query(query, request.isAnyAge())
+        .compose(
+            answer -> {
+              var seen = new ObservedSites(answer.header().columns());
+              RowMemory.Share memory = exchange.memory();
+              return BatchDrain.of(
+                      answer,
+                      batch -> {
+                        seen.add(batch.rows());
+                        memory.holdBytes(SITE_BYTES * seen.size());
+                      })
+                  .andThen(done -> memory.close())
+                  .map(seen);
+            });
   }
 }

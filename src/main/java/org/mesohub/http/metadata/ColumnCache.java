@@ -24,7 +24,7 @@ import org.mesohub.web.table.TableColumns;
 
 /** Caches the columns of a network over all its days, here and at other clusters. Thread-safe. */
 public final class ColumnCache {
-  /** Networks that are cached. */
+  /** Most sets of networks that are cached. */
   private static final int NETWORKS_MAX = 10_000;
 
   private final NodeApi node;
@@ -41,7 +41,7 @@ public final class ColumnCache {
   }
 
   /**
-   * @param stations name of the station list that they are as recent as
+   * @param stations the name of the station list with which the columns were read
    */
   private record Merged(AnswerName stations, List<Column> columns) {}
 
@@ -54,32 +54,31 @@ public final class ColumnCache {
   }
 
   /**
-   * Those of this cluster. May lag under continuous writes, see {@link VersionedMemo}.
+   * The columns of this cluster. May lag under continuous writes, see {@link VersionedMemo}.
    *
-   * @param networks none for all
+   * @param networks empty for all
    */
   public Future<List<Column>> columns(Set<String> networks) {
     return node.version()
-        .compose(now -> kept(networks).get(now.epoch(), () -> readLocal(networks)))
+        .compose(now -> memo(networks).get(now.epoch(), () -> readLocal(networks)))
         .map(Header::columns);
   }
 
-  /** The same with those last seen at other clusters; asks nobody, so some may be missing. */
+  /** The local columns and those last seen at peers. Queries no peer, so some may be missing. */
   public Future<List<Column>> cached(Set<String> networks, Scope scope) {
     Merged seen = scope == Scope.LOCAL ? null : merged.getIfPresent(networks);
     return columns(networks).map(own -> seen == null ? own : TableColumns.union(own, seen.columns));
   }
 
   /**
-   * All that a dataset has in the clusters of a confirmed station list. Failures of peers go to
+   * The columns of a dataset in the clusters of a confirmed station list. Failures of peers go to
    * {@link Exchange#require}.
    */
-  public Future<List<Column>> confirmed(
-      Exchange exchange, Scope scope, Known known, Dataset dataset) {
+  public Future<List<Column>> confirmed(Exchange exchange, Known known, Dataset dataset) {
     Set<String> networks = dataset.networks();
     if (known.peers().isEmpty()) {
       return node.version()
-          .compose(now -> kept(networks).current(now.epoch(), () -> readLocal(networks)))
+          .compose(now -> memo(networks).current(now.epoch(), () -> readLocal(networks)))
           .map(Header::columns);
     }
     Merged seen = merged.getIfPresent(networks);
@@ -87,7 +86,7 @@ public final class ColumnCache {
       return Future.succeededFuture(seen.columns);
     }
     var span = new TimeRange(dataset.firstMicros(), dataset.lastMicros() + 1);
-    return read(exchange.node(scope), networks, span)
+    return read(exchange.node(exchange.scope()), networks, span)
         .map(
             header -> {
               exchange.require(header.peers);
@@ -98,30 +97,22 @@ public final class ColumnCache {
             });
   }
 
-  private VersionedMemo<Header> kept(Set<String> networks) {
+  private VersionedMemo<Header> memo(Set<String> networks) {
     return local.get(networks, any -> new VersionedMemo<>());
   }
 
   private Future<Header> readLocal(Set<String> networks) {
-    PeriodColumns known = periods.get(networks, any -> new PeriodColumns());
+    PeriodColumns byPeriod = periods.get(networks, any -> new PeriodColumns());
     return node.days(TimeRange.ALL)
-        .compose(days -> known.of(days, range -> plan(node, networks, range).map(Header::columns)))
+        .compose(
+            days -> byPeriod.of(days, range -> plan(node, networks, range).map(Header::columns)))
         .map(columns -> new Header(columns, List.of()))
-        .recover(
-            failure ->
-                ApiException.isCorrupt(failure)
-                    ? halves(node, networks, TimeRange.ALL)
-                    : Future.failedFuture(failure));
+        .recover(failure -> bisect(failure, node, networks, TimeRange.ALL));
   }
 
   /** Skips days whose manifest is lost, found by bisection; a query of those fails by itself. */
   private static Future<Header> read(NodeApi from, Set<String> networks, TimeRange range) {
-    return plan(from, networks, range)
-        .recover(
-            failure ->
-                ApiException.isCorrupt(failure)
-                    ? halves(from, networks, range)
-                    : Future.failedFuture(failure));
+    return plan(from, networks, range).recover(failure -> bisect(failure, from, networks, range));
   }
 
   private static Future<Header> plan(NodeApi from, Set<String> networks, TimeRange range) {
@@ -130,7 +121,12 @@ public final class ColumnCache {
         .map(ColumnCache::header);
   }
 
-  private static Future<Header> halves(NodeApi from, Set<String> networks, TimeRange range) {
+  private static Future<Header> bisect(
+      Throwable failure, NodeApi from, Set<String> networks, TimeRange range) {
+    if (!ApiException.isCorrupt(failure)) {
+      return Future.failedFuture(failure);
+    }
+
     int days = range.lastDay().epochDay() - range.firstDay().epochDay() + 1;
     if (days == 1) {
       return Future.succeededFuture(new Header(List.of(), List.of()));
@@ -141,10 +137,10 @@ public final class ColumnCache {
             early -> read(from, networks, new TimeRange(middle, range.toMicros())).map(early::and));
   }
 
-  private static Header header(AnswerStream answer) {
+  private static Header header(AnswerStream result) {
     var header =
-        new Header(TableColumns.union(answer.header().columns(), List.of()), answer.peers());
-    answer.close();
+        new Header(TableColumns.union(result.header().columns(), List.of()), result.peers());
+    result.close();
     return header;
   }
 }

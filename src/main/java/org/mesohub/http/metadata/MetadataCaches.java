@@ -2,6 +2,7 @@ package org.mesohub.http.metadata;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import org.mesohub.access.NetworkView;
@@ -9,6 +10,8 @@ import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.Selection;
 
 /**
  * Station and column caches for each {@link NetworkView}. Each reads through a node that is limited
@@ -36,6 +39,20 @@ public final class MetadataCaches {
     this.unlimited = create(NetworkView.ALL);
   }
 
+  /**
+   * The current list of all stations in scope. Fails if a peer or a lost chunk leaves a gap in it.
+   */
+  public Future<StationCache.Known> completeStations(Exchange exchange) {
+    return stations(exchange)
+        .confirmed(exchange, exchange.scope(), Selection.ALL)
+        .map(
+            known -> {
+              known.readable().requireComplete(TimeRange.ALL);
+              return known;
+            });
+  }
+
+  /** Its lists are checked for failed peers; the user must check them for lost chunks. */
   public StationCache stations(Exchange exchange) {
     return of(exchange.view()).stations;
   }

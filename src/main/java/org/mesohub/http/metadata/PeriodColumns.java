@@ -41,17 +41,17 @@ final class PeriodColumns {
     }
   }
 
-  private final Map<Period, List<Column>> known = new ConcurrentHashMap<>();
+  private final Map<Period, List<Column>> cached = new ConcurrentHashMap<>();
 
   /**
    * The columns of all days.
    *
-   * @param read gives the columns of a range, from a state no older than the days
+   * @param read returns the columns of a range, from a state no older than the days
    */
   Future<List<Column>> of(
       List<Map.Entry<Day, DayEntry>> days, Function<TimeRange, Future<List<Column>>> read) {
     Set<Period> periods = periods(days);
-    known.keySet().retainAll(periods);
+    cached.keySet().retainAll(periods);
     return periods.size() <= 1
         ? read.apply(TimeRange.ALL)
         : collect(periods.iterator(), new HashSet<>(), read);
@@ -61,7 +61,7 @@ final class PeriodColumns {
       Iterator<Period> periods, Set<Column> all, Function<TimeRange, Future<List<Column>>> read) {
     while (periods.hasNext()) {
       Period period = periods.next();
-      List<Column> own = known.get(period);
+      List<Column> own = cached.get(period);
       if (own == null) {
         return read.apply(period.range())
             .compose(
@@ -70,7 +70,7 @@ final class PeriodColumns {
                   if (all.size() > COLUMNS_MAX) {
                     return read.apply(TimeRange.ALL);
                   }
-                  known.put(period, LISTS.intern(columns));
+                  cached.put(period, LISTS.intern(columns));
                   return collect(periods, all, read);
                 });
       }

@@ -20,14 +20,14 @@ public final class VersionedMemo<T> {
   private final boolean throttled;
   private @Nullable Future<T> value;
 
-  /** Epoch of what is stored that the value includes. */
-  private long made;
+  /** The epoch that the value is known to include. */
+  private long valueEpoch;
 
-  /** Latest one that anybody knows of. */
-  private long newest;
+  /** The highest epoch that was requested. */
+  private long newestEpoch;
 
-  /** Until when the time that was spent is too much. */
-  private long spentUntilNanos;
+  /** Throttled callers get the stale value until this time. */
+  private long throttledUntilNanos;
 
   VersionedMemo() {
     this(System::nanoTime);
@@ -40,52 +40,52 @@ public final class VersionedMemo<T> {
   VersionedMemo(LongSupplier nanoTime, boolean throttled) {
     this.throttled = throttled;
     this.nanoTime = nanoTime;
-    this.spentUntilNanos = nanoTime.getAsLong() - FACTOR * BURST_NANOS;
+    this.throttledUntilNanos = nanoTime.getAsLong() - FACTOR * BURST_NANOS;
   }
 
-  /** Is refreshed for every new epoch, however long that takes. */
+  /** Returns a memo that is recomputed for every new epoch, whatever the cost. */
   public static <T> VersionedMemo<T> unthrottled() {
     return new VersionedMemo<>(System::nanoTime, false);
   }
 
   /**
-   * The value as of an epoch at least, if there is time to make it.
+   * Returns a value that includes an epoch, or a stale one while recomputation is throttled.
    *
-   * @param make makes it of all that is stored when it is called
+   * @param compute computes the value from the data at the time of its call
    */
-  public Future<T> get(long epoch, Supplier<Future<T>> make) {
-    return get(epoch, make, throttled);
+  public Future<T> get(long epoch, Supplier<Future<T>> compute) {
+    return get(epoch, compute, throttled);
   }
 
-  /** The value as of an epoch at least, however much time has been spent. */
-  Future<T> current(long epoch, Supplier<Future<T>> make) {
-    return get(epoch, make, false);
+  /** Returns a value that includes an epoch, ignoring the throttle. */
+  Future<T> current(long epoch, Supplier<Future<T>> compute) {
+    return get(epoch, compute, false);
   }
 
-  private synchronized Future<T> get(long epoch, Supplier<Future<T>> make, boolean mayLag) {
-    newest = Math.max(newest, epoch);
+  private synchronized Future<T> get(long epoch, Supplier<Future<T>> compute, boolean mayLag) {
+    newestEpoch = Math.max(newestEpoch, epoch);
     Future<T> last = value;
     if (last != null && !last.failed()) {
-      if (made >= epoch
-          || (mayLag && last.isComplete() && spentUntilNanos - nanoTime.getAsLong() > 0)) {
+      if (valueEpoch >= epoch
+          || (mayLag && last.isComplete() && throttledUntilNanos - nanoTime.getAsLong() > 0)) {
         return last;
       }
       if (!last.isComplete()) {
-        return last.transform(done -> get(epoch, make, mayLag));
+        return last.transform(done -> get(epoch, compute, mayLag));
       }
     }
     long begunNanos = nanoTime.getAsLong();
-    made = newest;
-    Future<T> making = make.get();
-    value = making;
-    making.onComplete(done -> spend(begunNanos));
-    return making;
+    valueEpoch = newestEpoch;
+    Future<T> computing = compute.get();
+    value = computing;
+    computing.onComplete(done -> spend(begunNanos));
+    return computing;
   }
 
   private synchronized void spend(long begunNanos) {
     long now = nanoTime.getAsLong();
-    long rested = now - FACTOR * BURST_NANOS;
-    long from = spentUntilNanos - rested > 0 ? spentUntilNanos : rested;
-    spentUntilNanos = from + FACTOR * (now - begunNanos);
+    long earliest = now - FACTOR * BURST_NANOS;
+    long from = throttledUntilNanos - earliest > 0 ? throttledUntilNanos : earliest;
+    throttledUntilNanos = from + FACTOR * (now - begunNanos);
   }
 }

@@ -1,269 +1,195 @@
 package org.mesohub.http.pages;
 
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import org.mesohub.api.PreparedRead;
-import org.mesohub.api.Refusal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.Completeness;
+import org.mesohub.http.HttpInterface;
+import org.mesohub.http.HttpInterface.Audience;
+import org.mesohub.http.HttpInterface.Endpoint;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.BufferedBody;
+import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.ResponseMetadata;
-import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.body.TextHash;
-import org.mesohub.http.mesonet.MesonetRoutes;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.query.Selection;
-import org.mesohub.routing.Scope;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.pages.Field;
 import org.mesohub.web.pages.FieldRequest;
 import org.mesohub.web.pages.SeriesRequest;
 
-/** The routes of the web UI and of the data that it requests: {@code /} and {@code /pages/...}. */
+/** Serves the data that the web UI requests: {@code /pages/...}. */
 public final class PageRoutes {
   private static final String JSON = "application/json; charset=utf-8";
 
   /** Heap per station while a field or the holdings are built. */
   private static final long FIELD_BYTES = 512;
 
+  static final ErrorFormat ERRORS =
+      new ErrorFormat(JSON, (rc, refusal) -> JsonObject.of("error", refusal.text()).encode());
+
+  public static final HttpInterface<PageRoutes> INTERFACE =
+      new HttpInterface<>(
+          "other",
+          "/                a map of the stations and the state of the cluster, in a browser",
+          Params::parse,
+          ERRORS,
+          Audience.PAGES,
+          PageRoutes::new,
+          List.of(
+              Endpoint.get("/pages/field", PageRoutes::field),
+              Endpoint.get("/pages/series", PageRoutes::series),
+              Endpoint.get("/pages/stations", PageRoutes::stations),
+              Endpoint.get("/pages/holdings", PageRoutes::holdings),
+              new Endpoint<>("/pages/cluster", Endpoint.Kind.NODE, PageRoutes::cluster)));
+
   private final Vertx vertx;
-  private final Web web;
   private final MetadataCaches caches;
-  private final StaticAssets files;
   private final StatusPageData status;
-  private final PlotRoute plot;
 
   // Guarded by this.
-  private List<Site> toldOf = List.of();
-  private Future<String> told = Future.succeededFuture("");
+  private List<Site> hashedSites = List.of();
+  private Future<String> sitesHash = Future.succeededFuture("");
 
-  public PageRoutes(Vertx vertx, Web web, MetadataCaches caches) {
+  private PageRoutes(Vertx vertx, Web web, MetadataCaches caches) {
     this.vertx = vertx;
-    this.web = web;
     this.caches = caches;
-    this.files = new StaticAssets(vertx, web);
     this.status = new StatusPageData(web);
-    this.plot = new PlotRoute(vertx, web, caches);
   }
 
-  public void mount(Router router) {
-    path(router, "/pages/field", this::field);
-    path(router, "/pages/series", this::series);
-    path(router, "/pages/stations", this::stations);
-    path(router, "/plot.png", plot::handle);
-    path(
-        router,
-        "/pages/cluster",
-        (e, p) -> e.then(status.cluster(e.local()), json -> reply(e, json)));
-    path(router, "/pages/holdings", this::holdings);
-    file(router, "/pages/:file", rc -> files.serve(rc, "", rc.pathParam("file")));
-    file(
-        router,
-        "/pages/:version/:file",
-        rc -> files.serve(rc, rc.pathParam("version"), rc.pathParam("file")));
+  private static void reply(Exchange exchange, Future<JsonObject> result) {
+    exchange.then(
+        result,
+        json -> {
+          var body = new ByteBuilder(4_096);
+          body.append(json.encode());
+          exchange.reply(JSON, body);
+        });
   }
 
-  private static void file(Router router, String path, Handler<RoutingContext> serve) {
-    router.route(path).method(HttpMethod.GET).method(HttpMethod.HEAD).handler(serve);
-  }
-
-  /** Browsers get the page at the root; what asks for any type of answer goes on. */
-  public void root(RoutingContext rc) {
-    String accepted = rc.request().getHeader("accept");
-    if (accepted != null && accepted.toLowerCase(Locale.ROOT).contains("text/html")) {
-      files.serveFirst(rc);
-    } else {
-      rc.next();
-    }
-  }
-
-  private void path(Router router, String path, BiConsumer<Exchange, Params> action) {
-    router
-        .route(path)
-        .method(HttpMethod.GET)
-        .method(HttpMethod.HEAD)
-        .handler(
-            rc -> {
-              var exchange = new Exchange(web.relaxed(), rc, PageRoutes::refusal);
-              exchange.guarded(
-                  () -> {
-                    Params params = Params.parse(rc.request().query());
-                    exchange.serve(
-                        params.get("token"),
-                        () -> {
-                          // For the pages of this node only.
-                          rc.response().headers().remove("access-control-allow-origin");
-                          action.accept(exchange, params);
-                        });
-                  });
-            });
-  }
-
-  private static Map.Entry<String, String> refusal(int status, Refusal refusal) {
-    return Map.entry(JSON, new JsonObject().put("error", refusal.text()).encode());
-  }
-
-  private static void reply(Exchange exchange, JsonObject json) {
-    var body = new ByteBuilder(4_096);
-    body.append(json.encode());
-    reply(exchange, body);
-  }
-
-  private static void reply(Exchange exchange, ByteBuilder body) {
-    BodyEncoder packer = exchange.packer();
-    exchange.stream(JSON, packer, BodySource.of(packer.last(body)));
-  }
-
-  /** The stations of a list; without a leader, those that this member knows. */
-  static Future<List<Site>> sites(
-      Exchange exchange, Scope scope, Future<StationCache.Known> known) {
+  /** The stations of a cached list or, if that fails as without a leader, of this member. */
+  static Future<List<Site>> sites(Exchange exchange, Future<StationCache.Known> known) {
     return known
         .map(StationCache.Known::sites)
         .recover(
-            refused ->
-                !Completeness.header(refused).isEmpty()
-                    ? Future.failedFuture(refused)
-                    : exchange
-                        .node(scope)
-                        .listStations(Selection.ALL)
-                        .map(
-                            all -> {
-                              exchange.require(all.peers());
-                              return all.items().stream().map(StationCache::site).toList();
-                            }));
+            failure ->
+                Completeness.header(failure).isEmpty()
+                    ? exchange
+                        .listStations()
+                        .map(all -> all.stream().map(StationCache::site).toList())
+                    : Future.failedFuture(failure));
   }
 
-  private void stations(Exchange exchange, Params params) {
-    var search = new StationSearch(params);
-    Scope scope = MesonetRoutes.scope(params);
-    exchange.then(
-        sites(
-                exchange,
-                scope,
-                caches
-                    .stations(exchange)
-                    .known(exchange, scope, Selection.ALL, known -> !known.sites().isEmpty()))
-            .compose(sites -> vertx.executeBlocking(() -> search.json(sites), false)),
-        json -> reply(exchange, json));
+  private Future<List<Site>> sites(Exchange exchange, Selection selection) {
+    StationCache cache = caches.stations(exchange);
+    return sites(
+        exchange,
+        cache.known(exchange, exchange.scope(), selection, known -> !known.sites().isEmpty()));
   }
 
-  private void holdings(Exchange exchange, Params params) {
-    Scope scope = MesonetRoutes.scope(params);
+  private void cluster(Exchange exchange) {
+    reply(exchange, status.cluster(exchange.local()));
+  }
+
+  private void stations(Exchange exchange) {
+    var search = new StationSearch(exchange.params());
+    reply(
+        exchange,
+        sites(exchange, Selection.ALL)
+            .compose(sites -> vertx.executeBlocking(() -> search.json(sites), false)));
+  }
+
+  private void holdings(Exchange exchange) {
     Future<StationCache.Known> known =
-        caches.stations(exchange).known(exchange, scope, Selection.ALL, any -> true);
-    // Without the station book, sites() falls back to a list that is complete or fails.
+        caches.stations(exchange).known(exchange, exchange.scope(), Selection.ALL, any -> true);
+    // Without the cached list, sites() falls back to one that is complete or fails.
     Future<String> warning = known.map(all -> StationCache.warning(all.readable())).otherwise("");
     exchange.then(
-        sites(exchange, scope, known),
+        sites(exchange, known),
         sites ->
-            exchange.then(
+            reply(
+                exchange,
                 exchange.withMemory(
-                    FIELD_BYTES * sites.size(), () -> status.holdings(exchange, sites, warning)),
-                json -> reply(exchange, json)));
+                    FIELD_BYTES * sites.size(), () -> status.holdings(exchange, sites, warning))));
   }
 
-  private void field(Exchange exchange, Params params) {
-    Scope scope = MesonetRoutes.scope(params);
+  private void field(Exchange exchange) {
+    Params params = exchange.params();
     // Without a time, the stations of all days decide which one is the latest.
     Selection selection =
         params.has("time")
             ? FieldRequest.parse(params, List.of(), exchange.nowMicros()).query().selection()
             : Selection.ALL;
     exchange.then(
-        sites(
-            exchange,
-            scope,
-            caches
-                .stations(exchange)
-                .known(exchange, scope, selection, known -> !known.sites().isEmpty())),
-        sites -> exchange.then(told(sites), told -> field(exchange, params, sites, told)));
+        sites(exchange, selection),
+        sites -> exchange.then(hash(sites), hash -> serveField(exchange, sites, hash)));
   }
 
-  /** What fields tell of all stations, in short. */
-  private synchronized Future<String> told(List<Site> sites) {
-    if (toldOf != sites) {
-      toldOf = sites;
-      told = vertx.executeBlocking(() -> TextHash.of(Field.told(sites)), false);
+  /** Hashes the station metadata that a field shows, once per list. */
+  private synchronized Future<String> hash(List<Site> sites) {
+    if (hashedSites != sites) {
+      hashedSites = sites;
+      sitesHash = vertx.executeBlocking(() -> TextHash.of(Field.told(sites)), false);
     }
-    return told;
+    return sitesHash;
   }
 
-  private void field(Exchange exchange, Params params, List<Site> sites, String told) {
-    FieldRequest request = FieldRequest.parse(params, sites, exchange.nowMicros());
-    Scope scope = MesonetRoutes.scope(params);
-    exchange.unlessUnchanged(
+  private void serveField(Exchange exchange, List<Site> sites, String hash) {
+    FieldRequest request = FieldRequest.parse(exchange.params(), sites, exchange.nowMicros());
+    BiFunction<List<PreparedRead>, BodyEncoder, BodySource> json =
+        (reads, encoder) ->
+            new BufferedBody(
+                exchange.memory(),
+                body ->
+                    exchange.withMemory(
+                        FIELD_BYTES * sites.size(),
+                        () -> renderField(reads.get(0), request, sites, body, encoder)));
+    exchange.serve(
+        JSON,
+        request + " " + hash,
         request.range(),
-        scope,
-        List.of(request, told),
-        () ->
-            exchange.stream(
-                JSON,
-                PreparedReads.prepare(exchange.node(scope), List.of(request.query()), false),
-                request + " " + told,
-                (reads, packer) ->
-                    new BufferedBody(
-                        exchange.memory(),
-                        whole ->
-                            exchange.withMemory(
-                                FIELD_BYTES * sites.size(),
-                                () -> field(reads.get(0), request, sites, whole, packer)))));
+        node -> Content.of(PreparedReads.of(() -> node.prepare(request.query(), false)), json));
   }
 
-  private Future<Buffer> field(
+  private Future<Buffer> renderField(
       PreparedRead read,
       FieldRequest request,
       List<Site> sites,
-      BufferedBody whole,
-      BodyEncoder packer) {
+      BufferedBody body,
+      BodyEncoder encoder) {
     var field = new Field(request);
-    return whole
-        .read(read, field::begin, batch -> field.rows(batch.rows()))
+    return body.read(read, field::begin, batch -> field.rows(batch.rows()))
         .compose(
-            answer ->
+            result ->
                 vertx.executeBlocking(
-                    () -> packer.last(field.json(sites, ResponseMetadata.members(answer))), false));
+                    () -> encoder.finish(field.json(sites, ResponseMetadata.members(result))),
+                    false));
   }
 
-  private void series(Exchange exchange, Params params) {
-    SeriesRequest request = SeriesRequest.parse(params, exchange.nowMicros(), Set.of());
-    Scope scope = MesonetRoutes.scope(params);
-    exchange.unlessUnchanged(
-        request.range(),
-        scope,
-        List.of(request),
-        () ->
-            exchange.stream(
-                JSON,
-                SeriesRows.prepare(exchange, request, scope),
-                request.toString(),
-                (reads, packer) -> {
-                  RowMemory.Share own = exchange.memory();
-                  return new BufferedBody(
-                      own,
-                      whole ->
-                          SeriesRows.read(reads, request, whole, own)
-                              .compose(
-                                  rows ->
-                                      vertx.executeBlocking(() -> packer.last(json(rows)), false)));
-                }));
+  private void series(Exchange exchange) {
+    SeriesRequest request = SeriesRequest.parse(exchange.params(), exchange.nowMicros(), Set.of());
+    SeriesRows.serve(
+        exchange,
+        JSON,
+        request,
+        "",
+        (body, rows, encoder) ->
+            rows.get()
+                .compose(read -> vertx.executeBlocking(() -> encoder.finish(json(read)), false)));
   }
 
   private static ByteBuilder json(SeriesRows rows) {
@@ -272,7 +198,7 @@ public final class PageRoutes {
     rows.table().append(out);
     out.append(",\"corrections\":");
     rows.corrections().append(out);
-    ResponseMetadata.members(rows.answer())
+    ResponseMetadata.members(rows.result())
         .forEach((name, json) -> out.append(",\"" + name + "\":" + json));
     out.append("}\n");
     return out;

@@ -11,15 +11,12 @@ import java.util.function.Supplier;
 import org.mesohub.admission.Turns;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
-import org.mesohub.api.Caller;
-import org.mesohub.api.PreparedRead;
-import org.mesohub.http.Web;
-import org.mesohub.http.body.BodySource;
+import org.mesohub.http.HttpInterface;
+import org.mesohub.http.HttpInterface.Audience;
+import org.mesohub.http.HttpInterface.Endpoint;
 import org.mesohub.http.body.BufferedBody;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ResponseMetadata;
-import org.mesohub.http.body.RowMemory;
-import org.mesohub.http.mesonet.MesonetRoutes;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.observation.TimeRange;
@@ -33,61 +30,67 @@ import org.mesohub.web.pages.Meteogram;
 import org.mesohub.web.pages.SeriesRequest;
 
 /** Serves {@code /plot.png}: the meteogram of a station as an image with a stable URL. */
-final class PlotRoute {
+public final class PlotRoute {
+  public static final HttpInterface<PlotRoute> INTERFACE =
+      new HttpInterface<>(
+          "plot",
+          "/plot.png?...    the meteogram of a station",
+          Params::parse,
+          PageRoutes.ERRORS,
+          Audience.PAGES,
+          (vertx, web, caches) -> new PlotRoute(vertx, caches),
+          List.of(Endpoint.get("/plot.png", PlotRoute::serve)));
+
   private static final int WIDTH_DEFAULT = 1_350;
   private static final int WIDTH_MIN = 300;
 
-  /** A picture of this width takes 15 MB while it is drawn. */
+  /** A plot of this width takes 15 MB while it is drawn. */
   private static final int WIDTH_MAX = 2_400;
 
-  /** Pictures drawn at once. */
+  /** Plots that are drawn concurrently. */
   private static final int DRAWN_MAX = 2;
 
-  /** Sources named on a picture, and the longest text for them. */
+  /** Most sources named on a plot, and the longest text for them. */
   private static final int NAMED_MAX = 2;
 
   private static final int LENGTH_MAX = 90;
 
-  private final Web web;
   private final MetadataCaches caches;
   private final WorkerExecutor workers;
 
-  PlotRoute(Vertx vertx, Web web, MetadataCaches caches) {
-    this.web = web;
+  private PlotRoute(Vertx vertx, MetadataCaches caches) {
     this.caches = caches;
     this.workers = vertx.createSharedWorkerExecutor("mesohub-plot", DRAWN_MAX);
   }
 
-  void handle(Exchange exchange, Params params) {
-    SeriesRequest request = SeriesRequest.parse(params, exchange.nowMicros(), Set.of("width"));
-    int width = width(params);
-    Scope scope = MesonetRoutes.scope(params);
-    var network =
+  private void serve(Exchange exchange) {
+    SeriesRequest request =
+        SeriesRequest.parse(exchange.params(), exchange.nowMicros(), Set.of("width"));
+    int width = width(exchange.params());
+    Scope scope = exchange.scope();
+    var station =
         new Selection(
             TimeRange.ALL, request.query(false).selection().stations(), Set.of(), null, List.of());
+    StationCache cache = caches.stations(exchange);
     Future<StationCache.Known> known =
-        caches
-            .stations(exchange)
+        cache
             .local()
             .compose(
                 own ->
                     site(exchange, own.sites(), request).isPresent()
                         ? Future.succeededFuture(own)
-                        : caches.stations(exchange).confirmed(exchange, scope, network));
+                        : cache.confirmed(exchange, scope, station));
     exchange.then(
-        PageRoutes.sites(exchange, scope, known),
+        PageRoutes.sites(exchange, known),
         sites -> {
           Optional<String> name = site(exchange, sites, request).map(Site::name);
-          exchange.unlessUnchanged(
-              request.range(),
-              scope,
-              List.of(request, name),
-              () ->
-                  exchange.stream(
-                      "image/png",
-                      SeriesRows.prepare(exchange, request, scope),
-                      request + " " + name,
-                      (reads, packer) -> picture(exchange, reads, request, width, name)));
+          SeriesRows.Renderer png =
+              (body, rows, encoder) ->
+                  inSlot(
+                      exchange,
+                      body,
+                      () -> rows.get().compose(read -> draw(read, request, width, name)));
+          SeriesRows.serve(exchange, "image/png", request, name.toString(), png);
         });
   }
 
@@ -103,39 +106,21 @@ final class PlotRoute {
     return (int) width;
   }
 
+  private static Future<Buffer> inSlot(
+      Exchange exchange, BufferedBody body, Supplier<Future<Buffer>> plot) {
+    Turns slots = exchange.guard().plots();
+    return slots
+        .enter(exchange.caller(), body::isOpen)
+        .compose(
+            entered ->
+                Future.<Void>succeededFuture() // turns an exception into a failed future
+                    .compose(now -> plot.get())
+                    .onComplete(drawn -> slots.leave(exchange.caller())));
+  }
+
   /**
    * @param name empty when no station is known by this id
    */
-  private BodySource picture(
-      Exchange exchange,
-      List<PreparedRead> reads,
-      SeriesRequest request,
-      int width,
-      Optional<String> name) {
-    RowMemory.Share own = exchange.memory();
-    return new BufferedBody(
-        own,
-        whole ->
-            inTurn(
-                exchange.caller(),
-                whole,
-                () ->
-                    SeriesRows.read(reads, request, whole, own)
-                        .compose(rows -> draw(rows, request, width, name))));
-  }
-
-  private Future<Buffer> inTurn(
-      Caller caller, BufferedBody whole, Supplier<Future<Buffer>> picture) {
-    Turns turns = web.guard().pictures();
-    return turns
-        .enter(caller, whole::isWanted)
-        .compose(
-            entered ->
-                Future.<Void>succeededFuture()
-                    .compose(now -> picture.get())
-                    .onComplete(made -> turns.leave(caller)));
-  }
-
   private Future<Buffer> draw(
       SeriesRows rows, SeriesRequest request, int width, Optional<String> name) {
     if (name.isEmpty() && rows.table().size() == 0) {
@@ -145,10 +130,10 @@ final class PlotRoute {
               + request.station()
               + " is unknown; /v2/stations/metadata lists the stations");
     }
-    // A picture is shown without its headers.
-    String missing = ResponseMetadata.incomplete(rows.answer().peers());
+    // An image is displayed without its headers, so the title carries the warning.
+    String missing = ResponseMetadata.incomplete(rows.result().peers());
     String title = missing.isEmpty() ? name.orElse("") : "INCOMPLETE (" + missing + ")";
-    String credit = credit(rows.answer().sources().list());
+    String credit = credit(rows.result().sources().list());
     return workers.executeBlocking(
         () ->
             Buffer.buffer(
@@ -156,25 +141,17 @@ final class PlotRoute {
         false);
   }
 
-  /** As lists or rows have it; networks have several names. */
+  /** Finds the requested station, resolving aliases of its network. */
   private static Optional<Site> site(Exchange exchange, List<Site> sites, SeriesRequest request) {
-    Selection meant = exchange.local().canonical(request.query(false).selection());
+    Selection canonical = exchange.local().canonical(request.query(false).selection());
     return sites.stream()
-        .filter(site -> meant.stations().stream().anyMatch(one -> one.matches(site.key())))
+        .filter(site -> canonical.stations().stream().anyMatch(one -> one.matches(site.key())))
         .findFirst();
   }
 
   /** The first sources; a month of hourly files has too many to name. */
   private static String credit(List<Source> sources) {
-    List<String> from =
-        sources.stream()
-            .map(
-                source ->
-                    (source.cluster().isEmpty() ? "" : source.cluster() + "/")
-                        + source.source()
-                        + (source.licence().isEmpty() ? "" : " (" + source.licence() + ")"))
-            .distinct()
-            .toList();
+    List<String> from = sources.stream().map(ResponseMetadata::text).distinct().toList();
     if (from.isEmpty()) {
       return "Mesohub";
     }

@@ -1,14 +1,17 @@
 package org.mesohub.http.pages;
 
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import java.util.List;
+import java.util.function.Supplier;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BufferedBody;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.RowMemory;
-import org.mesohub.routing.Scope;
 import org.mesohub.web.pages.Corrections;
 import org.mesohub.web.pages.SeriesRequest;
 import org.mesohub.web.pages.SeriesTable;
@@ -16,30 +19,47 @@ import org.mesohub.web.pages.SeriesTable;
 /**
  * The time series of one station over a time range, with its corrections.
  *
- * @param answer read to its end: tells sources and other clusters
+ * @param result the finished read, for its sources and the peers' outcomes
  */
-record SeriesRows(SeriesTable table, Corrections corrections, AnswerStream answer) {
-  /** The rows, and all versions of those of this cluster: no other one's are known. */
-  static Future<PreparedReads> prepare(Exchange exchange, SeriesRequest request, Scope scope) {
-    return PreparedReads.all(
-        List.of(
-            PreparedReads.prepare(exchange.node(scope), request.query(false), false),
-            PreparedReads.prepare(exchange.local(), request.query(true), false)));
+record SeriesRows(SeriesTable table, Corrections corrections, AnswerStream result) {
+  interface Renderer {
+    /** Builds the bytes of {@code body}; the rows are read when {@code rows} is called. */
+    Future<Buffer> render(
+        BufferedBody body, Supplier<Future<SeriesRows>> rows, BodyEncoder encoder);
   }
 
   /**
-   * Without versions there is still an answer.
+   * Responds with a rendering of a series. Corrections are known only for this cluster's rows.
    *
-   * @param reads as they were prepared
-   * @param whole that they are read for
-   * @param memory for the rows
+   * @param key what the rendering depends on beside the series and the URL
    */
-  static Future<SeriesRows> read(
-      List<PreparedRead> reads, SeriesRequest request, BufferedBody whole, RowMemory.Share memory) {
+  static void serve(
+      Exchange exchange, String mediaType, SeriesRequest request, String key, Renderer renderer) {
+    exchange.serve(
+        mediaType,
+        request + " " + key,
+        request.range(),
+        node ->
+            Content.of(
+                PreparedReads.all(
+                    List.of(
+                        PreparedReads.prepare(node, request.query(false), false),
+                        PreparedReads.prepare(exchange.local(), request.query(true), false))),
+                (reads, encoder) -> {
+                  RowMemory.Share memory = exchange.memory();
+                  return new BufferedBody(
+                      memory,
+                      body ->
+                          renderer.render(body, () -> read(reads, request, body, memory), encoder));
+                }));
+  }
+
+  /** If the history cannot be read, the series has no corrections and is not cached. */
+  private static Future<SeriesRows> read(
+      List<PreparedRead> reads, SeriesRequest request, BufferedBody body, RowMemory.Share memory) {
     var table = new SeriesTable(request.units(), request.range());
     var corrections = new Corrections(request.units());
-    return whole
-        .read(
+    return body.read(
             reads.get(0),
             table::begin,
             batch -> {
@@ -47,14 +67,13 @@ record SeriesRows(SeriesTable table, Corrections corrections, AnswerStream answe
               memory.hold(table.cells());
             })
         .compose(
-            answer ->
-                whole
-                    .read(reads.get(1), corrections::begin, corrections::rows)
+            result ->
+                body.read(reads.get(1), corrections::begin, corrections::rows)
                     .otherwise(
-                        why -> {
-                          whole.lacks(why);
-                          return answer;
+                        failure -> {
+                          body.truncate(failure);
+                          return result;
                         })
-                    .map(read -> new SeriesRows(table, corrections, answer)));
+                    .map(read -> new SeriesRows(table, corrections, result)));
   }
 }

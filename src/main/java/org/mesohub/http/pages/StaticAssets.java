@@ -12,7 +12,9 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
@@ -27,26 +29,25 @@ import org.mesohub.http.body.Exchange;
  * Nothing else in the jar can be requested. The index page refers to the others by URLs that change
  * with their content, so browsers need not revalidate them. Thread-safe.
  */
-final class StaticAssets {
+public final class StaticAssets {
   /**
-   * Whom pages may load from and talk to: this node alone, and the server of map tiles if there is
-   * one. Styles and scripts are files.
+   * The Content-Security-Policy: only this node and the tile server, and no inline code or styles.
    */
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:%s;"
           + " connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none';"
           + " frame-ancestors 'self'";
 
-  /** For a file under the version that it is of. */
-  private static final String LASTING = "public, max-age=31536000, immutable";
+  /** The Cache-Control of a file whose URL names the current version. */
+  private static final String IMMUTABLE = "public, max-age=31536000, immutable";
 
   private static final String OWN = "/org/mesohub/http/pages/";
-  private static final String FIRST = "index.html";
+  private static final String INDEX = "index.html";
   private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
   private static final String OWN_FILES =
       """
-      index.html icon.svg page.css outlines.json places.json
+      index.html icon.svg asset.css outlines.json places.json
       app.js ask.js begin.js words.js widgets.js time.js search.js snippets.js statistics.js
       stations.js map.js dots.js scale.js mercator.js scale-bar.js tiles.js towns.js
       station.js station-controls.js station-summary.js station-export.js range.js series.js
@@ -68,19 +69,14 @@ final class StaticAssets {
   private final Vertx vertx;
   private final Web web;
   private final String policy;
-  private @Nullable Future<Release> read;
+  private @Nullable Future<Release> loaded;
 
-  /** A file. */
-  private record Page(String type, String tag, Buffer plain, Buffer packed) {}
+  private record Asset(String type, String tag, Buffer plain, Buffer gzipped) {}
 
-  /**
-   * All of them.
-   *
-   * @param version changes when any of them does
-   */
-  private record Release(String version, Map<String, Page> pages) {}
+  /** All assets, with a version that changes when any of them does. */
+  private record Release(String version, Map<String, Asset> assets) {}
 
-  StaticAssets(Vertx vertx, Web web) {
+  public StaticAssets(Vertx vertx, Web web) {
     this.web = web;
     this.vertx = vertx;
     this.policy = POLICY.formatted((" " + web.mapTiles().origin()).stripTrailing());
@@ -97,52 +93,53 @@ final class StaticAssets {
   }
 
   private synchronized Future<Release> release() {
-    Future<Release> release = read;
+    Future<Release> release = loaded;
     if (release == null || release.failed()) {
       release = vertx.executeBlocking(() -> readAll(web.mapTiles()), false);
-      read = release;
+      loaded = release;
     }
     return release;
   }
 
   private static Release readAll(MapTiles tiles) throws IOException {
-    Map<String, Page> pages = new HashMap<>();
+    Map<String, Asset> assets = new HashMap<>();
     var all = new CRC32();
     for (Map.Entry<String, String> file : new TreeMap<>(FILES).entrySet()) {
-      byte[] bytes = bytes(file.getValue());
+      byte[] bytes = resource(file.getValue());
       all.update(bytes);
-      pages.put(file.getKey(), page(file.getKey(), bytes));
+      assets.put(file.getKey(), asset(file.getKey(), bytes));
     }
     String version = Long.toHexString(all.getValue());
-    String first = new String(bytes(OWN + FIRST), UTF_8);
+    String index = new String(resource(OWN + INDEX), UTF_8);
     String linked =
-        first
+        index
             .replace("\"pages/", "\"pages/" + version + "/")
             .replace("$TILES", attribute(tiles.url()))
             .replace("$ATTRIBUTION", attribute(tiles.attribution()));
-    pages.put(FIRST, page(FIRST, linked.getBytes(UTF_8)));
-    return new Release(version, pages);
+    assets.put(INDEX, asset(INDEX, linked.getBytes(UTF_8)));
+    return new Release(version, assets);
   }
 
   private static String attribute(String text) {
     return text.replace("&", "&amp;").replace("\"", "&quot;");
   }
 
-  private static Page page(String name, byte[] bytes) throws IOException {
+  private static Asset asset(String name, byte[] bytes) throws IOException {
     var crc = new CRC32();
     crc.update(bytes);
-    var packed = new ByteArrayOutputStream(bytes.length / 2 + 64);
-    try (var gzip = new GZIPOutputStream(packed)) {
+    var gzipped = new ByteArrayOutputStream(bytes.length / 2 + 64);
+    try (var gzip = new GZIPOutputStream(gzipped)) {
       gzip.write(bytes);
     }
-    return new Page(
+    return new Asset(
         TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "text/plain"),
         "W/\"%x-%x\"".formatted(crc.getValue(), bytes.length),
         Buffer.buffer(bytes),
-        Buffer.buffer(packed.toByteArray()));
+        Buffer.buffer(gzipped.toByteArray()));
   }
 
-  private static byte[] bytes(String resource) throws IOException {
+  /** Reads a resource of the jar. Blocks. */
+  public static byte[] resource(String resource) throws IOException {
     try (InputStream in = StaticAssets.class.getResourceAsStream(resource)) {
       if (in == null) {
         throw new FileNotFoundException(resource + " is not in the jar");
@@ -151,53 +148,53 @@ final class StaticAssets {
     }
   }
 
-  /** Answers with the page that leads to the others. */
-  void serveFirst(RoutingContext rc) {
-    serve(rc, "", FIRST);
+  /** Serves the index page to browsers; other clients go on to the next route. */
+  public void index(RoutingContext rc) {
+    String accepted = String.valueOf(rc.request().getHeader("accept")).toLowerCase(Locale.ROOT);
+    serve(rc, accepted.contains("text/html") ? INDEX : "");
   }
 
-  /**
-   * Answers with a file; what is none of them goes on to the next route.
-   *
-   * @param version that the URL names: nodes of several releases may share an address
-   */
-  void serve(RoutingContext rc, String version, String name) {
+  /** Serves the path parameter {@code file}; an unknown name goes on to the next route. */
+  public void file(RoutingContext rc) {
+    serve(rc, rc.pathParam("file"));
+  }
+
+  private void serve(RoutingContext rc, String name) {
     if (!FILES.containsKey(name)) {
       rc.next();
       return;
     }
+    // Nodes of several releases may share an address, so the URL may name another version.
+    String version = rc.pathParam("version");
     release()
         .onFailure(rc::fail)
         .onSuccess(
-            release -> {
-              Page page = release.pages().get(name);
-              if (page == null) {
-                rc.next();
-              } else {
-                send(rc, page, version.equals(release.version()));
-              }
-            });
+            all ->
+                send(
+                    rc,
+                    Objects.requireNonNull(all.assets().get(name)),
+                    all.version().equals(version)));
   }
 
-  private void send(RoutingContext rc, Page page, boolean lasting) {
+  private void send(RoutingContext rc, Asset asset, boolean immutable) {
     HttpServerResponse response =
         rc.response()
-            .putHeader("etag", page.tag())
-            .putHeader("cache-control", lasting ? LASTING : "no-cache")
+            .putHeader("etag", asset.tag())
+            .putHeader("cache-control", immutable ? IMMUTABLE : "no-cache")
             .putHeader("vary", "accept, accept-encoding")
             .putHeader("content-security-policy", policy)
             .putHeader("x-content-type-options", "nosniff")
             .putHeader("referrer-policy", "no-referrer");
-    if (page.tag().equals(rc.request().getHeader("if-none-match"))) {
+    if (asset.tag().equals(rc.request().getHeader("if-none-match"))) {
       response.setStatusCode(304).end();
       return;
     }
     boolean gzip = BodyEncoder.isAccepted(rc.request());
-    Buffer body = gzip ? page.packed() : page.plain();
+    Buffer body = gzip ? asset.gzipped() : asset.plain();
 
     if (gzip) {
       response.putHeader("content-encoding", "gzip");
     }
-    new Exchange(web, rc).reply(page.type(), body);
+    Exchange.sendAsset(web, rc, asset.type(), body);
   }
 }

@@ -35,7 +35,7 @@ final class StationSearch {
     folded = fold(text.strip());
   }
 
-  /** The best matches; among equal ones, those that reported last. */
+  /** The best matches; ties go to the station that reported last. */
   JsonObject json(List<Site> sites) {
     List<JsonObject> found =
         sites.stream()

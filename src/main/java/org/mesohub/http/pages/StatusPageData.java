@@ -1,5 +1,7 @@
 package org.mesohub.http.pages;
 
+import static org.mesohub.http.body.ResponseMetadata.array;
+
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -34,7 +36,7 @@ import org.mesohub.web.pages.Reporting;
 final class StatusPageData {
   private static final int REJECTS_MAX = 50;
 
-  /** Days told, the latest ones: ten years. */
+  /** The number of latest days that are listed: ten years. */
   private static final int DAYS_MAX = 3_660;
 
   private static final int DAMAGED_DAYS_MAX = 100;
@@ -45,18 +47,21 @@ final class StatusPageData {
     this.web = web;
   }
 
-  /** The node, its cluster and the other clusters: quick, to be asked often. */
+  /** The status of this node, its cluster and its peers; cheap enough to poll. */
   Future<JsonObject> cluster(NodeApi node) {
     ClusterApi cluster = web.cluster();
-    Future<@Nullable ClusterStatus> among =
-        cluster == null ? Future.succeededFuture() : cluster.clusterStatus().map(told -> told);
-    return Future.all(node.status(), among)
+    Future<@Nullable ClusterStatus> clusterStatus =
+        cluster == null ? Future.succeededFuture() : cluster.clusterStatus().map(status -> status);
+    return Future.all(node.status(), clusterStatus)
         .map(
             both -> {
               NodeStatus status = both.resultAt(0);
               @Nullable ClusterStatus members = both.resultAt(1);
               var json = node(status).put("peers", peers(web.federation()));
-              return members == null ? json : json.mergeIn(members(members));
+              return members == null
+                  ? json
+                  : json.put("members", array(members.members(), StatusPageData::member))
+                      .put("underReplicated", members.underReplicatedChunks());
             });
   }
 
@@ -79,50 +84,40 @@ final class StatusPageData {
   }
 
   private static JsonObject damage(Damage damage) {
-    var days = new JsonArray();
     SortedMap<Day, Damage.OfDay> all = damage.days();
-    all.entrySet().stream()
-        .limit(DAMAGED_DAYS_MAX)
-        .forEach(
-            day ->
-                days.add(
-                    new JsonObject()
-                        .put("day", day.getKey().toString())
-                        .put("networks", new JsonArray(List.copyOf(day.getValue().networks())))
-                        .put("missing", day.getValue().missing())
-                        .put("corrupt", day.getValue().corrupt())));
+    var days = all.entrySet().stream().limit(DAMAGED_DAYS_MAX).toList();
     return new JsonObject()
         .put("checked", damage.checked())
         .put("missing", damage.missing())
         .put("corrupt", damage.corrupt())
         .put("affected", damage.isEmpty() ? "" : damage.affected())
         .put("dayCount", all.size())
-        .put("days", days);
+        .put("days", array(days, day -> damagedDay(day.getKey(), day.getValue())));
   }
 
-  private static JsonObject members(ClusterStatus status) {
-    var members = new JsonArray();
-    for (MemberStatus member : status.members()) {
-      members.add(
-          new JsonObject()
-              .put("id", member.id())
-              .put("address", member.publicAddress())
-              .put("role", member.role())
-              .put("reachable", member.reachable())
-              .put("lag", member.lag())
-              .put("contactMillis", member.lastContactMillis())
-              .put("chunks", member.chunks())
-              .put("chunkBytes", member.chunkBytes())
-              .put("freeBytes", member.freeBytes())
-              .put("capacityBytes", member.capacityBytes())
-              .put("version", member.version())
-              .put("uptime", member.uptimeSeconds())
-              .put("voter", member.voter())
-              .put("leaving", member.leaving()));
-    }
+  private static JsonObject damagedDay(Day day, Damage.OfDay damage) {
+    return JsonObject.of(
+            "day", day.toString(), "networks", new JsonArray(List.copyOf(damage.networks())))
+        .put("missing", damage.missing())
+        .put("corrupt", damage.corrupt());
+  }
+
+  private static JsonObject member(MemberStatus member) {
     return new JsonObject()
-        .put("members", members)
-        .put("underReplicated", status.underReplicatedChunks());
+        .put("id", member.id())
+        .put("address", member.publicAddress())
+        .put("role", member.role())
+        .put("reachable", member.reachable())
+        .put("lag", member.lag())
+        .put("contactMillis", member.lastContactMillis())
+        .put("chunks", member.chunks())
+        .put("chunkBytes", member.chunkBytes())
+        .put("freeBytes", member.freeBytes())
+        .put("capacityBytes", member.capacityBytes())
+        .put("version", member.version())
+        .put("uptime", member.uptimeSeconds())
+        .put("voter", member.voter())
+        .put("leaving", member.leaving());
   }
 
   static JsonArray peers(@Nullable FederationApi federation) {
@@ -156,7 +151,7 @@ final class StatusPageData {
     return peers;
   }
 
-  /** What is stored, and how it comes in: reads the latest row of every station. */
+  /** The stored days, reporting delays and rejects. Reads the latest row of every station. */
   Future<JsonObject> holdings(Exchange exchange, List<Site> sites, Future<String> warning) {
     NodeApi node = exchange.local();
 
@@ -164,8 +159,8 @@ final class StatusPageData {
     var latest = new Query(Selection.ALL, List.of("latitude"), "source", 0, false, 0).stamp();
     Future<?> delays =
         node.latest(latest)
-            .compose(answer -> BatchDrain.of(answer, reporting::latest))
-            .recover(unknown -> Future.succeededFuture());
+            .compose(result -> BatchDrain.of(result, reporting::latest))
+            .recover(failure -> Future.succeededFuture());
 
     Future<List<Rejected>> rejects =
         exchange.caller().scope().isAll()
@@ -179,68 +174,40 @@ final class StatusPageData {
               return new JsonObject()
                   .put("time", time / 1_000_000)
                   .put("days", days(all.resultAt(0)))
-                  .put("networks", networks(reporting.networks(sites)))
+                  .put("networks", array(reporting.networks(sites), StatusPageData::network))
                   .put("stations", sites.stream().filter(site -> site.rows() > 0).count())
                   .put("warning", warning.result())
                   .put("peers", ResponseMetadata.peers(exchange.missing()))
                   .put("silentCount", silent.size())
-                  .put("silent", silent(Reporting.named(silent)))
-                  .put("rejects", rejects(all.resultAt(1)));
+                  .put("silent", array(Reporting.named(silent), StatusPageData::silent))
+                  .put("rejects", array(rejects.result(), StatusPageData::reject));
             });
   }
 
   private static JsonArray days(List<Map.Entry<Day, DayEntry>> days) {
-    var json = new JsonArray();
-    for (Map.Entry<Day, DayEntry> day :
-        days.subList(Math.max(0, days.size() - DAYS_MAX), days.size())) {
-      DayEntry entry = day.getValue();
-      json.add(
-          new JsonArray()
-              .add(day.getKey().epochDay())
-              .add(entry.rows())
-              .add(entry.networks().size()));
-    }
-    return json;
+    return array(
+        days.subList(Math.max(0, days.size() - DAYS_MAX), days.size()),
+        day ->
+            JsonArray.of(
+                day.getKey().epochDay(), day.getValue().rows(), day.getValue().networks().size()));
   }
 
-  private static JsonArray networks(List<Reporting.Network> networks) {
-    var json = new JsonArray();
-    for (Reporting.Network network : networks) {
-      json.add(
-          new JsonObject()
-              .put("id", network.id())
-              .put("name", network.name())
-              .put("stations", network.stations())
-              .put("last", network.lastMicros() / 1_000_000)
-              .put("median", network.medianSeconds())
-              .put("slow", network.slowSeconds()));
-    }
-    return json;
+  private static JsonObject network(Reporting.Network network) {
+    return JsonObject.of("id", network.id(), "name", network.name(), "stations", network.stations())
+        .put("last", network.lastMicros() / 1_000_000)
+        .put("median", network.medianSeconds())
+        .put("slow", network.slowSeconds());
   }
 
-  private static JsonArray silent(List<Site> sites) {
-    var json = new JsonArray();
-    for (Site site : sites) {
-      json.add(
-          new JsonObject()
-              .put("station", site.key().toString())
-              .put("name", site.name())
-              .put("last", site.lastMicros() / 1_000_000));
-    }
-    return json;
+  private static JsonObject silent(Site site) {
+    return JsonObject.of("station", site.key().toString(), "name", site.name())
+        .put("last", site.lastMicros() / 1_000_000);
   }
 
-  private static JsonArray rejects(List<Rejected> rejects) {
-    var json = new JsonArray();
-    for (Rejected reject : rejects) {
-      json.add(
-          new JsonObject()
-              .put("source", reject.source())
-              .put("line", reject.line())
-              .put("reason", reject.reason())
-              .put("text", reject.text())
-              .put("time", reject.timeMicros() / 1_000_000));
-    }
-    return json;
+  private static JsonObject reject(Rejected reject) {
+    return JsonObject.of("source", reject.source(), "line", reject.line())
+        .put("reason", reject.reason())
+        .put("text", reject.text())
+        .put("time", reject.timeMicros() / 1_000_000);
   }
 }

@@ -61,7 +61,7 @@ public final class Spool {
     this.nanoTime = nanoTime;
   }
 
-  /** An empty file, to be {@linkplain #release released}; null without room. Blocks. */
+  /** An empty file, to be {@linkplain #release released}; null if there is no capacity. Blocks. */
   public @Nullable SpoolFile create(String caller) {
     try {
       var file = new SpoolFile(folder);
@@ -78,7 +78,7 @@ public final class Spool {
     return null;
   }
 
-  /** Appends all bytes, or none when there is no room. Blocks. */
+  /** Appends all bytes, or none if there is no space. Blocks. */
   public boolean append(SpoolFile file, byte[] bytes) {
     if (file.length() + bytes.length > fileBytesMax()
         || usedBytes() + bytes.length > folder.toFile().getUsableSpace() / FREE_SPACE_PARTS
@@ -149,7 +149,7 @@ public final class Spool {
     }
   }
 
-  /** Associates a short key with a tag; that outlives the file. */
+  /** Maps a short key to a tag. The entry outlives the file. */
   public void remember(String key, String tag) {
     tags.put(key, tag);
   }
@@ -159,7 +159,7 @@ public final class Spool {
     return Objects.requireNonNullElse(tags.getIfPresent(key), "");
   }
 
-  /** Deletes the files that have been idle for long. */
+  /** Deletes the files that have had no reader for two minutes. */
   public synchronized void sweep() {
     idle(IDLE_NANOS).toList().forEach(this::delete);
   }

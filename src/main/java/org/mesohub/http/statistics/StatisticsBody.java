@@ -36,7 +36,7 @@ final class StatisticsBody implements BodySource {
 
   @Override
   public Future<@Nullable Buffer> next() {
-    return ended ? Future.succeededFuture(null) : stream.next(this::encode).map(piece -> piece);
+    return ended ? Future.succeededFuture(null) : stream.next(this::encode).map(bytes -> bytes);
   }
 
   private Buffer encode(List<StatisticsRow> rows) {
@@ -47,17 +47,17 @@ final class StatisticsBody implements BodySource {
     }
     if (!rows.isEmpty()) {
       writer.rows(table.rows(rows), text);
-      return encoder.pack(text);
+      return encoder.encode(text);
     }
     ended = true;
     AnswerStream input = stream.input();
     trailers = ResponseMetadata.trailers(input.sources(), input.peers());
     writer.tail(text, ResponseMetadata.attributes(input.sources(), input.peers()));
-    return encoder.last(text);
+    return encoder.finish(text);
   }
 
   @Override
-  public Map<String, String> notes() {
+  public Map<String, String> trailers() {
     return trailers;
   }
 

@@ -1,19 +1,20 @@
 package org.mesohub.http.statistics;
 
-import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
+import io.vertx.core.Future;
+import java.util.List;
 import java.util.function.Supplier;
 import org.mesohub.analysis.StatisticsPlan;
 import org.mesohub.analysis.StatisticsStream;
 import org.mesohub.format.FormulaGuard;
-import org.mesohub.http.HttpRoutes;
-import org.mesohub.http.Web;
+import org.mesohub.http.HttpInterface;
+import org.mesohub.http.HttpInterface.Audience;
+import org.mesohub.http.HttpInterface.Endpoint;
+import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
-import org.mesohub.http.mesonet.MesonetRoutes;
 import org.mesohub.statistics.StatisticsRequest;
-import org.mesohub.web.FormulaGuardParam;
-import org.mesohub.web.Params;
+import org.mesohub.statistics.Workspace;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.statistics.StatisticsParams;
 import org.mesohub.web.statistics.StatisticsTable;
@@ -21,50 +22,47 @@ import org.mesohub.web.table.TableWriter;
 
 /** Serves {@code /stats.FORMAT}. */
 public final class StatisticsRoutes {
-  private final Web web;
+  public static final HttpInterface<StatisticsRoutes> INTERFACE =
+      new HttpInterface<>(
+          "stats",
+          "/stats.csv?...   statistics by station and period",
+          StatisticsParams::parse,
+          ErrorFormat.TEXT,
+          Audience.CLIENTS,
+          (vertx, web, caches) -> new StatisticsRoutes(),
+          List.of(
+              Endpoint.get("/stats", (routes, e) -> routes.serve(e, "csv")),
+              Endpoint.get(
+                  "/stats.:format", (routes, e) -> routes.serve(e, e.pathParam("format")))));
 
-  public StatisticsRoutes(Web web) {
-    this.web = web;
-  }
-
-  public void mount(Router router) {
-    HttpRoutes.getOrHead(router, "/stats").handler(rc -> handle(rc, "csv"));
-    HttpRoutes.getOrHead(router, "/stats.:format")
-        .handler(rc -> handle(rc, rc.pathParam("format")));
-  }
-
-  private void handle(RoutingContext rc, String format) {
-    var exchange = new Exchange(web, rc);
-    exchange.guarded(
-        () -> {
-          Params params = StatisticsParams.parse(rc.request().query());
-          exchange.serve(params.get("token"), () -> serve(exchange, params, format));
-        });
-  }
-
-  private void serve(Exchange exchange, Params params, String format) {
-    var request = new StatisticsRequest(StatisticsParams.options(params), exchange.nowMicros());
+  private void serve(Exchange exchange, String format) {
+    var request =
+        new StatisticsRequest(StatisticsParams.options(exchange.params()), exchange.nowMicros());
     var table =
         new StatisticsTable(request.columns().stream().map(StatisticsTable.Heading::of).toList());
-    FormulaGuard guard = FormulaGuardParam.parse(params.get("formulaguard"));
+    FormulaGuard guard = exchange.formulaGuard();
     Supplier<TableWriter> writers = () -> StatisticsFormats.writer(format, table.columns(), guard);
-    String mediaType = writers.get().mediaType();
-    exchange.then(
-        StatisticsPlan.of(exchange.node(MesonetRoutes.scope(params)), request),
-        plan ->
-            exchange.stream(
-                mediaType,
-                PreparedReads.of(plan::prepare),
-                "",
-                (reads, encoder) ->
-                    new StatisticsBody(
-                        new StatisticsStream(
-                            exchange.vertx(),
-                            plan,
-                            reads.get(0),
-                            web.guard().workspace(exchange.caller().name())),
-                        table,
-                        writers.get(),
-                        encoder)));
+    // No key: the name of the plan's read covers the request, the clock and the stations.
+    exchange.serve(
+        writers.get().mediaType(),
+        "",
+        null,
+        node ->
+            StatisticsPlan.of(node, request)
+                .compose(plan -> content(exchange, plan, table, writers)));
+  }
+
+  private static Future<Content> content(
+      Exchange exchange,
+      StatisticsPlan plan,
+      StatisticsTable table,
+      Supplier<TableWriter> writers) {
+    return Content.of(
+        PreparedReads.of(plan::prepare),
+        (reads, encoder) -> {
+          Workspace workspace = exchange.guard().workspace(exchange.caller().name());
+          var stream = new StatisticsStream(exchange.vertx(), plan, reads.get(0), workspace);
+          return new StatisticsBody(stream, table, writers.get(), encoder);
+        });
   }
 }

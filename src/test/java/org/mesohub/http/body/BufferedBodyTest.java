@@ -70,12 +70,12 @@ class BufferedBodyTest {
         new BufferedBody(
             memory,
             whole -> {
-              whole.lacks(new IllegalStateException("no versions"));
+              whole.truncate(new IllegalStateException("no versions"));
               return Future.succeededFuture(Buffer.buffer("{}"));
             });
     assertThat(await(pieces.next())).hasToString("{}");
     Future<@Nullable Buffer> end = pieces.next();
-    assertThat(end.cause()).isInstanceOf(BodySource.Told.class).hasMessage("no versions");
+    assertThat(end.cause()).isInstanceOf(BodySource.Truncated.class).hasMessage("no versions");
   }
 
   @Test
@@ -95,7 +95,7 @@ class BufferedBodyTest {
   @Test
   void aBodyPackedForOneClientIsWholeWhateverComesAfterIt() throws Exception {
     Queue<Buffer> left = new ArrayDeque<>(List.of(Buffer.buffer("half "), Buffer.buffer("told")));
-    var told = new BodySource.Told(new IllegalStateException("no more"));
+    var told = new BodySource.Truncated(new IllegalStateException("no more"));
     BodySource plain =
         new BodySource() {
           @Override
@@ -107,7 +107,7 @@ class BufferedBodyTest {
           @Override
           public void close() {}
         };
-    var packed = new CompressedBody(vertx, plain, new BodyEncoder(true));
+    var packed = new CompressedBody(vertx, plain);
     Buffer all = Buffer.buffer();
     for (int i = 0; i < 3; i++) {
       all.appendBuffer(await(packed.next()));

@@ -84,7 +84,7 @@ class SharedBodyTest {
       }
 
       @Override
-      public Map<String, String> notes() {
+      public Map<String, String> trailers() {
         return Map.of("mesohub-sources", "a, \"b\"");
       }
 
@@ -99,7 +99,7 @@ class SharedBodyTest {
         .compose(
             piece -> {
               if (piece == null) {
-                assertThat(pieces.notes()).isEqualTo(Map.of("mesohub-sources", "a, \"b\""));
+                assertThat(pieces.trailers()).isEqualTo(Map.of("mesohub-sources", "a, \"b\""));
                 pieces.close();
                 return Future.succeededFuture(had.getBytes());
               }

@@ -32,8 +32,8 @@ import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodyPump;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.CheckedRead;
-import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.RowMemory;
+import org.mesohub.http.body.TagSeed;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -178,11 +178,11 @@ class MesonetBodyTest {
 
   @Test
   void whatIsTooMuchLaterIsToldByTheSummary() throws Exception {
-    UUID tags = Exchange.tagSeed();
+    UUID tags = TagSeed.current();
     assertThat(get("json", ROWS_MAX).statusCode()).isEqualTo(200);
-    assertThat(Exchange.tagSeed()).as("whole answers may be kept").isEqualTo(tags);
+    assertThat(TagSeed.current()).as("whole answers may be kept").isEqualTo(tags);
     HttpResponse<String> response = get("json", ROWS_MAX, ROWS_MAX + 1);
-    assertThat(Exchange.tagSeed()).as("what ended early has no tag").isNotEqualTo(tags);
+    assertThat(TagSeed.current()).as("what ended early has no tag").isNotEqualTo(tags);
     assertThat(response.statusCode()).isEqualTo(200);
     var answer = new JsonObject(response.body());
     assertThat(answer.getJsonArray("STATION")).hasSize(1);

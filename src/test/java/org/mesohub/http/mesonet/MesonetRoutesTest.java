@@ -1,4 +1,4 @@
-package org.mesohub.http.body;
+package org.mesohub.http.mesonet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,8 +13,9 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.web.mesonet.MesonetPlan.Step;
 
-class PreparedReadsTest {
+class MesonetRoutesTest {
   private record Named() implements PreparedRead {
     @Override
     public long commit() {
@@ -42,11 +43,15 @@ class PreparedReadsTest {
               new Class<?>[] {NodeApi.class},
               (self, method, values) -> Future.succeededFuture(new Named()));
 
+  private static List<PreparedRead> readsOfAllVariables(boolean latest) {
+    var step = new Step(Query.of(Selection.ALL), latest, null);
+    List<Step> steps = Collections.nCopies(VariableDictionary.variables().size(), step);
+    return MesonetRoutes.prepare(NODE, steps, false).result().list();
+  }
+
   @Test
-  void theLatestValuesOfAllVariablesHaveANameTogether() {
-    List<Query> each =
-        Collections.nCopies(VariableDictionary.variables().size(), Query.of(Selection.ALL));
-    assertThat(PreparedReads.prepare(NODE, each, true).result().name()).isNotNull();
-    assertThat(PreparedReads.prepare(NODE, each, false).result().name()).isNull();
+  void theLatestValuesOfAllVariablesArePreparedUpFrontButAsManySeriesAreDeferred() {
+    assertThat(readsOfAllVariables(true)).isNotEmpty().allMatch(read -> read.name() != null);
+    assertThat(readsOfAllVariables(false)).isNotEmpty().allMatch(read -> read.name() == null);
   }
 }
