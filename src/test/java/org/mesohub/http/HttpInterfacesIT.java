@@ -201,7 +201,7 @@ class HttpInterfacesIT {
   @Test
   void theETagOfStatisticsChangesWithTheClockOnlyIfThePeriodDoes() {
     Reply fixed = get(STATS);
-    String recent = STATS + "&from=now-30days";
+    String recent = STATS + "&from=now-30d";
     Reply before = get(recent);
     CLOCK.addAndGet(25 * 86_400 * SECOND);
     assertThat(revalidate(recent, before).expect(200).text()).isNotEqualTo(before.text());

@@ -47,7 +47,7 @@ public final class StaticAssets {
 
   private static final String OWN_FILES =
       """
-      index.html icon.svg asset.css outlines.json places.json
+      index.html icon.svg page.css outlines.json places.json
       app.js ask.js begin.js words.js widgets.js time.js search.js snippets.js statistics.js
       stations.js map.js dots.js scale.js mercator.js scale-bar.js tiles.js towns.js
       station.js station-controls.js station-summary.js station-export.js range.js series.js
