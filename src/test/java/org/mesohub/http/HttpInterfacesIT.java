@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.http.HttpServerRequest;
 import java.lang.reflect.Proxy;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -53,7 +54,7 @@ class HttpInterfacesIT {
           new Sample("other", "/ ", "/pages/series" + SERIES, true),
           new Sample(
               "erddap",
-              "/erddap/tabledap/",
+              "/erddap/info/",
               "/erddap/tabledap/observations.csv?station,air_temperature",
               true),
           new Sample(
@@ -77,7 +78,9 @@ class HttpInterfacesIT {
   static void start() throws Exception {
     String yaml = CONFIG.formatted(FreePorts.some(1).get(0));
     node = new NodeFixture(ConfigFile.parse("test", yaml, folder), CLOCK::incrementAndGet);
-    http = new HttpProbe(node.port());
+    // HTTP/2, because the JDK cannot read the trailers of HTTP/1.1.
+    http = new HttpProbe(node.port(), HttpClient.newHttpClient());
+    get("/"); // upgrades the connection, which a POST would not
     correctTemperature();
     put(HEADER + "secret,B,2018-03-01T12:00:00Z,41,-112,70\n");
   }

@@ -3,6 +3,7 @@ package org.mesohub.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,8 @@ class StatisticsPeersIT {
     try (var clusters = new Federation(folder, List.of("a", "b"))) {
       NodeFixture node = clusters.start("a", "", clusters.peer("b"));
       node.put("network,station,time,TMPF\n1,HERE,2018-03-16T22:00:00Z,50\n".getBytes(UTF_8));
-      var http = new HttpProbe(node.port());
+      // HTTP/2, because the JDK cannot read the trailers of HTTP/1.1.
+      var http = new HttpProbe(node.port(), HttpClient.newHttpClient());
 
       String tag = http.get(STATS + "&scope=local").expect(200).header("etag");
       http.get(STATS + "&scope=local", "if-none-match", tag).expect(304);
