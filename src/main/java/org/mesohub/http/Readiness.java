@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * callers. Thread-safe; futures complete on the caller's context.
  */
 public final class Readiness {
-
   private static final long TTL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   /** A probe that takes longer has failed. */

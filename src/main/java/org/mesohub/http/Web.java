@@ -1,7 +1,5 @@
 package org.mesohub.http;
 
-import static org.mesohub.http.MapTiles.NONE;
-
 import io.vertx.core.http.HttpServerRequest;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -51,12 +49,23 @@ public record Web(
       WebGuard guard,
       BooleanSupplier crowded,
       BooleanSupplier alone,
-      LongSupplier clock,
+      LongSupplier clockMicros,
       @Nullable ClusterApi cluster,
       @Nullable FederationApi federation,
       @Nullable ResultCache results,
-      boolean partial) {
-    this(node, access, guard, crowded, alone, clock, cluster, federation, results, partial, NONE);
+      boolean partialAllowed) {
+    this(
+        node,
+        access,
+        guard,
+        crowded,
+        alone,
+        clockMicros,
+        cluster,
+        federation,
+        results,
+        partialAllowed,
+        MapTiles.NONE);
   }
 
   /** Without map tiles, and with partial responses only on request. */
@@ -104,7 +113,7 @@ public record Web(
     private @Nullable FederationApi federation;
     private @Nullable ResultCache results;
     private boolean partialAllowed;
-    private MapTiles mapTiles = NONE;
+    private MapTiles mapTiles = MapTiles.NONE;
 
     private Builder(Web base) {
       this.base = base;

@@ -106,7 +106,10 @@ class DescriptionTest {
                               .getJsonObject("responses")
                               .fieldNames())
                       .as(path)
-                      .contains("200", "304", "400", "401", "429", "503"));
+                      .contains("200", "400", "401", "429", "503")
+                      .matches(
+                          codes -> codes.contains("304") != path.equals("/events"),
+                          "304 unless the response is an endless stream"));
     }
   }
 }

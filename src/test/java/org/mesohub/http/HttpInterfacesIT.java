@@ -8,9 +8,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -37,6 +41,8 @@ class HttpInterfacesIT {
       """;
   private static final String OPS = "Bearer ops-token";
   private static final String HEADER = "network,station,time,latitude,longitude,TMPF\n";
+  private static final String LIST_HEADER =
+      "network,station,latitude,longitude,elevation_m,first,last,rows,name,state,country,source,variables,time_zone\n";
   private static final String STATS = "/stats.csv?var=air_temperature";
   private static final String SERIES = "?station=open/A&to=2018-03-02T00:00Z&hours=24";
   private static final long SECOND = 1_000_000;
@@ -63,12 +69,13 @@ class HttpInterfacesIT {
               "/v2/stations/timeseries?stid=A&start=201803010000&end=201803020000",
               true),
           new Sample("stats", "/stats.csv", STATS, true),
-          new Sample("plot", "/plot.png", "/plot.png" + SERIES, true),
+          new Sample("other", "/plot.png", "/plot.png" + SERIES, true),
           new Sample("events", "/events", "/events?station,air_temperature", false));
 
   private static final AtomicLong CLOCK =
       new AtomicLong(Instant.parse("2018-03-10T00:00:00Z").getEpochSecond() * SECOND);
   private static final AtomicInteger TEMPERATURE = new AtomicInteger(20);
+  private static final Map<String, Integer> REFUSALS_BY_TAG = new HashMap<>();
 
   @TempDir static Path folder;
   private static NodeFixture node;
@@ -137,8 +144,8 @@ class HttpInterfacesIT {
   void aRequestWithoutATokenIsRefusedAndCountedUnderItsTag(Sample sample) throws Exception {
     http.get(sample.url).expect(401);
     String series =
-        "mesohub_http_requests_seconds_count{interface=\"%s\",status=\"401\"} 1"
-            .formatted(sample.tag);
+        "mesohub_http_requests_seconds_count{interface=\"%s\",status=\"401\"} %d"
+            .formatted(sample.tag, REFUSALS_BY_TAG.merge(sample.tag, 1, Integer::sum));
     NodeFixture.eventually(
         "the next scrape", () -> assertThat(get("/metrics").text()).contains(series));
   }
@@ -181,9 +188,7 @@ class HttpInterfacesIT {
 
   @Test
   void theETagOfStatisticsChangesWithTheZoneOfAStation() {
-    String list =
-        "network,station,latitude,longitude,elevation_m,first,last,rows,name,state,country,source,variables,time_zone\n"
-            + "open,A,40,-111,1288,,,,Alta,UT,US,,,%s\n";
+    String list = LIST_HEADER + "open,A,40,-111,1288,,,,Alta,UT,US,,,%s\n";
     put(list.formatted("America/Denver"));
     assertValidUntil(
         STATS + "&network=open&every=day&zone=station", () -> put(list.formatted("Asia/Tokyo")));
@@ -191,14 +196,24 @@ class HttpInterfacesIT {
 
   @Test
   void theETagOfADerivedVariableChangesWithTheElevationOfAStation() {
-    String list =
-        "network,station,latitude,longitude,elevation_m,first,last,rows,name,state,country,source,variables,time_zone\n"
-            + "high,C,40,-111,%d,,,,Col,UT,US,,,UTC\n";
+    String list = LIST_HEADER + "high,C,40,-111,%d,,,,Col,UT,US,,,UTC\n";
     put("network,station,time,TMPF,ALTI\nhigh,C,2018-02-01T12:00:00Z,50,30.00\n");
     put(list.formatted(1_000));
     assertValidUntil(
         "/erddap/tabledap/network_high.csv?station,surface_air_pressure&.derive=true",
         () -> put(list.formatted(2_000)));
+  }
+
+  @Test
+  void theETagOfAFewAmongManyStationsChangesWithANameOfTheSameHashCode() {
+    String station = "many,S%04d,40,-111,1288,,,,%s,UT,US,,,UTC\n";
+    put(
+        IntStream.rangeClosed(0, 2_000)
+            .mapToObj(i -> station.formatted(i, "Aa"))
+            .collect(Collectors.joining("", LIST_HEADER, "")));
+    assertValidUntil(
+        "/v2/stations/timeseries?network=many&start=201803010000&end=201803020000&limit=1&showemptystations=1",
+        () -> put(LIST_HEADER + station.formatted(0, "BB")));
   }
 
   @Test

@@ -2,6 +2,7 @@ package org.mesohub.http.body;
 
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.Params;
 import org.mesohub.web.erddap.DapText;
 

@@ -50,7 +50,7 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
   /** Most reads that are prepared up front, which makes a response cacheable. */
   private static final int PREPARED_MAX = 16;
 
-  /** The limit for latest values instead, which take one read per variable. */
+  /** Replaces {@link #PREPARED_MAX} for latest values, which take one read per variable. */
   private static final int PREPARED_LATEST_MAX = 128;
 
   /** Most candidates for a small limit whose response is cached. */
@@ -183,21 +183,26 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
     exchange.then(
         new MesonetStations(web, caches.stations(exchange), exchange, request).sites(),
         sites -> {
-          List<Found> found = request.candidates(sites);
+          List<Found> found = request.candidates(sites.all());
           Future<Void> reserved = exchange.reserve(MesonetPlan.heapBytes(request, found));
           if (reserved.succeeded()) {
-            serve(exchange, request, found);
+            serve(exchange, request, sites.version(), found);
           } else {
             // Selected again: a waiting request must not hold the list.
-            exchange.then(reserved, granted -> serve(exchange, request, request.candidates(sites)));
+            exchange.then(
+                reserved,
+                granted ->
+                    serve(exchange, request, sites.version(), request.candidates(sites.all())));
           }
         });
   }
 
-  private static void serve(Exchange exchange, MesonetRequest request, List<Found> found) {
+  private static void serve(
+      Exchange exchange, MesonetRequest request, String listVersion, List<Found> found) {
     int errorCode = MesonetErrors.code(exchange.request());
     int limit = request.filter().limit();
-    // With a small limit, a cache key over all candidates would cost more than the reads.
+    // With a small limit, hashing all candidates would cost more than the reads. The ETag then
+    // takes the version of the whole list, which changes too often for a cache key.
     boolean uncached = limit > 0 && found.size() > Math.max(KEYED_CANDIDATES_MAX, 10L * limit);
     String key =
         request.range() + " " + request.attimeMicros() + " " + request.clockKey() + " " + errorCode;
@@ -222,7 +227,7 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
         };
     exchange.then(
         uncached
-            ? Future.succeededFuture(Integer.toString(found.hashCode()))
+            ? Future.succeededFuture(listVersion)
             : exchange
                 .vertx()
                 .executeBlocking(() -> TextHash.of(found.stream().map(Found::toString)), false),

@@ -24,18 +24,26 @@ record MesonetStations(Web web, StationCache cache, Exchange exchange, MesonetRe
   /** Heap per station that is derived from rows. */
   private static final long SITE_BYTES = 512;
 
-  Future<List<Site>> sites() {
+  /**
+   * @param version changes with the list, but not with the stations of peers of the 2018 contract,
+   *     since a federated response has no ETag
+   */
+  record Sites(String version, List<Site> all) {}
+
+  Future<Sites> sites() {
     return listed(exchange.scope())
         .compose(
             known -> {
               requireReadable(known, request);
+              String version = known.name().text();
               if (!exchange.isFederated() || !hasLegacyPeer()) {
-                return Future.succeededFuture(known.sites());
+                return Future.succeededFuture(new Sites(version, known.sites()));
               }
               Vertx vertx = exchange.vertx();
               return observed()
                   .compose(
-                      seen -> vertx.executeBlocking(() -> seen.mergedWith(known.sites()), false));
+                      seen -> vertx.executeBlocking(() -> seen.mergedWith(known.sites()), false))
+                  .map(merged -> new Sites(version, merged));
             });
   }
 

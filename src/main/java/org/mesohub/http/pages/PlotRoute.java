@@ -33,7 +33,7 @@ import org.mesohub.web.pages.SeriesRequest;
 public final class PlotRoute {
   public static final HttpInterface<PlotRoute> INTERFACE =
       new HttpInterface<>(
-          "plot",
+          "other",
           "/plot.png?...    the meteogram of a station",
           Params::parse,
           PageRoutes.ERRORS,
