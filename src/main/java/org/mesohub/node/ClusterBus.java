@@ -36,7 +36,7 @@ record ClusterBus(Vertx vertx, BusEndpoint endpoint, BusWatchdog watchdog, Lifel
     var options = new VertxOptions().setEventLoopPoolSize(EVENT_LOOPS).setWorkerPoolSize(WORKERS);
     var address = new HostPort(members.self().host(), members.self().busPort());
     return ClusteredBus.start(options, clusterId, membership, Optional.ofNullable(tls))
-        .recover(failure -> Future.failedFuture(Ports.told(failure, address)))
+        .recover(failure -> Future.failedFuture(Ports.bindFailure(failure, address)))
         .compose(
             vertx -> {
               var endpoint =

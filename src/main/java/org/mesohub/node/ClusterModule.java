@@ -313,7 +313,7 @@ final class ClusterModule implements AutoCloseable {
     return leadership;
   }
 
-  ClusterMonitor info() {
+  ClusterMonitor monitor() {
     return monitor;
   }
 

@@ -269,16 +269,16 @@ final class FederationModule {
   }
 
   /** The node as clients see it, with reads that may query peers. */
-  NodeApi served() {
+  NodeApi clientApi() {
     return verticle.federated();
   }
 
   /** The trust anchors by which calling clusters are authenticated. */
-  ClusterTrusts callers() {
+  ClusterTrusts trusts() {
     return callers;
   }
 
-  SharedPeers list() {
+  SharedPeers peerRegistry() {
     return registry;
   }
 

@@ -118,7 +118,7 @@ record NodeEnvironment(
               }
             });
     Future.fromCompletionStage(warmUp.get().toCompletionStage(), vertx.getOrCreateContext())
-        .compose(warm -> cluster.info().prepare())
+        .compose(warm -> cluster.monitor().prepare())
         .onFailure(
             failure ->
                 LOG.info("warm-up for leadership failed; the first puts may be slow", failure))

@@ -122,14 +122,14 @@ final class Ports {
     new NodeMetrics(registry).crowded(crowded);
 
     var readiness = new Readiness(vertx, node::ready);
-    var scoped = new ScopedNode(federation.served(), federation.api());
+    var scoped = new ScopedNode(federation.clientApi(), federation.api());
     var http =
         new HttpVerticle(
             readiness,
             config.metrics().enabled() ? registry : null,
             Web.builder(scoped, new HttpAccess(principals), clockMicros)
                 .limits(webGuard, crowded)
-                .cluster(cluster == null ? null : cluster.info())
+                .cluster(cluster == null ? null : cluster.monitor())
                 .federation(federation.api(), federation::isAlone, config.http().allowPartial())
                 .results(results)
                 .mapTiles(new MapTiles(config.http().mapTiles(), config.http().mapAttribution()))
@@ -142,8 +142,9 @@ final class Ports {
             principals,
             new GrpcMetrics(registry),
             readiness,
-            cluster == null ? null : cluster.info(),
-            new GrpcServices.Federated(federation.api(), federation.list(), config.nodeId()),
+            cluster == null ? null : cluster.monitor(),
+            new GrpcServices.Federated(
+                federation.api(), federation.peerRegistry(), config.nodeId()),
             webGuard);
     return vertx
         .deployVerticle(http)
@@ -151,7 +152,7 @@ final class Ports {
             deployed ->
                 cluster == null ? Future.succeededFuture() : openInternal(services, http, cluster))
         .compose(deployed -> between.get())
-        .compose(ready -> openPublic(services, http, cluster, federation.callers()));
+        .compose(ready -> openPublic(services, http, cluster, federation.trusts()));
   }
 
   private Future<?> openPublic(
@@ -205,11 +206,11 @@ final class Ports {
               return server;
             },
             new DeploymentOptions().setInstances(cores()))
-        .recover(failure -> Future.failedFuture(told(failure, address)));
+        .recover(failure -> Future.failedFuture(bindFailure(failure, address)));
   }
 
   /** Adds the address to a failure to bind, which the system's message lacks. */
-  static Throwable told(Throwable failure, HostPort address) {
+  static Throwable bindFailure(Throwable failure, HostPort address) {
     return failure instanceof BindException
         ? new IllegalStateException(
             "cannot listen on %s (%s): stop the process that uses it, or set another address in the configuration"
@@ -241,7 +242,7 @@ final class Ports {
                       }
                     }),
             new DeploymentOptions().setInstances(cores()))
-        .recover(failure -> Future.failedFuture(told(failure, address)));
+        .recover(failure -> Future.failedFuture(bindFailure(failure, address)));
   }
 
   /** The configured hosts, and the names that the rest of the configuration gives this cluster. */

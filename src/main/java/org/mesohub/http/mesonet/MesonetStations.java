@@ -86,7 +86,7 @@ record MesonetStations(Web web, StationCache cache, Exchange exchange, MesonetRe
   }
 
   private Future<ObservedSites> observed() {
-    var query = new Query(request.discovery(), List.of(), "source", 0, false, 0);
+    var query = Query.of(request.discovery());
     return exchange
         .query(query, request.isAnyAge())
         .compose(

@@ -117,8 +117,7 @@ public final class ColumnCache {
 
   private static Future<Header> plan(NodeApi from, Set<String> networks, TimeRange range) {
     var selection = new Selection(range, List.of(), networks, null, List.of());
-    return from.query(new Query(selection, List.of(), "source", 0, false, 1))
-        .map(ColumnCache::header);
+    return from.query(Query.builder(selection).limit(1).build()).map(ColumnCache::header);
   }
 
   private static Future<Header> bisect(

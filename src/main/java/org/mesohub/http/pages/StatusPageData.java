@@ -156,7 +156,7 @@ final class StatusPageData {
     NodeApi node = exchange.local();
 
     var reporting = new Reporting();
-    var latest = new Query(Selection.ALL, List.of("latitude"), "source", 0, false, 0).stamp();
+    var latest = Query.builder(Selection.ALL).variables(List.of("latitude")).stamped(true).build();
     Future<?> delays =
         node.latest(latest)
             .compose(result -> BatchDrain.of(result, reporting::latest))

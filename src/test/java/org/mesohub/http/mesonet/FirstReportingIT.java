@@ -24,9 +24,10 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.http.HttpRoutes;
+import org.mesohub.http.Readiness;
 import org.mesohub.http.Web;
 import org.mesohub.http.WebGuard;
-import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -83,8 +84,8 @@ class FirstReportingIT {
             null,
             null,
             null);
-    Router router = Router.router(vertx);
-    new MesonetRoutes(web, new MetadataCaches(vertx, web)).mount(router);
+    var readiness = new Readiness(vertx, Future::succeededFuture);
+    Router router = HttpRoutes.router(vertx, readiness, null, web);
     server = await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
   }
 

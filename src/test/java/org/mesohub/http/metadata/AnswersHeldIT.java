@@ -29,11 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.http.HttpRoutes;
+import org.mesohub.http.Readiness;
 import org.mesohub.http.Web;
 import org.mesohub.http.WebGuard;
-import org.mesohub.http.erddap.ErddapRoutes;
-import org.mesohub.http.mesonet.MesonetRoutes;
-import org.mesohub.http.pages.PageRoutes;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -98,11 +97,8 @@ class AnswersHeldIT {
             null,
             null,
             null);
-    var book = new MetadataCaches(vertx, web);
-    Router router = Router.router(vertx);
-    new MesonetRoutes(web, book).mount(router);
-    new PageRoutes(vertx, web, book).mount(router);
-    new ErddapRoutes(web, book).mount(router);
+    var readiness = new Readiness(vertx, Future::succeededFuture);
+    Router router = HttpRoutes.router(vertx, readiness, null, web);
     server = await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"));
   }
 
