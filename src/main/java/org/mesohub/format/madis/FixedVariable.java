@@ -3,6 +3,7 @@ package org.mesohub.format.madis;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.netcdf.Header.Type;
 
 /**
  * A small netCDF variable without the record dimension: one column of a table.
@@ -12,8 +13,7 @@ import org.mesohub.format.FormatException;
  * @param data all entries, big-endian
  */
 @SuppressWarnings("ArrayRecordComponent")
-record FixedVariable(
-    NetcdfHeader.Type type, int entries, Map<String, String> attributes, byte[] data) {
+record FixedVariable(Type type, int entries, Map<String, String> attributes, byte[] data) {
   private static final int BYTES_MAX = 1 << 20;
 
   /** A buffer for the data of a variable. */
@@ -29,9 +29,7 @@ record FixedVariable(
 
   /** The first number of an entry; 0 if there is none. */
   int number(int entry) {
-    return entry < entries && width() >= type.bytes
-        ? (int) NetcdfHeader.Cells.number(data, entry * width(), type)
-        : 0;
+    return entry < entries && width() >= type.bytes ? (int) type.read(data, entry * width()) : 0;
   }
 
   /** The text of an entry without its padding; empty if there is none. */

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.madis.NetcdfHeader.Cells;
+import org.mesohub.format.netcdf.Header.Type;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
@@ -61,19 +61,19 @@ final class MadisRowParser {
 
   /** One value of a record. */
   private static final class Field {
-    final NetcdfHeader.Variable variable;
+    final RecordLayout.Variable variable;
     final int at;
     final Target plain;
     final Sentinels sentinels;
-    final NetcdfHeader.@Nullable Variable descriptor;
+    final RecordLayout.@Nullable Variable descriptor;
     final @Nullable ProviderCodes codes;
     final Map<Integer, Target> byCode = new HashMap<>();
 
     Field(
-        NetcdfHeader.Variable variable,
+        RecordLayout.Variable variable,
         int sensor,
         Column column,
-        NetcdfHeader.@Nullable Variable descriptor,
+        RecordLayout.@Nullable Variable descriptor,
         @Nullable ProviderCodes codes) {
       this.variable = variable;
       this.at = variable.at() + sensor * variable.type().bytes;
@@ -88,10 +88,10 @@ final class MadisRowParser {
   private final RowSink sink;
   private final RejectReporter rejects;
   private final List<Field> fields = new ArrayList<>();
-  private final NetcdfHeader.Variable station;
-  private final NetcdfHeader.Variable provider;
-  private final NetcdfHeader.Variable time;
-  private final List<NetcdfHeader.Variable> subproviders;
+  private final RecordLayout.Variable station;
+  private final RecordLayout.Variable provider;
+  private final RecordLayout.Variable time;
+  private final List<RecordLayout.Variable> subproviders;
   private final Supplier<ProviderTable> tableSource;
   private @Nullable ProviderTable table;
   private final BinaryDecimal decimal = new BinaryDecimal();
@@ -101,7 +101,7 @@ final class MadisRowParser {
    * @param table called once, not before the first record
    */
   MadisRowParser(
-      Map<String, NetcdfHeader.Variable> variables,
+      Map<String, RecordLayout.Variable> variables,
       Supplier<ProviderTable> table,
       BatchFiller filler,
       RowSink sink) {
@@ -113,11 +113,11 @@ final class MadisRowParser {
         SUBPROVIDER.stream()
             .filter(variables::containsKey)
             .map(variables::get)
-            .filter(variable -> variable.type() == NetcdfHeader.Type.CHAR)
+            .filter(variable -> variable.type() == Type.CHAR)
             .toList();
-    this.station = needed(variables, STATION, NetcdfHeader.Type.CHAR);
-    this.provider = needed(variables, PROVIDER, NetcdfHeader.Type.CHAR);
-    this.time = needed(variables, TIME, NetcdfHeader.Type.DOUBLE);
+    this.station = needed(variables, STATION, Type.CHAR);
+    this.provider = needed(variables, PROVIDER, Type.CHAR);
+    this.time = needed(variables, TIME, Type.DOUBLE);
     variables.forEach((name, variable) -> add(variables, name, variable));
   }
 
@@ -131,9 +131,9 @@ final class MadisRowParser {
         || VariableDictionary.named(MADIS, name).isPresent();
   }
 
-  private static NetcdfHeader.Variable needed(
-      Map<String, NetcdfHeader.Variable> variables, String name, NetcdfHeader.Type type) {
-    NetcdfHeader.Variable variable = variables.get(name);
+  private static RecordLayout.Variable needed(
+      Map<String, RecordLayout.Variable> variables, String name, Type type) {
+    RecordLayout.Variable variable = variables.get(name);
     if (variable == null || variable.type() != type || variable.elements() == 0) {
       throw new FormatException(
           "the netCDF file has no variable "
@@ -146,17 +146,17 @@ final class MadisRowParser {
   }
 
   private void add(
-      Map<String, NetcdfHeader.Variable> all, String name, NetcdfHeader.Variable variable) {
+      Map<String, RecordLayout.Variable> all, String name, RecordLayout.Variable variable) {
     Named named = VariableDictionary.named(MADIS, name).orElse(null);
     if (named == null) {
       return;
     }
-    boolean text = variable.type() == NetcdfHeader.Type.CHAR;
+    boolean text = variable.type() == Type.CHAR;
     if (text != (named.column().kind() == ValueKind.TEXT)) {
       throw new FormatException("the netCDF variable " + name + " has an unexpected type", 0);
     }
-    NetcdfHeader.Variable descriptor = all.get(name + DESCRIPTOR);
-    boolean described = descriptor != null && descriptor.type() == NetcdfHeader.Type.CHAR;
+    RecordLayout.Variable descriptor = all.get(name + DESCRIPTOR);
+    boolean described = descriptor != null && descriptor.type() == Type.CHAR;
     int sensors = text ? 1 : Math.min(variable.elements(), SENSORS_MAX);
     for (int sensor = 0; sensor < sensors; sensor++) {
       Column column = column(name, named.column(), sensor, variable.units());
@@ -195,7 +195,7 @@ final class MadisRowParser {
 
   /** Reads a record: one row, or one reject. */
   void record(byte[] b, int off, long number) {
-    double seconds = time.unpacked(Cells.number(b, off + time.at(), NetcdfHeader.Type.DOUBLE));
+    double seconds = time.unpacked(Type.DOUBLE.read(b, off + time.at()));
     double micros = seconds * MICROS;
     if (!(micros >= TimeRange.TIME_MIN_MICROS && micros < TimeRange.TIME_END_MICROS)) {
       reject(b, off, number, "observationTime " + seconds + " is not within 1800 to 2199");
@@ -250,8 +250,8 @@ final class MadisRowParser {
    * that got through a conversion, is missing.
    */
   private void number(Field field, byte[] b, int off) {
-    NetcdfHeader.Variable variable = field.variable;
-    double number = Cells.number(b, off + field.at, variable.type());
+    RecordLayout.Variable variable = field.variable;
+    double number = variable.type().read(b, off + field.at);
     Double fill = variable.fill();
     if (fill != null && number == fill) {
       return;
@@ -260,7 +260,7 @@ final class MadisRowParser {
     int cells = cells(field, target);
     Double missing = variable.missing();
     double value = variable.unpacked(number);
-    boolean isDouble = variable.type() == NetcdfHeader.Type.DOUBLE || variable.packing() != null;
+    boolean isDouble = variable.type() == Type.DOUBLE || variable.packing() != null;
     int state =
         (missing != null && number == missing) || field.sentinels.isMissing(value)
             ? BinaryDecimal.NONE
@@ -270,7 +270,7 @@ final class MadisRowParser {
       return;
     }
     filler.decimal(cells, decimal.unscaled, state);
-    NetcdfHeader.Variable descriptor = field.descriptor;
+    RecordLayout.Variable descriptor = field.descriptor;
     if (descriptor != null) {
       byte letter = b[off + descriptor.at()];
       if (letter > ' ') {
@@ -333,7 +333,7 @@ final class MadisRowParser {
     return new Target(column);
   }
 
-  private static String text(NetcdfHeader.Variable variable, byte[] b, int off) {
+  private static String text(RecordLayout.Variable variable, byte[] b, int off) {
     int at = off + variable.at();
     return new String(b, at, end(b, at, variable.elements()) - at, StandardCharsets.UTF_8);
   }

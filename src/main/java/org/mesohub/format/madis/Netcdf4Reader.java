@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.container.Spool;
 import org.mesohub.format.read.BatchFiller;
 
 /**
@@ -55,12 +55,8 @@ public final class Netcdf4Reader implements FormatReader {
   /** Gone from the folder at once, and from the disk when it is closed or forgotten. */
   private static FileChannel temporary(@Nullable Path folder) {
     try {
-      Path path =
-          folder == null
-              ? Files.createTempFile("netcdf-", ".spill")
-              : Files.createTempFile(folder, "netcdf-", ".spill");
       return FileChannel.open(
-          path,
+          Spool.createFile(folder),
           StandardOpenOption.READ,
           StandardOpenOption.WRITE,
           StandardOpenOption.DELETE_ON_CLOSE);
@@ -115,7 +111,7 @@ public final class Netcdf4Reader implements FormatReader {
   private final class Records {
     private final List<Netcdf4Variable> variables = new ArrayList<>();
     private final List<Integer> places = new ArrayList<>();
-    private final Map<String, NetcdfHeader.Variable> described = new LinkedHashMap<>();
+    private final Map<String, RecordLayout.Variable> described = new LinkedHashMap<>();
     private final Map<String, FixedVariable> table = new HashMap<>();
     private final byte[] record;
     private int count;
@@ -153,7 +149,7 @@ public final class Netcdf4Reader implements FormatReader {
         places.add((int) size);
         size += variable.bytes();
         held += variable.heldBytes();
-        if (size > NetcdfReader.RECORD_BYTES_MAX || held > HELD_BYTES_MAX) {
+        if (size > RecordLayout.RECORD_BYTES_MAX || held > HELD_BYTES_MAX) {
           throw new FormatException(
               "the netCDF-4 file has chunks that are too large; make them smaller (nccopy -c"
                   + " recNum/1000 IN OUT)",

@@ -17,7 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.madis.NetcdfHeader.Cells;
+import org.mesohub.format.netcdf.Header.Type;
 
 /**
  * A record variable of a netCDF-4 file: an HDF5 dataset whose first dimension counts records. Holds
@@ -33,7 +33,7 @@ final class Netcdf4Variable {
   private static final int TABLE_CHUNKS_MAX = 1 << 15;
 
   private final DatasetBase data;
-  private final NetcdfHeader.Type type;
+  private final Type type;
   private final boolean littleEndian;
   private final int elementBytes;
 
@@ -57,7 +57,7 @@ final class Netcdf4Variable {
   private int heldFrom;
   private int heldTo;
 
-  private Netcdf4Variable(DatasetBase data, NetcdfHeader.Type type, long[] size) {
+  private Netcdf4Variable(DatasetBase data, Type type, long[] size) {
     this.data = data;
     this.type = type;
     this.elementBytes = data.getDataType().getSize();
@@ -73,7 +73,7 @@ final class Netcdf4Variable {
     if (elementBytes < 1 || (chunk != null && (chunkRecords < 1 || chunkElements < 1))) {
       throw new HdfException("empty chunk in " + data.getName());
     }
-    if (elementBytes > NetcdfReader.RECORD_BYTES_MAX) {
+    if (elementBytes > RecordLayout.RECORD_BYTES_MAX) {
       throw new HdfException("a value of " + data.getName() + " has " + elementBytes + " bytes");
     }
     this.fill = fill(data, elementBytes);
@@ -81,7 +81,7 @@ final class Netcdf4Variable {
 
   /** That of a dataset; null when it has no numbers or texts, or not for each record. */
   static @Nullable Netcdf4Variable of(Dataset dataset) {
-    NetcdfHeader.Type type = type(dataset.getDataType());
+    Type type = type(dataset.getDataType());
     long[] size = dataset.getDimensionsAsLong();
     return type != null
             && (size.length == 1 || size.length == 2)
@@ -90,22 +90,22 @@ final class Netcdf4Variable {
         : null;
   }
 
-  private static NetcdfHeader.@Nullable Type type(DataType type) {
+  private static @Nullable Type type(DataType type) {
     if (type instanceof FixedPoint number) {
       return switch (number.getSize()) {
-        case 1 -> number.isSigned() ? NetcdfHeader.Type.BYTE : NetcdfHeader.Type.UBYTE;
-        case 2 -> number.isSigned() ? NetcdfHeader.Type.SHORT : NetcdfHeader.Type.USHORT;
-        case 4 -> number.isSigned() ? NetcdfHeader.Type.INT : NetcdfHeader.Type.UINT;
-        case 8 -> number.isSigned() ? NetcdfHeader.Type.INT64 : NetcdfHeader.Type.UINT64;
+        case 1 -> number.isSigned() ? Type.BYTE : Type.UBYTE;
+        case 2 -> number.isSigned() ? Type.SHORT : Type.USHORT;
+        case 4 -> number.isSigned() ? Type.INT : Type.UINT;
+        case 8 -> number.isSigned() ? Type.INT64 : Type.UINT64;
         default -> null;
       };
     }
     if (type instanceof FloatingPoint) {
-      return type.getSize() == NetcdfHeader.Type.DOUBLE.bytes
-          ? NetcdfHeader.Type.DOUBLE
-          : type.getSize() == NetcdfHeader.Type.FLOAT.bytes ? NetcdfHeader.Type.FLOAT : null;
+      return type.getSize() == Type.DOUBLE.bytes
+          ? Type.DOUBLE
+          : type.getSize() == Type.FLOAT.bytes ? Type.FLOAT : null;
     }
-    return type instanceof StringData ? NetcdfHeader.Type.CHAR : null;
+    return type instanceof StringData ? Type.CHAR : null;
   }
 
   /** What an element has that was never written; zeros unless the file says otherwise. */
@@ -151,16 +151,16 @@ final class Netcdf4Variable {
   }
 
   /** As a classic header has it, for records in which it begins at an offset. */
-  NetcdfHeader.Variable described(int at) {
+  RecordLayout.Variable described(int at) {
     Double fillValue = attribute("_FillValue") instanceof Double told ? told : null;
-    if (fillValue == null && type != NetcdfHeader.Type.CHAR) {
+    if (fillValue == null && type != Type.CHAR) {
       byte[] record = new byte[elementBytes];
       put(ByteBuffer.wrap(fill), 0, record, 0);
-      fillValue = Cells.number(record, 0, type);
+      fillValue = type.read(record, 0);
     }
-    return new NetcdfHeader.Variable(
+    return new RecordLayout.Variable(
         type,
-        (int) (type == NetcdfHeader.Type.CHAR ? bytes() : elements),
+        (int) (type == Type.CHAR ? bytes() : elements),
         at,
         attribute("units") instanceof String units ? units.strip() : "",
         fillValue,

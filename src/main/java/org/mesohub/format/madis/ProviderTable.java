@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.netcdf.Header.Type;
 import org.mesohub.observation.Column;
 
 /**
@@ -32,7 +33,7 @@ final class ProviderTable {
   private static final int ENTRIES_MAX = 1 << 15;
 
   private static final FixedVariable ABSENT =
-      new FixedVariable(NetcdfHeader.Type.SHORT, 0, Map.of(), new byte[0]);
+      new FixedVariable(Type.SHORT, 0, Map.of(), new byte[0]);
 
   private final Map<String, FixedVariable> variables;
   private final Map<String, Integer> providers = new HashMap<>();

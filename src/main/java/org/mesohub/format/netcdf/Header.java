@@ -8,14 +8,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
 
 /**
- * The header of a classic netCDF file (CDF-1, CDF-2 or CDF-5), with the variables of all
- * dimensions.
+ * The header of a classic netCDF file (NetCDF Classic Format Specification; CDF-1, CDF-2 and
+ * CDF-5).
  *
  * @param records length of the unlimited dimension; -1 if the writer did not set it
  */
-record Header(long records, List<Variable> variables) {
+public record Header(long records, List<Variable> variables) {
+  /** Longest header read, bytes; that of a MADIS file with 186 variables has 70 KB. */
+  static final int BYTES_MAX = 4 << 20;
+
+  /** Most entries of a list, and most bytes of a name. */
+  private static final int COUNT_MAX = 1 << 20;
+
+  private static final int TAG_DIMENSION = 10;
+  private static final int TAG_VARIABLE = 11;
+  private static final int TAG_ATTRIBUTE = 12;
   private static final int VERSION_64_BIT_DATA = 5;
   private static final int DIMENSIONS_MAX = 1_024;
 
@@ -23,7 +33,7 @@ record Header(long records, List<Variable> variables) {
   private static final int NUMBERS_MAX = 16;
 
   /** Types of values, numbered from 1 as in the format, with their default fill values. */
-  enum Type {
+  public enum Type {
     BYTE(1, Double.NaN),
     CHAR(1, Double.NaN),
     SHORT(2, -32_767),
@@ -36,7 +46,7 @@ record Header(long records, List<Variable> variables) {
     INT64(8, -0x1p63),
     UINT64(8, 0x1p64);
 
-    final int bytes;
+    public final int bytes;
     final double fill;
 
     Type(int bytes, double fill) {
@@ -44,48 +54,61 @@ record Header(long records, List<Variable> variables) {
       this.fill = fill;
     }
 
-    double read(ByteBuffer from) {
+    /** The big-endian value at an offset. */
+    public double read(byte[] b, int at) {
       return switch (this) {
-        case BYTE -> from.get();
-        case CHAR, UBYTE -> from.get() & 0xFF;
-        case SHORT -> from.getShort();
-        case USHORT -> from.getShort() & 0xFFFF;
-        case INT -> from.getInt();
-        case UINT -> Integer.toUnsignedLong(from.getInt());
-        case FLOAT -> from.getFloat();
-        case DOUBLE -> from.getDouble();
-        case INT64 -> (double) from.getLong();
-        case UINT64 -> Double.parseDouble(Long.toUnsignedString(from.getLong()));
+        case BYTE -> b[at];
+        case CHAR, UBYTE -> b[at] & 0xFF;
+        case SHORT -> (short) (b[at] << 8 | (b[at + 1] & 0xFF));
+        case USHORT -> (b[at] & 0xFF) << 8 | (b[at + 1] & 0xFF);
+        case INT -> int32(b, at);
+        case UINT -> Integer.toUnsignedLong(int32(b, at));
+        case FLOAT -> Float.intBitsToFloat(int32(b, at));
+        case DOUBLE -> Double.longBitsToDouble(int64(b, at));
+        case INT64 -> (double) int64(b, at);
+        case UINT64 -> unsigned(int64(b, at));
       };
+    }
+
+    private static int int32(byte[] b, int at) {
+      return b[at] << 24 | (b[at + 1] & 0xFF) << 16 | (b[at + 2] & 0xFF) << 8 | (b[at + 3] & 0xFF);
+    }
+
+    private static long int64(byte[] b, int at) {
+      return (long) int32(b, at) << 32 | Integer.toUnsignedLong(int32(b, at + 4));
+    }
+
+    private static double unsigned(long bits) {
+      return bits >= 0 ? (double) bits : Double.parseDouble(Long.toUnsignedString(bits));
     }
   }
 
   /**
    * @param length 0 for the unlimited dimension
    */
-  record Dimension(String name, long length) {}
+  public record Dimension(String name, long length) {}
 
   /**
-   * @param texts attributes of characters
+   * @param texts attributes of characters, not stripped
    * @param numbers the other attributes, as Float or Double
    * @param begin offset of the first value
    */
-  record Variable(
+  public record Variable(
       String name,
       List<Dimension> dimensions,
       Type type,
       Map<String, String> texts,
       Map<String, List<Number>> numbers,
       long begin) {
-    String text(String attribute) {
-      return texts.getOrDefault(attribute, "");
+    public String text(String attribute) {
+      return texts.getOrDefault(attribute, "").strip();
     }
 
-    List<Number> numbers(String attribute) {
+    public List<Number> numbers(String attribute) {
       return numbers.getOrDefault(attribute, List.of());
     }
 
-    boolean isRecord() {
+    public boolean isRecord() {
       return !dimensions.isEmpty() && dimensions.get(0).length == 0;
     }
 
@@ -108,7 +131,7 @@ record Header(long records, List<Variable> variables) {
    * Parses the beginning of a file.
    *
    * @throws BufferUnderflowException if the header is longer
-   * @throws IllegalArgumentException if it is invalid
+   * @throws FormatException if it is damaged
    */
   static Header parse(ByteBuffer bytes) {
     return new Parser(bytes).header();
@@ -143,19 +166,30 @@ record Header(long records, List<Variable> variables) {
 
   /** A text that ends at its first NUL or fills its room. */
   static String text(ByteBuffer from, int room) {
-    if (room > from.remaining()) {
-      throw new BufferUnderflowException();
-    }
-    int start = from.position();
+    int start = skip(from, room);
     int length = 0;
     while (length < room && from.get(start + length) != 0) {
       length++;
     }
-    from.position(start + room);
     return new String(from.array(), start, length, StandardCharsets.UTF_8);
   }
 
-  private static long padded(long size) {
+  /** Advances a buffer and returns its former position. */
+  private static int skip(ByteBuffer from, int length) {
+    if (length > from.remaining()) {
+      throw new BufferUnderflowException();
+    }
+    return from.position(from.position() + length).position() - length;
+  }
+
+  /** The refusal of a header, with a predicate such as "has a negative data offset". */
+  public static FormatException damaged(String what) {
+    return new FormatException(
+        "the netCDF header " + what + ": the file is damaged, send it again", 0);
+  }
+
+  /** A length rounded up to the format's alignment of four bytes. */
+  public static long padded(long size) {
     return (size + 3) & ~3L;
   }
 
@@ -170,13 +204,16 @@ record Header(long records, List<Variable> variables) {
 
     Header header() {
       long records = size();
+      if (records < -1) {
+        throw damaged("has a negative number of records");
+      }
       var dimensions = new ArrayList<Dimension>();
-      for (int i = list(); i > 0; i--) {
-        dimensions.add(new Dimension(name(), count()));
+      for (int i = list(TAG_DIMENSION); i > 0; i--) {
+        dimensions.add(new Dimension(name(), count(Integer.MAX_VALUE)));
       }
       attributes(new HashMap<>(), new HashMap<>());
       var variables = new ArrayList<Variable>();
-      for (int i = list(); i > 0; i--) {
+      for (int i = list(TAG_VARIABLE); i > 0; i--) {
         variables.add(variable(dimensions));
       }
       return new Header(records, variables);
@@ -185,10 +222,12 @@ record Header(long records, List<Variable> variables) {
     private Variable variable(List<Dimension> dimensions) {
       String name = name();
       var own = new ArrayList<Dimension>();
-      for (int i = count(); i > 0; i--) {
-        int id = count();
-        require(id < dimensions.size() && own.size() < DIMENSIONS_MAX);
-        own.add(dimensions.get(id));
+      for (int i = count(DIMENSIONS_MAX); i > 0; i--) {
+        long id = size();
+        if (id < 0 || id >= dimensions.size()) {
+          throw damaged("names a dimension that it does not have");
+        }
+        own.add(dimensions.get((int) id));
       }
       var texts = new HashMap<String, String>();
       var numbers = new HashMap<String, List<Number>>();
@@ -196,23 +235,29 @@ record Header(long records, List<Variable> variables) {
       Type type = type();
       size();
       long begin = version == 1 ? Integer.toUnsignedLong(bytes.getInt()) : bytes.getLong();
+      if (begin < 0) {
+        throw damaged("has a negative data offset");
+      }
       return new Variable(name, own, type, texts, numbers, begin);
     }
 
     private void attributes(Map<String, String> texts, Map<String, List<Number>> numbers) {
-      for (int i = list(); i > 0; i--) {
+      for (int i = list(TAG_ATTRIBUTE); i > 0; i--) {
         String name = name();
         Type type = type();
-        int count = count();
+        int count = count(BYTES_MAX);
+        int size = count * type.bytes;
+        if (size > BYTES_MAX) {
+          throw damaged("has an attribute that exceeds the header size limit");
+        }
         if (type == Type.CHAR) {
-          texts.put(name, text(bytes, count).strip());
+          texts.put(name, text(bytes, count));
         } else {
+          int from = skip(bytes, size);
           var values = new ArrayList<Number>();
-          for (int j = 0; j < count; j++) {
-            double value = type.read(bytes);
-            if (j < NUMBERS_MAX) {
-              values.add(type == Type.FLOAT ? (Number) (float) value : (Number) value);
-            }
+          for (int j = 0; j < Math.min(count, NUMBERS_MAX); j++) {
+            double value = type.read(bytes.array(), from + j * type.bytes);
+            values.add(type == Type.FLOAT ? (Number) (float) value : (Number) value);
           }
           numbers.put(name, values);
         }
@@ -220,43 +265,44 @@ record Header(long records, List<Variable> variables) {
       }
     }
 
-    private int list() {
-      bytes.getInt();
-      return count();
+    /** The number of entries of a list; an absent list has two zeros for its tag and number. */
+    private int list(int tag) {
+      int found = bytes.getInt();
+      int entries = count(COUNT_MAX);
+      if (found != tag && (found != 0 || entries != 0)) {
+        throw damaged("is damaged at byte " + bytes.position());
+      }
+      return entries;
     }
 
     private Type type() {
       int number = bytes.getInt();
-      require(number >= 1 && number <= Type.values().length);
+      if (number < 1 || number > Type.values().length) {
+        throw damaged("has values of type " + number);
+      }
       return Type.values()[number - 1];
     }
 
     private String name() {
-      String name = text(bytes, count());
+      String name = text(bytes, count(COUNT_MAX));
       align();
       return name;
     }
 
     private void align() {
-      while (bytes.position() % 4 != 0) {
-        bytes.get();
-      }
+      skip(bytes, -bytes.position() & 3);
     }
 
     private long size() {
       return version == VERSION_64_BIT_DATA ? bytes.getLong() : bytes.getInt();
     }
 
-    private int count() {
+    private int count(int max) {
       long count = size();
-      require(count >= 0 && count <= Integer.MAX_VALUE);
-      return (int) count;
-    }
-
-    private static void require(boolean condition) {
-      if (!condition) {
-        throw new IllegalArgumentException("its header is invalid");
+      if (count < 0 || count > max) {
+        throw damaged("declares " + count + " elements at byte " + bytes.position());
       }
+      return (int) count;
     }
   }
 }

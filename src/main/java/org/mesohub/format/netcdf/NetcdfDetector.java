@@ -2,7 +2,6 @@ package org.mesohub.format.netcdf;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormatException;
@@ -17,11 +16,14 @@ import org.mesohub.format.container.TextReaders;
  * coordinate is a table, and any other goes to the reader of MADIS.
  */
 public final class NetcdfDetector implements FormatReader {
-  private static final int HEADER_BYTES_MAX = 4 << 20;
+  /** Opens the reader of MADIS, which is then fed the file from its first byte. */
+  public interface Madis {
+    FormatReader open(Header header, ReaderOptions options, RowSink sink);
+  }
 
   private final Layer layer;
   private final TextReaders texts;
-  private final BiFunction<ReaderOptions, RowSink, FormatReader> madis;
+  private final Madis madis;
   private ByteBuilder held = new ByteBuilder(8 << 10);
 
   /** Length at which the header is parsed next; doubling keeps the work linear. */
@@ -29,8 +31,7 @@ public final class NetcdfDetector implements FormatReader {
 
   private @Nullable FormatReader reader;
 
-  public NetcdfDetector(
-      Layer layer, TextReaders texts, BiFunction<ReaderOptions, RowSink, FormatReader> madis) {
+  public NetcdfDetector(Layer layer, TextReaders texts, Madis madis) {
     this.layer = layer;
     this.texts = texts;
     this.madis = madis;
@@ -49,7 +50,10 @@ public final class NetcdfDetector implements FormatReader {
       held.append(buf, at, step);
       at += step;
       if (held.size() == attemptAt) {
-        choose(attemptAt >= HEADER_BYTES_MAX);
+        if (!choose() && attemptAt >= Header.BYTES_MAX) {
+          throw new FormatException(
+              "the netCDF header has more than " + Header.BYTES_MAX + " bytes", attemptAt);
+        }
         attemptAt *= 2;
       }
     }
@@ -60,8 +64,9 @@ public final class NetcdfDetector implements FormatReader {
 
   @Override
   public void finish() {
-    if (reader == null) {
-      choose(true);
+    if (reader == null && !choose()) {
+      throw new FormatException(
+          "the netCDF file ends in its header: it is truncated, send the complete file", 0);
     }
     if (reader != null) {
       reader.finish();
@@ -76,27 +81,26 @@ public final class NetcdfDetector implements FormatReader {
   }
 
   /**
-   * @param last whether no more of the header will come
-   * @throws FormatException if the chosen reader refuses the header
+   * Opens the reader; false if the header is still incomplete.
+   *
+   * @throws FormatException if the header is damaged, or the chosen reader refuses it
    */
-  private void choose(boolean last) {
-    Header header = null;
+  private boolean choose() {
+    Header header;
     try {
       header = Header.parse(ByteBuffer.wrap(held.array(), 0, held.size()));
-    } catch (BufferUnderflowException | IllegalArgumentException e) {
-      // The reader of MADIS explains what is wrong with a header that stays unreadable.
-      if (!last && e instanceof BufferUnderflowException) {
-        return;
-      }
+    } catch (BufferUnderflowException e) {
+      return false;
     }
     Header.Variable time =
-        header == null || header.variable("observationTime") != null ? null : TimeAxis.find(header);
+        header.variable("observationTime") != null ? null : TimeAxis.find(header);
     FormatReader chosen =
-        header == null || time == null
-            ? madis.apply(layer.options(), layer.sink())
+        time == null
+            ? madis.open(header, layer.options(), layer.sink())
             : new NetcdfTableReader(layer, texts, header, time);
     reader = chosen;
     chosen.feed(held.array(), 0, held.size());
     held = new ByteBuilder(0);
+    return true;
   }
 }

@@ -90,7 +90,8 @@ final class Values {
 
   /** The unpacked number; NaN if it is missing or outside of its valid range. */
   double number(long index) {
-    double value = unsigned(variable.type().read(at(index)));
+    ByteBuffer cell = at(index);
+    double value = unsigned(variable.type().read(cell.array(), cell.position()));
     for (double code : missing) {
       if (value == code) {
         return Double.NaN;
