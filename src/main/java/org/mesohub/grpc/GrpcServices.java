@@ -101,7 +101,16 @@ public record GrpcServices(
       services.add(ClusterService.of(vertx, admission, metrics, cluster));
     }
     if (federation != null) {
-      services.add(FederationService.of(vertx, admission, metrics, node, federation, turns));
+      services.add(
+          FederationService.of(
+              vertx,
+              admission,
+              metrics,
+              node,
+              federation.api(),
+              federation.list(),
+              federation.nodeId(),
+              turns));
     }
     return services;
   }

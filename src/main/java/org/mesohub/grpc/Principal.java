@@ -2,6 +2,7 @@ package org.mesohub.grpc;
 
 import java.util.EnumSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NetworkScope;
@@ -40,6 +41,12 @@ public record Principal(String name, Set<Right> rights, NetworkScope scope, Stri
   /** Whether callers share this principal, so that only their addresses distinguish them. */
   public boolean isAnonymous() {
     return equals(ANONYMOUS) || scope.publicOnly();
+  }
+
+  /** The name that the caller has proved; null when no tokens are configured. */
+  @Internal
+  public @Nullable String authenticatedName() {
+    return equals(ANONYMOUS) ? null : name;
   }
 
   /** The caller of a request that neither waits for a query slot nor subscribes. */

@@ -15,7 +15,6 @@ import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.grpc.Principal;
-import org.mesohub.grpc.peer.FederationService;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
@@ -50,7 +49,7 @@ public final class LegacyAccessPolicy {
    */
   public SortedSet<String> closed(Principal caller, String said, boolean client) {
     FederationApi others = federation;
-    String proved = FederationService.name(caller);
+    String proved = caller.authenticatedName();
     return others == null
         ? Collections.emptySortedSet()
         : others.closedTo(proved == null ? said : proved, client);
@@ -108,7 +107,7 @@ public final class LegacyAccessPolicy {
 
   /** Whether the caller authenticated as a configured peer. */
   public boolean isPeer(Principal caller) {
-    String name = FederationService.name(caller);
+    String name = caller.authenticatedName();
     return federation != null
         && name != null
         && federation.peers().stream().anyMatch(peer -> peer.cluster().equals(name));

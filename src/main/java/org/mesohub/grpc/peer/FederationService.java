@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Overflowing;
@@ -24,7 +23,6 @@ import org.mesohub.api.Right;
 import org.mesohub.api.SharedPeers;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.GrpcMetrics;
-import org.mesohub.grpc.GrpcServices;
 import org.mesohub.grpc.PassedCodec;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Principals;
@@ -74,11 +72,11 @@ public final class FederationService {
       Authenticator admission,
       GrpcMetrics metrics,
       NodeApi node,
-      GrpcServices.Federated served,
+      FederationApi federation,
+      SharedPeers list,
+      String nodeId,
       ObjectReadLimiter turns) {
-    FederationApi federation = served.api();
-    String nodeId = served.nodeId();
-    SharedPeers list = served.list();
+
     var service = new FederationService(federation, node);
     var objects = new PeerObjectCalls(federation, turns);
     return new RawServiceBuilder(
@@ -163,7 +161,7 @@ public final class FederationService {
   }
 
   private static void demandName(Principal principal, String claimed) {
-    String caller = name(principal);
+    String caller = principal.authenticatedName();
     if (caller != null && !caller.equals(claimed)) {
       throw new ApiException(
           ApiException.Reason.FORBIDDEN,
@@ -206,21 +204,23 @@ public final class FederationService {
   private void query(Call call, RelayedQuery query) {
     federation
         .answer(
-            new PeerScope(call).query(query, node::canonical), name(call.principal()), reach(call))
+            new PeerScope(call).query(query, node::canonical),
+            call.principal().authenticatedName(),
+            reach(call))
         .onComplete(
             answer -> ForwardedQueryResponse.write(call, answer, !query.alone()), call::fail);
   }
 
   private void stations(Call call, RelayedList ask) {
     federation
-        .stations(FederationCodec.read(ask), name(call.principal()), reach(call))
+        .stations(FederationCodec.read(ask), call.principal().authenticatedName(), reach(call))
         .map(new PeerScope(call)::stations)
         .onComplete(list -> ObservationReads.writeStations(call, list), call::fail);
   }
 
   private void days(Call call, RelayedList ask) {
     federation
-        .days(FederationCodec.read(ask), name(call.principal()), reach(call))
+        .days(FederationCodec.read(ask), call.principal().authenticatedName(), reach(call))
         .map(new PeerScope(call)::days)
         .onComplete(list -> ObservationReads.writeDays(call, list), call::fail);
   }
@@ -232,7 +232,10 @@ public final class FederationService {
         .compose(
             rows ->
                 federation.take(
-                    passed.getCluster(), rows, PassedCodec.sharing(passed), name(call.principal())))
+                    passed.getCluster(),
+                    rows,
+                    PassedCodec.sharing(passed),
+                    call.principal().authenticatedName()))
         .map(
             taken ->
                 TakenRows.newBuilder()
@@ -255,15 +258,10 @@ public final class FederationService {
                         told.getCluster(),
                         told.getNetworksList(),
                         PassedCodec.sharing(told),
-                        name(call.principal())),
+                        call.principal().authenticatedName()),
             false)
         .map(given -> GivenNetworks.newBuilder().addAllNetworks(given).build())
         .onComplete(call::end, call::fail);
-  }
-
-  /** Who the caller has proved to be; null where nobody has to. */
-  public static @Nullable String name(Principal principal) {
-    return principal.equals(Principal.ANONYMOUS) ? null : principal.name();
   }
 
   private PeersResponse peers(Principal who, String nodeId) {

@@ -23,7 +23,7 @@ record PeerObjectCalls(FederationApi federation, ObjectReadLimiter turns) {
         () ->
             federation.object(
                 meant,
-                FederationService.name(call.principal()),
+                call.principal().authenticatedName(),
                 Call.deadlineNanos(call.request().timeout()));
     if (meant.endBlock() > 0) {
       turns.open(
@@ -76,7 +76,7 @@ record PeerObjectCalls(FederationApi federation, ObjectReadLimiter turns) {
     federation
         .objects(
             ObjectCodec.read(ask),
-            FederationService.name(call.principal()),
+            call.principal().authenticatedName(),
             Call.deadlineNanos(call.request().timeout()))
         .onComplete(listing -> ObjectResponses.write(call, listing), call::fail);
   }

@@ -51,7 +51,7 @@ final class PullCall {
             ask.getLastDay());
     var at = new PassCursor(after, round, ask.getNextDay(), 0, UNNAMED);
     federation
-        .give(ask.getCluster(), at, choice, FederationService.name(call.principal()))
+        .give(ask.getCluster(), at, choice, call.principal().authenticatedName())
         .onComplete(
             given -> {
               call.cleanup(given::close);

@@ -90,7 +90,7 @@ final class TunnelCall implements LinkEnd {
         hello.getCluster(),
         hello.getNode(),
         hello.getEpoch(),
-        FederationService.name(call.principal()),
+        call.principal().authenticatedName(),
         end);
   }
 
