@@ -19,6 +19,7 @@ import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PreparedCommit;
 import org.mesohub.ingest.commit.PutGroupCommit;
 import org.mesohub.ingest.commit.PutInfo;
+import org.mesohub.ingest.commit.PutJob;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,44 +35,15 @@ public final class Committer implements AutoCloseable {
   private static final long CLOSE_TIMEOUT_MS = 20_000;
 
   /** What waits for its turn. */
-  sealed interface Job {
-    void fail(RuntimeException failure);
-
+  private sealed interface Job {
     /** Fails a job whose turn never came. */
-    default void turnAway(RuntimeException failure) {
-      fail(failure);
-    }
+    void reject(RuntimeException failure);
   }
 
-  /**
-   * A put.
-   *
-   * @param early draft made before its turn came, for puts that take long; null otherwise
-   */
-  @Internal
-  public record PutJob(
-      PutInfo info,
-      PutRows rows,
-      @Nullable PreparedCommit early,
-      CompletableFuture<PutOutcome> done)
-      implements Job {
+  private record Put(PutJob job) implements Job {
     @Override
-    public void fail(RuntimeException failure) {
-      done.completeExceptionally(failure);
-    }
-
-    @Override
-    public void turnAway(RuntimeException failure) {
-      giveUp();
-      fail(failure);
-    }
-
-    /** Lets go of the rows and of a draft that is not proposed. */
-    void giveUp() {
-      if (early != null) {
-        early.release();
-      }
-      rows.close();
+    public void reject(RuntimeException failure) {
+      job.reject(failure);
     }
   }
 
@@ -85,14 +57,14 @@ public final class Committer implements AutoCloseable {
     }
 
     @Override
-    public void fail(RuntimeException failure) {
+    public void reject(RuntimeException failure) {
       done.completeExceptionally(failure);
     }
   }
 
   private record Stop() implements Job {
     @Override
-    public void fail(RuntimeException failure) {}
+    public void reject(RuntimeException failure) {}
   }
 
   private final BlockingQueue<Job> queue;
@@ -125,7 +97,7 @@ public final class Committer implements AutoCloseable {
   public CompletableFuture<PutOutcome> put(
       PutInfo info, PutRows rows, @Nullable PreparedCommit early) {
     var done = new CompletableFuture<PutOutcome>();
-    offer(new PutJob(info, rows, early, done));
+    offer(new Put(new PutJob(info, rows, early, done)));
     return done;
   }
 
@@ -149,11 +121,11 @@ public final class Committer implements AutoCloseable {
 
   private void offer(Job job) {
     if (closed) {
-      job.turnAway(shuttingDown());
+      job.reject(shuttingDown());
     } else if (!queue.offer(job)) {
-      job.turnAway(tooMany());
+      job.reject(tooMany());
     } else if (closed && queue.remove(job)) {
-      job.turnAway(shuttingDown());
+      job.reject(shuttingDown());
     }
   }
 
@@ -179,8 +151,8 @@ public final class Committer implements AutoCloseable {
           job = queue.take();
         }
         carried = null;
-        if (job instanceof PutJob put) {
-          List<PutJob> group = group(put);
+        if (job instanceof Put put) {
+          List<PutJob> group = group(put.job);
           int puts = group.size();
           commit.commit(group);
           TimeUnit.NANOSECONDS.sleep(
@@ -212,12 +184,12 @@ public final class Committer implements AutoCloseable {
       if (next == null) {
         break;
       }
-      if (next instanceof PutJob put
-          && PutGroupCommit.canJoin(first, put)
-          && rows + put.rows().rows() <= IngestLimits.GROUP_ROWS_MAX
-          && tokens.add(tokenOf(put))) {
-        group.add(put);
-        rows += put.rows().rows();
+      if (next instanceof Put put
+          && PutGroupCommit.canJoin(first, put.job)
+          && rows + put.job.rows().rows() <= IngestLimits.GROUP_ROWS_MAX
+          && tokens.add(tokenOf(put.job))) {
+        group.add(put.job);
+        rows += put.job.rows().rows();
       } else {
         carried = next;
         break;
@@ -251,6 +223,6 @@ public final class Committer implements AutoCloseable {
       left.add(next);
     }
     queue.drainTo(left);
-    left.forEach(job -> job.turnAway(shuttingDown()));
+    left.forEach(job -> job.reject(shuttingDown()));
   }
 }

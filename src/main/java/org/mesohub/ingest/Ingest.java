@@ -11,8 +11,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -30,6 +28,8 @@ import org.mesohub.api.PutSession;
 import org.mesohub.catalog.Journal;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.SourceHints;
 import org.mesohub.ingest.buffer.PutCollector;
 import org.mesohub.ingest.buffer.PutMemory;
 import org.mesohub.ingest.buffer.PutRows;
@@ -45,6 +45,7 @@ import org.mesohub.ingest.session.LargePutLimiter;
 import org.mesohub.ingest.session.OverflowPut;
 import org.mesohub.ingest.session.PutIds;
 import org.mesohub.ingest.session.PutQueue;
+import org.mesohub.ingest.session.PutTarget;
 import org.mesohub.ingest.session.ReplacingPut;
 import org.mesohub.ingest.session.StationDictionaryPool;
 import org.mesohub.ingest.session.StreamingPutSession;
@@ -71,11 +72,12 @@ public final class Ingest implements AutoCloseable {
    */
   public record Settings(Path spillFolder, NetworkRules networks, IngestLimits limits) {}
 
-  /** Puts that other clusters take at once; more of them wait. */
-  private static final int PASSING_MAX = 16;
-
-  /** A long put may take so long until another cluster has it; Vert.x warns after that. */
-  private static final long PASSING_WARN_MINUTES = 30;
+  /**
+   * Rows in a batch of a reader: an hour of a large network of networks is one batch and is never
+   * copied together. Below 2^16, where a column would be a humongous object in G1's smallest
+   * regions.
+   */
+  private static final int BATCH_ROWS = 65_000;
 
   /** Comparisons after which a node that prepares itself has compiled what they need. */
   private static final int PREPARING_PUTS = 200;
@@ -104,13 +106,11 @@ public final class Ingest implements AutoCloseable {
   private final LongSupplier clockMicros;
   private final Space space;
   private final PutIds putIds;
-  private final StationDictionaryPool stations;
   private final AtomicLong rowsInMemory = new AtomicLong();
   private final PutMemory memory;
   private final LargePutLimiter largePuts;
   private final OverflowPut surplus;
-  private final WorkerExecutor passing;
-  private final AtomicInteger passed = new AtomicInteger();
+  private final StreamingPutSession.Shared shared;
 
   /**
    * @param clockMicros wall clock, microseconds since 1970
@@ -135,7 +135,7 @@ public final class Ingest implements AutoCloseable {
     this.space = space;
     this.clockMicros = clockMicros;
     this.putIds = new PutIds(clockMicros);
-    this.stations = new StationDictionaryPool(vertx);
+
     this.drafter =
         new CommitPreparer(
             engine,
@@ -148,10 +148,10 @@ public final class Ingest implements AutoCloseable {
             clockMicros);
     this.memory = new PutMemory(settings.limits.readerBytesMax());
     this.largePuts = new LargePutLimiter(settings.limits.largePutsMax());
-    this.surplus = new OverflowPut(catalogue, rejects);
-    this.passing =
-        vertx.createSharedWorkerExecutor(
-            "mesohub-overflow", PASSING_MAX, PASSING_WARN_MINUTES, TimeUnit.MINUTES);
+    this.surplus = new OverflowPut(vertx, catalogue, rejects, settings.limits.waitingPutsMax());
+    this.shared =
+        new StreamingPutSession.Shared(
+            vertx, workers, largePuts, new StationDictionaryPool(vertx), new Target(), surplus);
     this.spellings = new SpellingCheck(catalogue::state);
     this.stationPut = new StationPut(catalogue, store, rejects, leases, pins);
     this.committer =
@@ -167,7 +167,7 @@ public final class Ingest implements AutoCloseable {
     Supplier<RunUpload> uploads = () -> new RunUpload(store, leases, catalogue::state, encoders);
     this.reverter = new Reverter(catalogue, engine, pins, uploads, committer, space);
     var cleanup = new SourceCleanup(catalogue, engine, pins, uploads);
-    this.replacing = new ReplacingPut(puts()::put, cleanup, committer, longDrafts);
+    this.replacing = new ReplacingPut(this::put, cleanup, committer, longDrafts);
   }
 
   /**
@@ -177,33 +177,38 @@ public final class Ingest implements AutoCloseable {
     surplus.to(clusters);
   }
 
-  /** Stations known to the readers of large puts. */
-  @Internal
-  public StationDictionaryPool stations() {
-    return stations;
-  }
-
-  /** Folder for what is emptied at the next start. */
-  @Internal
-  public Path spillFolder() {
-    return settings.spillFolder;
-  }
-
   /** Opens a put. */
   public PutSession open(PutOptions options) {
     String putId = putIds.next();
+    String network =
+        options.defaultNetwork().isEmpty()
+            ? settings.networks.defaultNetwork()
+            : options.defaultNetwork();
     var collector =
         new PutCollector(
             putId,
             origin(options),
             settings.limits,
-            settings.networks.naming(defaultNetwork(options)),
+            settings.networks.naming(network),
             rowsInMemory,
             memory,
             settings.spillFolder,
             encoders,
             clockMicros);
-    return new StreamingPutSession(this, options, putId, collector);
+    var hints =
+        new SourceHints(
+            options.source(),
+            options.hints().aboutMicros(),
+            clockMicros.getAsLong(),
+            options.hints().zone(),
+            options.hints().mapping(),
+            !options.defaultNetwork().isEmpty(),
+            options.hints().settings());
+    var reading =
+        new ReaderOptions(BATCH_ROWS, network, settings.limits.putBytesMax())
+            .withTemporary(settings.spillFolder)
+            .withHints(hints);
+    return new StreamingPutSession(shared, options, reading, putId, collector);
   }
 
   /**
@@ -245,18 +250,6 @@ public final class Ingest implements AutoCloseable {
     }
   }
 
-  /** Commits a station list in its turn. */
-  @Internal
-  public CompletableFuture<PutOutcome> putStations(PutInfo info, List<StationDescription> list) {
-    return committer.exclusively(
-        () -> {
-          needRoom();
-          return stationPut.commit(
-              spellings.noteList(info, list.stream().map(one -> one.key().network()).toList()),
-              list);
-        });
-  }
-
   /** Completes when the puts that wait for their commit now have it. */
   public CompletableFuture<?> settled() {
     return committer.exclusively(() -> "settled");
@@ -277,23 +270,10 @@ public final class Ingest implements AutoCloseable {
     standby.start(follows);
   }
 
-  /** Commits the rows of finished puts, and closes them. */
+  /** Commits the rows of a received put, and closes them. */
   @Internal
-  public interface RowPuts {
-    CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows);
-  }
-
-  /** Where finished puts go. */
-  @Internal
-  public RowPuts puts() {
-    return (info, rows) ->
-        spellings.commitRows(info, rows.networks(), checked -> puts.put(checked, rows));
-  }
-
-  /** Where finished puts go that replace their source. */
-  @Internal
-  public ReplacingPut replacing() {
-    return replacing;
+  public CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows) {
+    return spellings.commitRows(info, rows.networks(), checked -> puts.put(checked, rows));
   }
 
   /**
@@ -322,89 +302,53 @@ public final class Ingest implements AutoCloseable {
         || committer.waiting() > 0;
   }
 
-  @Internal
-  public Vertx vertx() {
-    return vertx;
-  }
-
-  @Internal
-  public WorkerExecutor workers() {
-    return workers;
-  }
-
-  @Internal
-  public Origin origin(PutOptions options) {
-    return Origin.local(options.source(), options.licence());
-  }
-
-  @Internal
-  public String defaultNetwork(PutOptions options) {
-    return options.defaultNetwork().isEmpty()
-        ? settings.networks.defaultNetwork()
-        : options.defaultNetwork();
-  }
-
-  @Internal
-  public long nowMicros() {
-    return clockMicros.getAsLong();
-  }
-
-  @Internal
-  public long putBytesMax() {
-    return settings.limits.putBytesMax();
-  }
-
-  /** Has another cluster take a put that there was no room for, if one does. */
-  @Internal
-  public Future<PutOutcome> pass(PutInfo info, PutRows rows, Throwable shortage) {
-    if (passed.incrementAndGet() > settings.limits.waitingPutsMax()) {
-      passed.decrementAndGet();
-      return Future.failedFuture(
-          new ApiException(
-              ApiException.Reason.OVERLOADED,
-              "this cluster is full, and too many overflow puts are waiting for another cluster;"
-                  + " nothing was stored, try again later"));
+  private final class Target implements PutTarget {
+    @Override
+    public CompletableFuture<PutOutcome> commit(
+        PutInfo info, PutRows rows, List<StationDescription> stations) {
+      if (info.options().hints().settings().replace()) {
+        if (!stations.isEmpty()) {
+          rows.close();
+          return CompletableFuture.failedFuture(
+              ReplacingPut.refusal("does not apply to station lists; put the list without it"));
+        }
+        return replacing.put(info, rows);
+      }
+      return stations.isEmpty()
+          ? put(info, rows)
+          : committer.exclusively(() -> putStations(info, stations));
     }
-    return passing
-        .executeBlocking(() -> surplus.pass(info, rows, shortage), false)
-        .onComplete(done -> passed.decrementAndGet());
-  }
 
-  /** Whether another cluster may take a put if there is no room for it here. */
-  @Internal
-  public boolean mayPass(PutOptions options) {
-    return surplus.mayTake(options);
-  }
-
-  /** Refuses a put that may spill to disk while there is no room, even for a while. */
-  @Internal
-  public void needRoom(PutOptions options) {
-    if (!mayPass(options)) {
+    private PutOutcome putStations(PutInfo info, List<StationDescription> list) {
       needRoom();
-    } else if (!space.lends()) {
-      throw new ApiException(
-          ApiException.Reason.OVERLOADED,
-          "the node has no disk space to buffer a large put until another cluster has stored it;"
-              + " nothing was stored: put it in parts, or free space");
+      return stationPut.commit(
+          spellings.noteList(info, list.stream().map(one -> one.key().network()).toList()), list);
+    }
+
+    @Override
+    public void requireSpace(PutOptions options) {
+      if (!surplus.mayTake(options)) {
+        needRoom();
+      } else if (!space.lends()) {
+        throw new ApiException(
+            ApiException.Reason.OVERLOADED,
+            "the node has no disk space to buffer a large put until another cluster has stored it;"
+                + " nothing was stored: put it in parts, or free space");
+      }
+    }
+
+    @Override
+    public boolean hasOutcome(PutOptions.Token token) {
+      return catalogue.state().tokens().has(token.client(), token.sequence());
     }
   }
 
   /** Refuses whatever needs room while there is none. */
-  void needRoom() {
+  private void needRoom() {
     ApiException shortage = PutGroupCommit.shortage(space);
     if (shortage != null) {
       throw shortage;
     }
-  }
-
-  @Internal
-  public boolean hasAnswered(PutOptions.@Nullable Token token) {
-    return token != null && catalogue.state().tokens().has(token.client(), token.sequence());
-  }
-
-  @Internal
-  public LargePutLimiter largePuts() {
-    return largePuts;
   }
 
   /**
@@ -423,11 +367,15 @@ public final class Ingest implements AutoCloseable {
           ? memory.process(rows.columns(), () -> draftNow(rows, options))
           : draftNow(rows, options);
     } catch (StoreException e) {
-      if (mayPass(options) && e.reason() == StoreException.Reason.FULL) {
+      if (surplus.mayTake(options) && e.reason() == StoreException.Reason.FULL) {
         return null;
       }
       throw e;
     }
+  }
+
+  private static Origin origin(PutOptions options) {
+    return Origin.local(options.source(), options.licence());
   }
 
   private PreparedCommit draftNow(PutRows rows, PutOptions options) {

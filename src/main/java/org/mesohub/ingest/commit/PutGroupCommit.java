@@ -15,7 +15,6 @@ import org.mesohub.catalog.TokenWindow;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.LogException;
 import org.mesohub.concurrent.Optimistic;
-import org.mesohub.ingest.Committer.PutJob;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.Space;
 import org.mesohub.ingest.buffer.PutRows;
@@ -95,7 +94,7 @@ public final class PutGroupCommit {
       }
     } catch (RuntimeException | Error e) {
       var failure = new IllegalStateException("a preceding commit failed: " + e, e);
-      group.subList(from, group.size()).forEach(job -> job.turnAway(failure));
+      group.subList(from, group.size()).forEach(job -> job.reject(failure));
       throw e;
     }
   }
@@ -171,12 +170,12 @@ public final class PutGroupCommit {
     try {
       List<PutJob> fresh = withoutStopped(pinned.state(), jobs);
       if (fresh.isEmpty()) {
-        jobs.forEach(PutGroupCommit::releaseEarly);
+        jobs.forEach(PutJob::releaseEarly);
         return fresh;
       }
       ApiException shortage = shortage(space);
       if (shortage != null && !fresh.get(0).info().options().dryRun()) {
-        jobs.forEach(PutGroupCommit::releaseEarly);
+        jobs.forEach(PutJob::releaseEarly);
         fail(fresh, shortage);
         return List.of();
       }
@@ -277,13 +276,6 @@ public final class PutGroupCommit {
   private static boolean isWritten(List<PutJob> jobs, PreparedCommit draft) {
     return draft.body() != null
         || jobs.stream().anyMatch(job -> job.info().options().token() != null);
-  }
-
-  private static void releaseEarly(PutJob job) {
-    PreparedCommit early = job.early();
-    if (early != null) {
-      early.release();
-    }
   }
 
   private static Entry.Builder entry(List<PutJob> jobs, PreparedCommit draft) {

@@ -1,7 +1,12 @@
 package org.mesohub.ingest.session;
 
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Overflow;
@@ -30,11 +35,24 @@ public final class OverflowPut {
   /** Longest wait for the store to keep rejects, milliseconds. */
   private static final long REJECTS_TIMEOUT_MS = 30_000;
 
+  /** Puts that other clusters take at once; more of them wait. */
+  private static final int PASSING_MAX = 16;
+
+  /** A long put may take so long until another cluster has it; Vert.x warns after that. */
+  private static final long PASSING_WARN_MINUTES = 30;
+
+  private final WorkerExecutor workers;
+  private final int pendingMax;
+  private final AtomicInteger pending = new AtomicInteger();
   private final CatalogueLog catalogue;
   private final RejectStore rejects;
   private volatile Overflow others = Overflow.NONE;
 
-  public OverflowPut(CatalogueLog catalogue, RejectStore rejects) {
+  public OverflowPut(Vertx vertx, CatalogueLog catalogue, RejectStore rejects, int pendingMax) {
+    this.workers =
+        vertx.createSharedWorkerExecutor(
+            "mesohub-overflow", PASSING_MAX, PASSING_WARN_MINUTES, TimeUnit.MINUTES);
+    this.pendingMax = pendingMax;
     this.catalogue = catalogue;
     this.rejects = rejects;
   }
@@ -59,11 +77,25 @@ public final class OverflowPut {
   }
 
   /**
-   * Has another cluster store a put; blocks.
+   * Has another cluster store a put.
    *
    * @param shortage why it is not stored here
    */
-  public PutOutcome pass(PutInfo info, PutRows rows, Throwable shortage) {
+  Future<PutOutcome> pass(PutInfo info, PutRows rows, Throwable shortage) {
+    if (pending.incrementAndGet() > pendingMax) {
+      pending.decrementAndGet();
+      return Future.failedFuture(
+          new ApiException(
+              ApiException.Reason.OVERLOADED,
+              "this cluster is full, and too many overflow puts are waiting for another cluster;"
+                  + " nothing was stored, try again later"));
+    }
+    return workers
+        .executeBlocking(() -> send(info, rows, shortage), false)
+        .onComplete(done -> pending.decrementAndGet());
+  }
+
+  private PutOutcome send(PutInfo info, PutRows rows, Throwable shortage) {
     PutOutcome there;
     try {
       there =

@@ -87,7 +87,8 @@ public final class ReplacingPut {
     }
   }
 
-  static ApiException refusal(String why) {
+  /** The refusal of a put because of {@code --replace}. */
+  public static ApiException refusal(String why) {
     return new ApiException(
         ApiException.Reason.INVALID, "nothing was stored or removed: --replace " + why);
   }

@@ -3,30 +3,28 @@ package org.mesohub.ingest.session;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
-import org.mesohub.catalog.StationDescription;
 import org.mesohub.format.ContractText;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.FormatReaders;
 import org.mesohub.format.KnownStations;
 import org.mesohub.format.ReaderOptions;
-import org.mesohub.format.SourceHints;
-import org.mesohub.ingest.Ingest;
 import org.mesohub.ingest.buffer.PutCollector;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.segment.Origin;
 
 /**
  * A put in progress, of a file or of batches. Input is buffered into pieces large enough to hand to
@@ -40,20 +38,27 @@ public final class StreamingPutSession implements PutSession {
   /** A put up to this size is read where it arrives: a change of threads costs more, bytes. */
   private static final int SMALL_BYTES = 16 << 10;
 
-  /**
-   * Rows in a batch of a reader: an hour of a large network of networks is one batch and is never
-   * copied together. Below 2^16, where a column would be a humongous object in G1's smallest
-   * regions.
-   */
-  private static final int BATCH_ROWS = 65_000;
-
   /** Station and time of a row that comes in a batch, bytes. */
   private static final int ROW_KEY_BYTES = 12;
 
   /** Cell of a row that comes in a batch, bytes. */
   private static final int CELL_BYTES = 9;
 
-  private final Ingest ingest;
+  /**
+   * What all puts of a node share.
+   *
+   * @param workers parse the input
+   * @param overflow takes the puts that {@code target} has no space for
+   */
+  public record Shared(
+      Vertx vertx,
+      WorkerExecutor workers,
+      LargePutLimiter largePuts,
+      StationDictionaryPool stations,
+      PutTarget target,
+      OverflowPut overflow) {}
+
+  private final Shared shared;
   private final PutOptions options;
   private final String putId;
   private final PutCollector collector;
@@ -75,8 +80,12 @@ public final class StreamingPutSession implements PutSession {
   private boolean plain = true;
 
   public StreamingPutSession(
-      Ingest ingest, PutOptions options, String putId, PutCollector collector) {
-    this.ingest = ingest;
+      Shared shared,
+      PutOptions options,
+      ReaderOptions readerOptions,
+      String putId,
+      PutCollector collector) {
+    this.shared = shared;
     this.options = options;
     this.putId = putId;
     this.collector = collector;
@@ -84,20 +93,9 @@ public final class StreamingPutSession implements PutSession {
     if (replaces()) {
       collector.replaceSource();
     }
-    this.place = ingest.largePuts().place(options.token());
+    this.place = shared.largePuts.place(options.token());
     this.digest = options.token() == null ? null : BatchDigest.begin();
-    this.readerOptions =
-        new ReaderOptions(BATCH_ROWS, ingest.defaultNetwork(options), ingest.putBytesMax())
-            .withTemporary(ingest.spillFolder())
-            .withHints(
-                new SourceHints(
-                    options.source(),
-                    options.hints().aboutMicros(),
-                    ingest.nowMicros(),
-                    options.hints().zone(),
-                    options.hints().mapping(),
-                    !options.defaultNetwork().isEmpty(),
-                    options.hints().settings()));
+    this.readerOptions = readerOptions;
   }
 
   @Override
@@ -161,12 +159,12 @@ public final class StreamingPutSession implements PutSession {
       return Future.failedFuture(ended());
     }
     this.bytes += size;
-    if (this.bytes > ingest.putBytesMax()) {
+    if (this.bytes > readerOptions.unpackedBytesMax()) {
       return broken(
           new ApiException(
               ApiException.Reason.INVALID,
               "the put is longer than "
-                  + ingest.putBytesMax()
+                  + readerOptions.unpackedBytesMax()
                   + " bytes (limits.putBytesMax); nothing was stored, put it in parts"));
     }
     Future<Void> entered = this.bytes < PIECE_BYTES ? Future.succeededFuture() : enter();
@@ -180,7 +178,7 @@ public final class StreamingPutSession implements PutSession {
     }
     if (!options.dryRun()) {
       try {
-        ingest.needRoom(options);
+        shared.target.requireSpace(options);
       } catch (ApiException e) {
         return broken(e);
       }
@@ -204,14 +202,12 @@ public final class StreamingPutSession implements PutSession {
     running =
         running.compose(
             ignored ->
-                ingest
-                    .workers()
-                    .executeBlocking(
-                        () -> {
-                          read(pieces);
-                          return null;
-                        },
-                        false));
+                shared.workers.executeBlocking(
+                    () -> {
+                      read(pieces);
+                      return null;
+                    },
+                    false));
   }
 
   @Override
@@ -228,7 +224,9 @@ public final class StreamingPutSession implements PutSession {
         .onFailure(failure -> discard())
         .compose(
             prepared ->
-                ingest.mayPass(options) && !replaces() ? hereOrElsewhere(prepared) : here(prepared))
+                shared.overflow.mayTake(options) && !replaces()
+                    ? hereOrElsewhere(prepared)
+                    : here(prepared))
         .onComplete(
             ignored -> {
               collector.releaseMemory();
@@ -237,7 +235,7 @@ public final class StreamingPutSession implements PutSession {
   }
 
   private Future<Prepared> prepareOnWorker(List<Piece> rest) {
-    return running.compose(ignored -> ingest.workers().executeBlocking(() -> prepare(rest), false));
+    return running.compose(ignored -> shared.workers.executeBlocking(() -> prepare(rest), false));
   }
 
   private Future<Prepared> prepareHere(List<Piece> rest) {
@@ -250,7 +248,8 @@ public final class StreamingPutSession implements PutSession {
   }
 
   private Future<PutOutcome> here(Prepared prepared) {
-    return Future.fromCompletionStage(commit(prepared), context());
+    return Future.fromCompletionStage(
+        shared.target.commit(prepared.info, prepared.rows, collector.described()), context());
   }
 
   private boolean replaces() {
@@ -259,7 +258,7 @@ public final class StreamingPutSession implements PutSession {
 
   private Context context() {
     Context current = Vertx.currentContext();
-    return current == null ? ingest.vertx().getOrCreateContext() : current;
+    return current == null ? shared.vertx.getOrCreateContext() : current;
   }
 
   /** Elsewhere only if there is no room here: what is known by its token is answered here. */
@@ -269,7 +268,7 @@ public final class StreamingPutSession implements PutSession {
         .recover(
             failure ->
                 OverflowPut.isShortage(failure) && rows.rows() > 0
-                    ? ingest.pass(prepared.info, rows, failure)
+                    ? shared.overflow.pass(prepared.info, rows, failure)
                     : Future.failedFuture(failure))
         .onComplete(done -> close(rows));
   }
@@ -277,30 +276,13 @@ public final class StreamingPutSession implements PutSession {
   /** Where files may be deleted; rows in memory need no thread for that. */
   private void close(PutRows rows) {
     if (rows instanceof PutRows.Spilled) {
-      ingest
-          .workers()
-          .executeBlocking(
-              () -> {
-                rows.close();
-                return null;
-              },
-              false);
+      shared.workers.executeBlocking(
+          () -> {
+            rows.close();
+            return null;
+          },
+          false);
     }
-  }
-
-  private CompletableFuture<PutOutcome> commit(Prepared prepared) {
-    List<StationDescription> described = collector.described();
-    if (replaces()) {
-      if (!described.isEmpty()) {
-        prepared.rows.close();
-        return CompletableFuture.failedFuture(
-            ReplacingPut.refusal("does not apply to station lists; put the list without it"));
-      }
-      return ingest.replacing().put(prepared.info, prepared.rows);
-    }
-    return described.isEmpty()
-        ? ingest.puts().put(prepared.info, prepared.rows)
-        : ingest.putStations(prepared.info, described);
   }
 
   @Override
@@ -348,9 +330,9 @@ public final class StreamingPutSession implements PutSession {
     KnownStations known = stations;
     if (known != null) {
       stations = null;
-      ingest.stations().giveBack(known);
+      shared.stations.giveBack(known);
     }
-    PutRows rows = collector.rowsReady(ingest.origin(options));
+    PutRows rows = collector.rowsReady(Origin.local(options.source(), options.licence()));
     var info =
         new PutInfo(
             putId,
@@ -368,7 +350,8 @@ public final class StreamingPutSession implements PutSession {
   }
 
   private void read(List<Piece> pieces) {
-    if (cancelled && ingest.hasAnswered(options.token())) {
+    PutOptions.Token token = options.token();
+    if (cancelled && token != null && shared.target.hasOutcome(token)) {
       throw ended(); // a repetition, which is read for its answer alone
     }
     for (Piece piece : pieces) {
@@ -409,7 +392,7 @@ public final class StreamingPutSession implements PutSession {
     if (!place.isTaken()) {
       return readerOptions;
     }
-    KnownStations known = ingest.stations().take(readerOptions.defaultNetwork());
+    KnownStations known = shared.stations.take(readerOptions.defaultNetwork());
     stations = known;
     return readerOptions.withKnown(known);
   }

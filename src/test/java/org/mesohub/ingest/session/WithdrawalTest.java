@@ -319,7 +319,7 @@ class WithdrawalTest {
         () -> {
           if (!once.getAndSet(true)) {
             var late = new PutRows.Few(row("A", DATE + HOUR, Map.of(SAMPLE, 2)));
-            ingest.puts().put(IngestWorld.info(null, "other", ""), late).join();
+            ingest.put(IngestWorld.info(null, "other", ""), late).join();
           }
           return Future.succeededFuture();
         };
@@ -435,7 +435,7 @@ class WithdrawalTest {
 
   private CompletableFuture<PutOutcome> queue(String source, PutCollector collector) {
     PutRows rows = collector.rowsReady(Origin.local(source, ""));
-    return ingest.puts().put(IngestWorld.info(null, source, ""), rows);
+    return ingest.put(IngestWorld.info(null, source, ""), rows);
   }
 
   /** Returns once the put waits for its commit. */

@@ -1,0 +1,34 @@
+package org.mesohub.ingest.commit;
+
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.PutOutcome;
+import org.mesohub.ingest.buffer.PutRows;
+
+/**
+ * A put that waits for its commit.
+ *
+ * @param early the commit prepared before its turn, for a put that takes long; null otherwise
+ */
+public record PutJob(
+    PutInfo info,
+    PutRows rows,
+    @Nullable PreparedCommit early,
+    CompletableFuture<PutOutcome> done) {
+  void fail(RuntimeException failure) {
+    done.completeExceptionally(failure);
+  }
+
+  void releaseEarly() {
+    if (early != null) {
+      early.release();
+    }
+  }
+
+  /** Fails a put that was not attempted, and releases what it holds. */
+  public void reject(RuntimeException failure) {
+    releaseEarly();
+    rows.close();
+    fail(failure);
+  }
+}

@@ -1,0 +1,26 @@
+package org.mesohub.ingest.session;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.mesohub.api.PutOptions;
+import org.mesohub.api.PutOutcome;
+import org.mesohub.catalog.StationDescription;
+import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.ingest.commit.PutInfo;
+
+/** This cluster as the destination of received puts. Thread-safe; no method blocks. */
+public interface PutTarget {
+  /**
+   * Commits a put and closes its rows.
+   *
+   * @param stations the entries of a station list; empty for a put of rows
+   */
+  CompletableFuture<PutOutcome> commit(
+      PutInfo info, PutRows rows, List<StationDescription> stations);
+
+  /** Throws unless there is space to receive a put that may spill to disk. */
+  void requireSpace(PutOptions options);
+
+  /** Whether an outcome is recorded under an idempotency key. */
+  boolean hasOutcome(PutOptions.Token token);
+}
