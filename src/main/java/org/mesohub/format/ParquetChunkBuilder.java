@@ -90,7 +90,7 @@ public final class ParquetChunkBuilder {
     int groups = (count + 7) / 8;
     var out = new ByteBuilder(8 * groups * width + 8);
     out.append((char) (width * Byte.SIZE));
-    Thrift.varint(out, (long) groups << 1 | 1);
+    ParquetFile.bitPackedRun(out, groups);
     for (int i = 0; i < 8 * groups; i++) {
       ParquetFile.littleEndian(out, i < count ? indices[i] : 0, width);
     }

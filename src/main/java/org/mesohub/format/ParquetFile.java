@@ -1,11 +1,41 @@
 package org.mesohub.format;
 
+import static org.apache.parquet.format.Encoding.PLAIN;
+import static org.apache.parquet.format.Encoding.RLE;
+import static org.apache.parquet.format.Encoding.RLE_DICTIONARY;
+import static org.apache.parquet.format.Type.BYTE_ARRAY;
+import static org.apache.parquet.format.Type.DOUBLE;
+import static org.apache.parquet.format.Type.FIXED_LEN_BYTE_ARRAY;
+import static org.apache.parquet.format.Type.FLOAT;
+import static org.apache.parquet.format.Type.INT64;
+
 import com.github.luben.zstd.Zstd;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import org.apache.parquet.format.ColumnChunk;
+import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.ColumnOrder;
+import org.apache.parquet.format.CompressionCodec;
+import org.apache.parquet.format.ConvertedType;
+import org.apache.parquet.format.DataPageHeader;
+import org.apache.parquet.format.DictionaryPageHeader;
+import org.apache.parquet.format.FieldRepetitionType;
+import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.KeyValue;
+import org.apache.parquet.format.PageHeader;
+import org.apache.parquet.format.PageType;
+import org.apache.parquet.format.RowGroup;
+import org.apache.parquet.format.SchemaElement;
+import org.apache.parquet.format.TypeDefinedOrder;
 import org.jspecify.annotations.Nullable;
+import shaded.parquet.org.apache.thrift.TBase;
+import shaded.parquet.org.apache.thrift.TException;
+import shaded.parquet.org.apache.thrift.TSerializer;
+import shaded.parquet.org.apache.thrift.protocol.TCompactProtocol;
+import shaded.parquet.org.apache.thrift.protocol.TProtocol;
 
 /**
  * Writes the structure of a Parquet file with flat, optional columns: {@link #head}, any number of
@@ -19,34 +49,18 @@ public final class ParquetFile {
   public static final int DECIMAL_BYTES = 16;
 
   private static final int DECIMAL_PRECISION = 38;
-  private static final int CONVERTED_UTF8 = 0;
-  private static final int CONVERTED_DECIMAL = 5;
-  private static final int CONVERTED_TIMESTAMP_MICROS = 10;
-  private static final int OPTIONAL = 1;
-  private static final int DATA_PAGE = 0;
-  private static final int DICTIONARY_PAGE = 2;
-  private static final int PLAIN = 0;
-  private static final int RLE = 3;
-  private static final int RLE_DICTIONARY = 8;
-  private static final int ZSTD = 6;
   private static final int LEVEL = 1;
   private static final byte[] MAGIC = "PAR1".getBytes(StandardCharsets.US_ASCII);
 
-  /** The column types, with the ids of their physical types. */
+  /** The column types. */
   public enum Type {
     /** Microseconds since 1970, UTC. */
-    TIME(2),
-    FLOAT(4),
-    DOUBLE(5),
-    TEXT(6),
+    TIME,
+    FLOAT,
+    DOUBLE,
+    TEXT,
     /** DECIMAL(38, 18), big-endian. */
-    DECIMAL(7);
-
-    private final int physical;
-
-    Type(int physical) {
-      this.physical = physical;
-    }
+    DECIMAL
   }
 
   /** A column. */
@@ -74,10 +88,8 @@ public final class ParquetFile {
 
   private final List<Field> fields;
 
-  /** The footer's descriptions of the row groups, already encoded. */
-  private final ByteBuilder groups = new ByteBuilder(1_024);
-
-  private int groupCount;
+  private final List<RowGroup> groups = new ArrayList<>();
+  private int footerBytes;
   private long written;
   private long rows;
   private boolean hasStatistics;
@@ -93,7 +105,7 @@ public final class ParquetFile {
 
   /** Bytes that are held for the footer. */
   public int footerBytes() {
-    return groups.size();
+    return footerBytes;
   }
 
   /**
@@ -102,137 +114,149 @@ public final class ParquetFile {
    * @param chunks called once for each column, in order
    */
   public void rowGroup(int count, IntFunction<Chunk> chunks, ByteBuilder out) {
-    var group = new Thrift(groups).structs(1, fields.size());
+    var columns = new ArrayList<ColumnChunk>();
     long bytes = 0;
     for (int i = 0; i < fields.size(); i++) {
-      bytes += chunk(fields.get(i), count, chunks.apply(i), group, out);
+      ColumnChunk column = chunk(fields.get(i), count, chunks.apply(i), out);
+      columns.add(column);
+      bytes += column.getMeta_data().getTotal_uncompressed_size();
     }
-    group.i64(2, bytes).i64(3, count).close();
-    groupCount++;
+    byte[] group = encode(new RowGroup(columns, bytes, count));
+    groups.add(new EncodedGroup(group));
+    footerBytes += group.length;
     rows += count;
   }
 
-  /** Appends a chunk and describes it; returns its uncompressed length. */
-  private long chunk(Field field, int count, Chunk chunk, Thrift group, ByteBuilder out) {
+  /** Appends a chunk and returns its description. */
+  private ColumnChunk chunk(Field field, int count, Chunk chunk, ByteBuilder out) {
     long start = written;
     Dictionary dictionary = chunk.dictionary();
     long bytes = dictionary == null ? 0 : dictionaryPage(dictionary, out);
     long dataStart = written;
     bytes += dataPage(count, chunk, out);
-    group
-        .open()
-        .i64(2, start)
-        .struct(3)
-        .i32(1, field.type().physical)
-        .numbers(
-            2, dictionary == null ? new int[] {PLAIN, RLE} : new int[] {PLAIN, RLE, RLE_DICTIONARY})
-        .texts(3, 1)
-        .text(field.name())
-        .i32(4, ZSTD)
-        .i64(5, count)
-        .i64(6, bytes)
-        .i64(7, written - start)
-        .i64(9, dataStart);
+    var column =
+        new ColumnMetaData(
+            describe(field).getType(),
+            dictionary == null ? List.of(PLAIN, RLE) : List.of(PLAIN, RLE, RLE_DICTIONARY),
+            List.of(field.name()),
+            CompressionCodec.ZSTD,
+            count,
+            bytes,
+            written - start,
+            dataStart);
     if (dictionary != null) {
-      group.i64(11, start);
+      column.setDictionary_page_offset(start);
     }
     Statistics statistics = chunk.statistics();
     if (statistics != null) {
       hasStatistics = true;
-      group.struct(12).i64(3, statistics.nulls());
-      if (statistics.min() != null && statistics.max() != null) {
-        group.bytes(5, statistics.max()).bytes(6, statistics.min());
-      }
-      group.close();
+      column.setStatistics(
+          new org.apache.parquet.format.Statistics()
+              .setNull_count(statistics.nulls())
+              .setMin_value(statistics.min())
+              .setMax_value(statistics.max()));
     }
-    group.close().close();
-    return bytes;
+    return new ColumnChunk(start).setMeta_data(column);
   }
 
   private long dictionaryPage(Dictionary dictionary, ByteBuilder out) {
-    int from = out.size();
-    byte[] page = dictionary.values().toBytes();
-    byte[] packed = Zstd.compress(page, LEVEL);
-    pageHeader(DICTIONARY_PAGE, page, packed, out)
-        .struct(7)
-        .i32(1, dictionary.size())
-        .i32(2, PLAIN)
-        .close()
-        .close();
-    return pageBody(from, page, packed, out);
+    var header = new PageHeader().setType(PageType.DICTIONARY_PAGE);
+    header.setDictionary_page_header(new DictionaryPageHeader(dictionary.size(), PLAIN));
+    return page(header, dictionary.values().toBytes(), out);
   }
 
   private long dataPage(int count, Chunk chunk, ByteBuilder out) {
     var levels = new ByteBuilder(chunk.present().length + 8);
-    Thrift.varint(levels, (long) chunk.present().length << 1 | 1);
+    bitPackedRun(levels, chunk.present().length);
     levels.append(chunk.present());
     var body = new ByteBuilder(Integer.BYTES + levels.size() + chunk.values().size());
     littleEndian(body, levels.size(), Integer.BYTES);
     body.append(levels.array(), 0, levels.size());
     body.append(chunk.values().array(), 0, chunk.values().size());
-    byte[] page = body.array();
+    var header = new PageHeader().setType(PageType.DATA_PAGE);
+    header.setData_page_header(
+        new DataPageHeader(count, chunk.dictionary() == null ? PLAIN : RLE_DICTIONARY, RLE, RLE));
+    return page(header, body.array(), out);
+  }
+
+  /** Appends a page; returns its uncompressed length, including its header. */
+  private long page(PageHeader header, byte[] page, ByteBuilder out) {
     byte[] packed = Zstd.compress(page, LEVEL);
-    int from = out.size();
-    pageHeader(DATA_PAGE, page, packed, out)
-        .struct(5)
-        .i32(1, count)
-        .i32(2, chunk.dictionary() == null ? PLAIN : RLE_DICTIONARY)
-        .i32(3, RLE)
-        .i32(4, RLE)
-        .close()
-        .close();
-    return pageBody(from, page, packed, out);
-  }
-
-  private static Thrift pageHeader(int type, byte[] page, byte[] packed, ByteBuilder out) {
-    return new Thrift(out).i32(1, type).i32(2, page.length).i32(3, packed.length);
-  }
-
-  private long pageBody(int headerStart, byte[] page, byte[] packed, ByteBuilder out) {
-    long header = out.size() - headerStart;
+    byte[] head =
+        encode(
+            header.setUncompressed_page_size(page.length).setCompressed_page_size(packed.length));
+    out.append(head);
     out.append(packed);
-    written += header + packed.length;
-    return header + page.length;
+    written += (long) head.length + packed.length;
+    return (long) head.length + page.length;
   }
 
   /** Appends the footer. */
   public void tail(Map<String, String> metadata, ByteBuilder out) {
-    int from = out.size();
-    var thrift = new Thrift(out);
-    thrift.i32(1, 1).structs(2, fields.size() + 1);
-    thrift.open().text(4, "observations").i32(5, fields.size()).close();
-    fields.forEach(field -> describe(field, thrift));
-    thrift.i64(3, rows).structs(4, groupCount);
-    out.append(groups.array(), 0, groups.size());
-    if (!metadata.isEmpty()) {
-      thrift.structs(5, metadata.size());
-      metadata.forEach((name, text) -> thrift.open().text(1, name).text(2, text).close());
-    }
-    thrift.text(6, "mesohub");
+    var schema = new ArrayList<SchemaElement>();
+    schema.add(new SchemaElement("observations").setNum_children(fields.size()));
+    fields.forEach(field -> schema.add(describe(field)));
+    var footer = new FileMetaData(1, schema, rows, groups).setCreated_by("mesohub");
+    metadata.forEach(
+        (name, text) -> footer.addToKey_value_metadata(new KeyValue(name).setValue(text)));
     if (hasStatistics) {
       // Readers trust bounds only if each column declares the order of its type.
-      thrift.structs(7, fields.size());
-      fields.forEach(field -> thrift.open().struct(1).close().close());
+      fields.forEach(
+          field -> footer.addToColumn_orders(ColumnOrder.TYPE_ORDER(new TypeDefinedOrder())));
     }
-    thrift.close();
-    littleEndian(out, out.size() - from, Integer.BYTES);
+    byte[] encoded = encode(footer);
+    out.append(encoded);
+    littleEndian(out, encoded.length, Integer.BYTES);
     out.append(MAGIC);
   }
 
-  private static void describe(Field field, Thrift thrift) {
-    thrift.open().i32(1, field.type().physical);
-    if (field.type() == Type.DECIMAL) {
-      thrift.i32(2, DECIMAL_BYTES);
-    }
-    thrift.i32(3, OPTIONAL).text(4, field.name());
-    switch (field.type()) {
-      case TIME -> thrift.i32(6, CONVERTED_TIMESTAMP_MICROS);
-      case TEXT -> thrift.i32(6, CONVERTED_UTF8);
+  private static SchemaElement describe(Field field) {
+    var element = new SchemaElement(field.name()).setRepetition_type(FieldRepetitionType.OPTIONAL);
+    return switch (field.type()) {
+      case TIME -> element.setType(INT64).setConverted_type(ConvertedType.TIMESTAMP_MICROS);
+      case FLOAT -> element.setType(FLOAT);
+      case DOUBLE -> element.setType(DOUBLE);
+      case TEXT -> element.setType(BYTE_ARRAY).setConverted_type(ConvertedType.UTF8);
       case DECIMAL ->
-          thrift.i32(6, CONVERTED_DECIMAL).i32(7, DECIMAL_SCALE).i32(8, DECIMAL_PRECISION);
-      case FLOAT, DOUBLE -> {}
+          element
+              .setType(FIXED_LEN_BYTE_ARRAY)
+              .setType_length(DECIMAL_BYTES)
+              .setConverted_type(ConvertedType.DECIMAL)
+              .setScale(DECIMAL_SCALE)
+              .setPrecision(DECIMAL_PRECISION);
+    };
+  }
+
+  private static byte[] encode(TBase<?, ?> structure) {
+    try {
+      return new TSerializer(new TCompactProtocol.Factory()).serialize(structure);
+    } catch (TException e) {
+      throw new IllegalStateException("cannot encode " + structure, e);
     }
-    thrift.close();
+  }
+
+  /** A row group's description, held encoded so that {@link #footerBytes} measures its memory. */
+  private static final class EncodedGroup extends RowGroup {
+    private final byte[] bytes;
+
+    EncodedGroup(byte[] bytes) {
+      this.bytes = bytes;
+    }
+
+    @Override
+    public void write(TProtocol to) throws TException {
+      to.getTransport().write(bytes);
+    }
+  }
+
+  /** Begins a bit-packed run of groups of eight values: its header is a varint. */
+  static void bitPackedRun(ByteBuilder out, int groups) {
+    long rest = (long) groups << 1 | 1;
+    while (rest > 0x7F) {
+      out.append((char) ((rest & 0x7F) | 0x80));
+      rest >>>= 7;
+    }
+    out.append((char) rest);
   }
 
   static void littleEndian(ByteBuilder out, long value, int bytes) {
