@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.mesohub.api.Damage;
 import org.mesohub.api.Repairs;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
@@ -49,12 +50,7 @@ public record LocalRepairs(Vertx vertx, Repairer repairer, Upkeep upkeep) implem
   }
 
   <T> Future<T> run(Supplier<T> work) {
-    Executor own =
-        task -> {
-          var thread = new Thread(task, "mesohub-damage-repair");
-          thread.setDaemon(true);
-          thread.start();
-        };
+    Executor own = task -> Threads.daemon("mesohub-damage-repair", task).start();
     return ApiErrors.translated(
         Future.fromCompletionStage(
             CompletableFuture.supplyAsync(work, own), vertx.getOrCreateContext()));

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.mesohub.bus.FrameKind.Lane;
+import org.mesohub.concurrent.Threads;
 
 /**
  * The executors of inbound messages, one thread for each class of message (lane), because Ratis
@@ -21,26 +21,11 @@ final class InboundExecutors implements AutoCloseable {
   InboundExecutors(String nodeId) {
     for (Lane lane : Lane.values()) {
       if (lane != Lane.NONE) {
-        executors.put(lane, executor("bus-%s-%s".formatted(lane.name().toLowerCase(), nodeId)));
+        String name = "bus-%s-%s".formatted(lane.name().toLowerCase(), nodeId);
+        executors.put(
+            lane, Threads.pool(name, 1, IDLE_SECONDS, new ArrayBlockingQueue<>(WAITING_MAX)));
       }
     }
-  }
-
-  private static ThreadPoolExecutor executor(String name) {
-    ThreadPoolExecutor executor =
-        new ThreadPoolExecutor(
-            1,
-            1,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING_MAX),
-            work -> {
-              Thread thread = new Thread(work, name);
-              thread.setDaemon(true);
-              return thread;
-            });
-    executor.allowCoreThreadTimeOut(true);
-    return executor;
   }
 
   /** Runs the work on the lane; false when the lane is full or closed. */

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Threads;
 
 /**
  * Parts on memcached servers. Each key has its order of servers (rendezvous hashing) and is at the
@@ -50,20 +51,8 @@ public final class MemcachedParts implements PartStore {
   }
 
   private static ThreadPoolExecutor threads(int count) {
-    var threads =
-        new ThreadPoolExecutor(
-            count,
-            count,
-            IDLE_SECONDS,
-            TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(WAITING_MAX),
-            work -> {
-              var thread = new Thread(work, "mesohub-memcached");
-              thread.setDaemon(true);
-              return thread;
-            });
-    threads.allowCoreThreadTimeOut(true);
-    return threads;
+    return Threads.pool(
+        "mesohub-memcached", count, IDLE_SECONDS, new ArrayBlockingQueue<>(WAITING_MAX));
   }
 
   /** Takes as long as a call may, the wait for a thread and for connections included. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -19,6 +18,7 @@ import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.LogException;
 import org.mesohub.cluster.RaftConfig.Voter;
 import org.mesohub.cluster.RatisLog;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Membership;
 import org.mesohub.placement.Roster;
@@ -55,13 +55,7 @@ public final class MembershipReconciler implements AutoCloseable {
   private final IntSupplier featureLevel;
   private final boolean plaintext;
   private volatile long handedOverNanos = System.nanoTime() - HAND_OVER_PAUSE_NANOS;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          work -> {
-            var t = new Thread(work, "mesohub-members");
-            t.setDaemon(true);
-            return t;
-          });
+  private final ScheduledExecutorService thread = Threads.scheduler("mesohub-members");
 
   /**
    * @param lacking why the chunks of members that leave are not all on others yet, as the leader's

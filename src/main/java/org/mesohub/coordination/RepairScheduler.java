@@ -4,7 +4,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -12,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.cluster.RatisLog;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.ingest.Leases;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Membership;
@@ -46,14 +46,7 @@ public final class RepairScheduler implements AutoCloseable {
   private final RatisLog log;
   private final MemberStats stats;
   private final ReplicationCounters counters;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          work -> {
-            var t = new Thread(work, "mesohub-repair");
-            t.setDaemon(true);
-            t.setPriority(Thread.MIN_PRIORITY);
-            return t;
-          });
+  private final ScheduledExecutorService thread = Threads.lowPriorityScheduler("mesohub-repair");
 
   /** What the last round depended on, when it left no copy to be made. */
   private volatile @Nullable Basis whole;

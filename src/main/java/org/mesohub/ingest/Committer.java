@@ -15,6 +15,7 @@ import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PreparedCommit;
 import org.mesohub.ingest.commit.PutGroupCommit;
@@ -77,8 +78,7 @@ public final class Committer implements AutoCloseable {
   Committer(PutGroupCommit commit, int waitingMax) {
     this.commit = commit;
     this.queue = new ArrayBlockingQueue<>(waitingMax);
-    this.thread = new Thread(this::run, "mesohub-commit");
-    this.thread.setDaemon(true);
+    this.thread = Threads.daemon("mesohub-commit", this::run);
     this.thread.start();
   }
 

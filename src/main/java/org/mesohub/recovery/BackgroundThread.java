@@ -2,6 +2,7 @@ package org.mesohub.recovery;
 
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import org.mesohub.concurrent.Threads;
 
 /** A daemon thread for scheduled work. */
 final class BackgroundThread {
@@ -9,14 +10,7 @@ final class BackgroundThread {
 
   /** Its shutdown drops the tasks that have not begun. */
   static ScheduledExecutorService named(String name) {
-    var executor =
-        new ScheduledThreadPoolExecutor(
-            1,
-            work -> {
-              var thread = new Thread(work, name);
-              thread.setDaemon(true);
-              return thread;
-            });
+    var executor = new ScheduledThreadPoolExecutor(1, work -> Threads.daemon(name, work));
     executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     return executor;
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.proto.internal.v1.ChunkServiceGrpcService;
 import org.mesohub.proto.internal.v1.DeleteChunksRequest;
 import org.mesohub.proto.internal.v1.DeleteChunksResponse;
@@ -70,7 +71,7 @@ public final class ChunkService {
       request.response().exceptionHandler(error -> gone.tryComplete());
       request.handler(
           message ->
-              ReplicaChannel.attempt(() -> work.apply(message))
+              Futures.attempt(() -> work.apply(message))
                   .onComplete(
                       (answer, failure) -> {
                         if (gone.future().isComplete()) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.StoreException;
 import org.mesohub.store.StoreException.Reason;
@@ -82,7 +83,7 @@ final class HedgedChunkRead {
             share ->
                 (found.future().isComplete()
                         ? Future.<byte[]>failedFuture("cancelled")
-                        : ReplicaChannel.attempt(() -> lane.replica().get(id, healing))
+                        : Futures.attempt(() -> lane.replica().get(id, healing))
                             .compose(bytes -> verified(bytes, lane)))
                     .onComplete(
                         done -> {

@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Placement;
 import org.mesohub.placement.Throttle;
@@ -233,8 +234,7 @@ public final class Repair {
       String id = replica.member().id();
       try {
         present.put(
-            id,
-            StoreFutures.await(ReplicaChannel.attempt(() -> replica.present(page)), timeoutMs()));
+            id, StoreFutures.await(Futures.attempt(() -> replica.present(page)), timeoutMs()));
         silentSince.remove(id);
       } catch (StoreException e) {
         stopIfInterrupted(e);
@@ -282,7 +282,7 @@ public final class Repair {
     settle(member, batch);
     List<Blob> chunks = List.copyOf(batch.chunks);
     batch.sent = chunks.stream().map(Blob::id).toList();
-    batch.stored = ReplicaChannel.attempt(() -> store.copy(member, chunks));
+    batch.stored = Futures.attempt(() -> store.copy(member, chunks));
     throttle.done(batch.bytes);
     batch.clear();
   }

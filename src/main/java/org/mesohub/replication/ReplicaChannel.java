@@ -1,7 +1,5 @@
 package org.mesohub.replication;
 
-import io.vertx.core.Future;
-import java.util.function.Supplier;
 import org.mesohub.concurrent.AsyncSemaphore;
 
 /**
@@ -24,14 +22,5 @@ record ReplicaChannel(Replica replica, AsyncSemaphore puts, AsyncSemaphore reads
 
   String id() {
     return replica.member().id();
-  }
-
-  /** A future that is there whatever the call does. */
-  static <T> Future<T> attempt(Supplier<Future<T>> call) {
-    try {
-      return call.get();
-    } catch (RuntimeException e) {
-      return Future.failedFuture(e);
-    }
   }
 }

@@ -5,6 +5,7 @@ import io.vertx.core.Promise;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
 import org.slf4j.Logger;
@@ -30,7 +31,7 @@ final class ReplicaRestorer {
     if (before != null) {
       return before;
     }
-    ReplicaChannel.attempt(fetch)
+    Futures.attempt(fetch)
         .compose(found -> restore(new Blob(id, found.bytes()), true))
         .map(true)
         .recover(failure -> unhealed(id, failure))
@@ -50,7 +51,7 @@ final class ReplicaRestorer {
 
   /** As {@link LocalChunks#restore}, counted and told. */
   Future<Boolean> restore(Blob chunk, boolean corrupt) {
-    return ReplicaChannel.attempt(() -> local.restore(chunk, corrupt))
+    return Futures.attempt(() -> local.restore(chunk, corrupt))
         .onSuccess(
             stored -> {
               if (stored) {

@@ -20,6 +20,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
@@ -255,7 +256,7 @@ public final class ReplicatedChunkStore implements ChunkStore {
     return onCaller(
         askAll(
                 lane ->
-                    oneByOne(
+                    Futures.oneByOne(
                         asked.test(lane.id()) ? MessageBatches.ofIds(ids) : List.of(),
                         part ->
                             lane.replica()
@@ -282,7 +283,8 @@ public final class ReplicatedChunkStore implements ChunkStore {
     return onCaller(
         askAll(
                 lane ->
-                    oneByOne(MessageBatches.ofIds(ids), part -> lane.replica().delete(epoch, part)))
+                    Futures.oneByOne(
+                        MessageBatches.ofIds(ids), part -> lane.replica().delete(epoch, part)))
             .compose(
                 failures -> {
                   StoreException own = failures.get(lanes.members().selfId());
@@ -343,7 +345,7 @@ public final class ReplicatedChunkStore implements ChunkStore {
         asked.stream()
             .map(
                 lane ->
-                    ReplicaChannel.attempt(() -> question.apply(lane))
+                    Futures.attempt(() -> question.apply(lane))
                         .otherwise(
                             cause -> {
                               counters.failed(lane.id());
@@ -352,14 +354,6 @@ public final class ReplicatedChunkStore implements ChunkStore {
                             }))
             .toList();
     return Future.all(answers).map(failures);
-  }
-
-  private static <T> Future<Void> oneByOne(List<T> parts, Function<T, Future<Void>> step) {
-    Future<Void> done = Future.succeededFuture();
-    for (T part : parts) {
-      done = done.compose(ended -> step.apply(part));
-    }
-    return done;
   }
 
   private List<ReplicaChannel> others(ChunkId id) {

@@ -10,6 +10,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.concurrent.AsyncSemaphore;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.replication.WriteQuorumTracker.State;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
@@ -84,7 +85,7 @@ final class ReplicatedPut {
   }
 
   private void begin(Batch batch, AsyncSemaphore.Permit share) {
-    ReplicaChannel.attempt(() -> send.apply(batch.lane.replica(), batch.chunks))
+    Futures.attempt(() -> send.apply(batch.lane.replica(), batch.chunks))
         .onComplete(
             done -> {
               share.release();

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
@@ -13,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Futures;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.placement.Throttle;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;
@@ -54,14 +55,7 @@ public final class Scrub implements AutoCloseable {
   private final Function<ChunkId, Future<Boolean>> heal;
   private final Runnable afterRound;
   private final Throttle throttle;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          work -> {
-            var t = new Thread(work, "mesohub-scrub");
-            t.setDaemon(true);
-            t.setPriority(Thread.MIN_PRIORITY);
-            return t;
-          });
+  private final ScheduledExecutorService thread = Threads.lowPriorityScheduler("mesohub-scrub");
   private volatile Outcome outcome = new Outcome(0, 0, 0, 0);
   private Outcome total = outcome;
   private final Deque<Future<Boolean>> healing = new ArrayDeque<>();
@@ -225,7 +219,7 @@ public final class Scrub implements AutoCloseable {
       if (e.reason() == Reason.CORRUPT) {
         LOG.warn("{}", e.getMessage());
         outcome = before.plus(new Outcome(1, 0, 1, 0));
-        healing.add(ReplicaChannel.attempt(() -> heal.apply(id)));
+        healing.add(Futures.attempt(() -> heal.apply(id)));
         awaitHealing(HEALING_MAX - 1);
       } else if (e.reason() != Reason.NOT_FOUND) {
         passBy(id, e);

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Placement;
 import org.mesohub.segment.ChunkId;
@@ -112,7 +113,7 @@ public final class Surplus {
 
   /** The ids that belong elsewhere by the latest that is agreed on, and are there. */
   private Future<Set<ChunkId>> kept(Set<ChunkId> ids) {
-    return ReplicaChannel.attempt(() -> upToDate.get().<Void>mapEmpty())
+    return Futures.attempt(() -> upToDate.get().<Void>mapEmpty())
         .compose(
             known -> {
               Map<ChunkId, List<Member>> now = elsewhere(ids);
@@ -136,7 +137,7 @@ public final class Surplus {
                 replica -> {
                   String id = replica.member().id();
                   Set<ChunkId> asked = wanted.getOrDefault(id, Set.of());
-                  return ReplicaChannel.attempt(() -> replica.present(asked))
+                  return Futures.attempt(() -> replica.present(asked))
                       .map(has -> present.put(id, has));
                 })
             .toList();

@@ -2,13 +2,13 @@ package org.mesohub.upkeep;
 
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.catalog.TokenWindow;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.LogException;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.ForgetMarks;
 import org.mesohub.proto.internal.v1.ForgetTokens;
@@ -35,13 +35,7 @@ final class PutTokenExpirer implements AutoCloseable {
   private final CatalogueLog catalogue;
   private final ClusterView cluster;
   private final int room;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          work -> {
-            var t = new Thread(work, "mesohub-tokens");
-            t.setDaemon(true);
-            return t;
-          });
+  private final ScheduledExecutorService thread = Threads.scheduler("mesohub-tokens");
 
   /**
    * @param heapBytesMax heap of the node

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +18,7 @@ import org.mesohub.api.NodeApi.CompactOutcome;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.ingest.Committer;
 import org.mesohub.ingest.Leases;
 import org.mesohub.observation.Day;
@@ -72,14 +72,7 @@ public final class Upkeep implements AutoCloseable {
   private final PutTokenExpirer tokens;
   private volatile BiPredicate<Day, DayEntry> owed = (day, rows) -> true;
   private final UpkeepCounters counters = new UpkeepCounters();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          work -> {
-            var t = new Thread(work, "mesohub-upkeep");
-            t.setDaemon(true);
-            t.setPriority(Thread.MIN_PRIORITY);
-            return t;
-          });
+  private final ScheduledExecutorService thread = Threads.lowPriorityScheduler("mesohub-upkeep");
   private final Set<CompletableFuture<CompactOutcome>> asked = ConcurrentHashMap.newKeySet();
   private long commitSeen = -1;
   private long quietSinceNanos;

@@ -7,6 +7,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.mesohub.cluster.LeaderChange;
+import org.mesohub.concurrent.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,12 +23,7 @@ public final class LeaderChangeNotifier implements AutoCloseable {
 
   public LeaderChangeNotifier(String nodeId) {
     thread =
-        Executors.newSingleThreadExecutor(
-            work -> {
-              Thread created = new Thread(work, "raft-leader-" + nodeId);
-              created.setDaemon(true);
-              return created;
-            });
+        Executors.newSingleThreadExecutor(work -> Threads.daemon("raft-leader-" + nodeId, work));
   }
 
   public void add(Consumer<LeaderChange> listener) {

@@ -15,6 +15,7 @@ import org.mesohub.cluster.LogException;
 import org.mesohub.cluster.LogException.Reason;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.storage.BatchFrame;
+import org.mesohub.concurrent.Threads;
 
 /**
  * Group commit for Raft: batches the entries of concurrent callers, with one proposal in flight.
@@ -84,9 +85,7 @@ public final class ProposalBatcher implements AutoCloseable {
     this.limits = limits;
     this.timeout = timeout;
     this.proposer = proposer;
-    Thread thread = new Thread(this::run, name);
-    thread.setDaemon(true);
-    thread.start();
+    Threads.daemon(name, this::run).start();
   }
 
   /** Queues an entry; the array must not change until the future completes. */

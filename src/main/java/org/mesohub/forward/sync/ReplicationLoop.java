@@ -1,9 +1,9 @@
 package org.mesohub.forward.sync;
 
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.mesohub.api.ApiException;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.forward.peer.PeerFailure;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,13 +43,7 @@ final class ReplicationLoop implements AutoCloseable {
     this.what = what;
     this.everyMs = everyMs;
     this.turn = turn;
-    this.thread =
-        Executors.newSingleThreadScheduledExecutor(
-            work -> {
-              var t = new Thread(work, "mesohub-" + what + "-" + peer);
-              t.setDaemon(true);
-              return t;
-            });
+    this.thread = Threads.scheduler("mesohub-" + what + "-" + peer);
   }
 
   void start() {

@@ -1,10 +1,10 @@
 package org.mesohub.ingest.commit;
 
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.mesohub.concurrent.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,13 +24,7 @@ public final class CacheWarmerSchedule implements AutoCloseable {
   private final Runnable round;
   private final LongSupplier commit;
   private final LongSupplier nanoTime;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          work -> {
-            var t = new Thread(work, "mesohub-standby");
-            t.setDaemon(true);
-            return t;
-          });
+  private final ScheduledExecutorService thread = Threads.scheduler("mesohub-standby");
 
   private long playedCommit;
   private long restedNanos;

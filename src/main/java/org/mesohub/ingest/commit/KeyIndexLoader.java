@@ -2,6 +2,7 @@ package org.mesohub.ingest.commit;
 
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.observation.Day;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,9 +35,7 @@ final class KeyIndexLoader {
   /** Begins with a day, unless it works or rests: the next put to that day wants it again. */
   synchronized void want(Day day) {
     if (!busy && nanoTime.getAsLong() - restedNanos >= 0) {
-      var thread = new Thread(() -> learn(day), "mesohub-learn");
-      thread.setDaemon(true);
-      thread.start();
+      Threads.daemon("mesohub-learn", () -> learn(day)).start();
       busy = true;
     }
   }

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.mesohub.concurrent.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +23,7 @@ public final class IdleCompactor implements AutoCloseable {
   private final long periodNanos;
   private final IdleCompactionSchedule schedule = new IdleCompactionSchedule();
   private final CountDownLatch closing = new CountDownLatch(1);
-  private final Thread thread = new Thread(this::run, "mesohub-store-idle");
+  private final Thread thread = Threads.daemon("mesohub-store-idle", this::run);
 
   /**
    * @param writes a count that every write of a client raises
@@ -38,7 +39,6 @@ public final class IdleCompactor implements AutoCloseable {
   }
 
   public void start() {
-    thread.setDaemon(true);
     thread.start();
   }
 
@@ -72,16 +72,6 @@ public final class IdleCompactor implements AutoCloseable {
   @Override
   public void close() {
     closing.countDown();
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.joinUninterruptibly(thread);
   }
 }

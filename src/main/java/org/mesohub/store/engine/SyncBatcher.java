@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.h2.mvstore.MVStore;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Threads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,8 +35,7 @@ public final class SyncBatcher implements AutoCloseable {
 
   public SyncBatcher(MVStore store) {
     this.store = store;
-    this.thread = new Thread(this::run, "mesohub-store-commit");
-    thread.setDaemon(true);
+    this.thread = Threads.daemon("mesohub-store-commit", this::run);
     thread.start();
   }
 
@@ -126,16 +126,6 @@ public final class SyncBatcher implements AutoCloseable {
   public void close() {
     closed = true;
     waiting.add(WAKE_UP);
-    boolean interrupted = false;
-    while (thread.isAlive()) {
-      try {
-        thread.join();
-      } catch (InterruptedException e) {
-        interrupted = true;
-      }
-    }
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
+    Threads.joinUninterruptibly(thread);
   }
 }

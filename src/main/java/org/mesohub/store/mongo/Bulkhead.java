@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.concurrent.AsyncSemaphore;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.store.MongoOptions;
 import org.mesohub.store.StoreException;
 
@@ -55,7 +56,7 @@ public final class Bulkhead {
             permit.release();
             return;
           }
-          begin(operation)
+          Futures.attempt(operation)
               .onComplete(
                   result -> {
                     permit.release();
@@ -92,14 +93,6 @@ public final class Bulkhead {
     return cause instanceof MongoTimeoutException && problem.isPresent()
         ? unavailable(what + " timed out. " + problem.get())
         : MongoErrors.of(what, cause);
-  }
-
-  private static <T extends @Nullable Object> Future<T> begin(Supplier<Future<T>> operation) {
-    try {
-      return operation.get();
-    } catch (RuntimeException e) {
-      return Future.failedFuture(e);
-    }
   }
 
   private static void on(@Nullable Context context, Runnable action) {

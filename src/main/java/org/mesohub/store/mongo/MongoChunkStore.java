@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.ChunkStore.Blob;
@@ -98,7 +98,7 @@ public final class MongoChunkStore implements ChunkStore {
     if (!batch.isEmpty()) {
       batches.add(batch);
     }
-    return oneByOne(batches, this::insert);
+    return Futures.oneByOne(batches, this::insert);
   }
 
   private Future<Void> insert(List<Blob> part) {
@@ -107,7 +107,8 @@ public final class MongoChunkStore implements ChunkStore {
       return database
           .insertAbsentFinding(COLLECTION, part.stream().map(MongoChunkStore::document).toList())
           .compose(
-              there -> oneByOne(there.stream().map(part::get).toList(), this::replaceIfCorrupt));
+              there ->
+                  Futures.oneByOne(there.stream().map(part::get).toList(), this::replaceIfCorrupt));
     }
     return database.run(
         "a write of " + part.size() + " documents to " + COLLECTION, () -> near.put(part));
@@ -163,7 +164,7 @@ public final class MongoChunkStore implements ChunkStore {
   @Override
   public Future<Set<ChunkId>> present(Collection<ChunkId> ids) {
     Set<ChunkId> found = new HashSet<>();
-    return oneByOne(
+    return Futures.oneByOne(
             parts(ids, BATCH_COUNT_MAX),
             part ->
                 database
@@ -175,7 +176,7 @@ public final class MongoChunkStore implements ChunkStore {
 
   @Override
   public Future<Void> delete(Collection<ChunkId> ids) {
-    return oneByOne(
+    return Futures.oneByOne(
         parts(ids, REMOVED_MAX),
         part ->
             database
@@ -291,13 +292,5 @@ public final class MongoChunkStore implements ChunkStore {
       parts.add(all.subList(from, Math.min(from + countMax, all.size())));
     }
     return parts;
-  }
-
-  private static <T> Future<Void> oneByOne(List<T> parts, Function<T, Future<Void>> step) {
-    Future<Void> done = Future.succeededFuture();
-    for (T part : parts) {
-      done = done.compose(ended -> step.apply(part));
-    }
-    return done;
   }
 }

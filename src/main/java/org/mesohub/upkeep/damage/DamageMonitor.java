@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Damage;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.segment.ChunkId;
@@ -94,13 +94,7 @@ public final class DamageMonitor implements AutoCloseable {
   private final Set<ChunkId> suspects = ConcurrentHashMap.newKeySet();
   private final AtomicReference<@Nullable CompletableFuture<Damage>> queued =
       new AtomicReference<>();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(
-          work -> {
-            var t = new Thread(work, "mesohub-damage");
-            t.setDaemon(true);
-            return t;
-          });
+  private final ScheduledExecutorService thread = Threads.scheduler("mesohub-damage");
 
   private volatile Result result = new Result(Damage.UNCHECKED, Map.of(), -1, 0);
   private volatile boolean failing;
