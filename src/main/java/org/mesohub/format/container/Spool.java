@@ -25,7 +25,7 @@ public final class Spool implements AutoCloseable {
   private final FileChannel file;
   private long length;
 
-  Spool(@Nullable Path folder) {
+  public Spool(@Nullable Path folder) {
     try {
       file =
           FileChannel.open(
@@ -45,7 +45,7 @@ public final class Spool implements AutoCloseable {
         : Files.createTempFile(folder, "input-", ".spill");
   }
 
-  void append(byte[] buf, int off, int len) {
+  public void append(byte[] buf, int off, int len) {
     try {
       ByteBuffer bytes = ByteBuffer.wrap(buf, off, len);
       while (bytes.hasRemaining()) {
@@ -59,6 +59,15 @@ public final class Spool implements AutoCloseable {
 
   public long length() {
     return length;
+  }
+
+  /** The whole content, at most 2 GiB; the buffer outlives {@link #close}. */
+  public ByteBuffer map() {
+    try {
+      return file.map(FileChannel.MapMode.READ_ONLY, 0, length);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read a temporary file", e);
+    }
   }
 
   FileChannel channel() {

@@ -3,18 +3,12 @@ package org.mesohub.format.madis;
 import io.jhdf.HdfFile;
 import io.jhdf.api.Dataset;
 import io.jhdf.api.Node;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
@@ -42,27 +36,13 @@ public final class Netcdf4Reader implements FormatReader {
   private final RowSink sink;
   private final BatchFiller filler;
   private final long unpackedBytesMax;
-  private final FileChannel file;
-  private long length;
+  private final Spool spool;
 
   public Netcdf4Reader(ReaderOptions options, RowSink sink) {
     this.sink = sink;
     this.filler = new BatchFiller(options, sink);
     this.unpackedBytesMax = options.unpackedBytesMax();
-    this.file = temporary(options.temporary());
-  }
-
-  /** Gone from the folder at once, and from the disk when it is closed or forgotten. */
-  private static FileChannel temporary(@Nullable Path folder) {
-    try {
-      return FileChannel.open(
-          Spool.createFile(folder),
-          StandardOpenOption.READ,
-          StandardOpenOption.WRITE,
-          StandardOpenOption.DELETE_ON_CLOSE);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write a temporary file", e);
-    }
+    this.spool = new Spool(options.temporary());
   }
 
   @Override
@@ -72,39 +52,34 @@ public final class Netcdf4Reader implements FormatReader {
 
   @Override
   public void feed(byte[] buf, int off, int len) {
-    if (length + len > Integer.MAX_VALUE) {
+    if (spool.length() + len > Integer.MAX_VALUE) {
       throw new FormatException(
           "the netCDF-4 file has more than 2 GiB; put it in parts or convert it to the classic"
               + " format (nccopy -6 IN OUT)",
-          length);
+          spool.length());
     }
-    try {
-      ByteBuffer bytes = ByteBuffer.wrap(buf, off, len);
-      while (bytes.hasRemaining()) {
-        file.write(bytes);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write a temporary file", e);
-    }
-    length += len;
+    spool.append(buf, off, len);
   }
 
   @Override
   public void finish() {
     ByteBuffer all;
-    try (file) {
-      all = file.map(FileChannel.MapMode.READ_ONLY, 0, length);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read a temporary file", e);
+    try (spool) {
+      all = spool.map();
     }
     new Records(all).read();
     filler.flush();
   }
 
+  @Override
+  public void close() {
+    spool.close();
+  }
+
   private FormatException damaged(Throwable cause) {
     return new FormatException(
         "the netCDF-4 file is damaged or truncated, send the complete file: " + cause.getMessage(),
-        length,
+        spool.length(),
         cause);
   }
 
