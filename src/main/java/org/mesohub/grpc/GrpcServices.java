@@ -16,6 +16,7 @@ import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.ObjectReadLimiter;
 import org.mesohub.grpc.call.ProxiedCallers;
+import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.legacy.LegacyAccessPolicy;
 import org.mesohub.grpc.legacy.LegacyService;
 import org.mesohub.grpc.peer.FederationService;
@@ -92,25 +93,19 @@ public record GrpcServices(
 
   private List<Service> own(Vertx vertx, Authenticator admission) {
     var services = new ArrayList<Service>();
+    var context = new ServiceContext(vertx, admission, metrics);
     var turns = new ObjectReadLimiter(objects);
-    services.add(ObservationApi.of(vertx, admission, metrics, node, results, guard));
-    services.add(ObjectCalls.of(vertx, admission, metrics, node, turns));
-    services.add(BackupApi.of(vertx, admission, metrics, node));
-    services.add(LegacyService.of(vertx, admission, metrics, node, results, trust(), turns));
+    services.add(ObservationApi.of(context, node, results, guard));
+    services.add(ObjectCalls.of(context, node, turns));
+    services.add(BackupApi.of(context, node));
+    services.add(LegacyService.of(context, node, results, trust(), turns));
     if (cluster != null) {
-      services.add(ClusterService.of(vertx, admission, metrics, cluster));
+      services.add(ClusterService.of(context, cluster));
     }
     if (federation != null) {
       services.add(
           FederationService.of(
-              vertx,
-              admission,
-              metrics,
-              node,
-              federation.api(),
-              federation.list(),
-              federation.nodeId(),
-              turns));
+              context, node, federation.api(), federation.list(), federation.nodeId(), turns));
     }
     return services;
   }
@@ -122,20 +117,20 @@ public record GrpcServices(
 
   /** The contract of 2018 alone, to be bound to one server. */
   List<Service> contract(Vertx vertx) {
+    var context = new ServiceContext(vertx, principals, metrics);
     var services = new ArrayList<Service>();
-    services.add(
-        LegacyService.of(
-            vertx, principals, metrics, node, results, trust(), new ObjectReadLimiter(objects)));
+    services.add(LegacyService.of(context, node, results, trust(), new ObjectReadLimiter(objects)));
     return described(vertx, services);
   }
 
   private List<Service> described(Vertx vertx, List<Service> services) {
+    var context = new ServiceContext(vertx, principals, metrics);
     Set<String> served =
         services.stream()
             .map(service -> service.name().fullyQualifiedName())
             .collect(Collectors.toUnmodifiableSet());
-    services.add(Health.of(vertx, principals, metrics, readiness, served));
-    services.addAll(Reflection.of(vertx, principals, metrics, List.copyOf(services)));
+    services.add(Health.of(context, readiness, served));
+    services.addAll(Reflection.of(context, List.copyOf(services)));
     return services;
   }
 }

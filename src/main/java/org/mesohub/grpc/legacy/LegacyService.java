@@ -1,17 +1,14 @@
 package org.mesohub.grpc.legacy;
 
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Right;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.ContractDays;
-import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
-import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.ObjectReadLimiter;
-import org.mesohub.grpc.call.RawServiceBuilder;
+import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.contract.BoolResponse;
 import org.mesohub.proto.contract.ClientResponse;
 import org.mesohub.proto.contract.ContractProto;
@@ -30,47 +27,37 @@ public final class LegacyService {
   }
 
   public static Service of(
-      Vertx vertx,
-      Authenticator admission,
-      GrpcMetrics metrics,
+      ServiceContext context,
       NodeApi node,
       ResultCache results,
       LegacyAccessPolicy trust,
       ObjectReadLimiter turns) {
     var service = new LegacyService(node);
     var days = new ContractDays(node, trust);
-    return new RawServiceBuilder(
-            vertx,
-            admission,
-            metrics,
-            ContractProto.getDescriptor().findServiceByName("CommunicationService"))
+    return context
+        .service(ContractProto.getDescriptor().findServiceByName("CommunicationService"))
         .stream(
-                "putHandler",
-                Right.PUT,
-                call -> LegacyPut.handle(node.calledBy(call.caller()), call))
-            .serverStream(
-                "getHandler",
-                Right.READ,
-                Request.parser(),
-                new LegacyGet(node, results, trust, turns)::handle)
-            .unary("ping", null, Request.parser(), (who, ask) -> ping())
-            .unary("updateBloomFilter", Right.READ, EmptyRequest.parser(), (who, ask) -> current())
-            .unary(
-                "getLeaderNode",
-                Right.READ,
-                ReplicationRequest.parser(),
-                (who, ask) -> service.leader(who))
-            .serverStream(
-                "getUniqueDateIds",
-                Right.READ,
-                EmptyRequest.parser(),
-                (call, ask) -> days.handle(call))
-            .unary(
-                "getClientStatus",
-                Right.READ,
-                ReplicationRequest.parser(),
-                (who, ask) -> service.self(who))
-            .build();
+            "putHandler", Right.PUT, call -> LegacyPut.handle(node.calledBy(call.caller()), call))
+        .serverStream(
+            "getHandler",
+            Right.READ,
+            Request.parser(),
+            new LegacyGet(node, results, trust, turns)::handle)
+        .unary("ping", null, Request.parser(), (who, ask) -> ping())
+        .unary("updateBloomFilter", Right.READ, EmptyRequest.parser(), (who, ask) -> current())
+        .unary(
+            "getLeaderNode",
+            Right.READ,
+            ReplicationRequest.parser(),
+            (who, ask) -> service.leader(who))
+        .serverStream(
+            "getUniqueDateIds", Right.READ, EmptyRequest.parser(), (call, ask) -> days.handle(call))
+        .unary(
+            "getClientStatus",
+            Right.READ,
+            ReplicationRequest.parser(),
+            (who, ask) -> service.self(who))
+        .build();
   }
 
   private static Future<Response> ping() {

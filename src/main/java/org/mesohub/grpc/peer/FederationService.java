@@ -2,7 +2,6 @@ package org.mesohub.grpc.peer;
 
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.Service;
 import io.vertx.grpc.server.StatusException;
@@ -22,15 +21,13 @@ import org.mesohub.api.RelayedQuery;
 import org.mesohub.api.Right;
 import org.mesohub.api.SharedPeers;
 import org.mesohub.grpc.FederationCodec;
-import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.PassedCodec;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.VersionCodec;
-import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.ObjectReadLimiter;
-import org.mesohub.grpc.call.RawServiceBuilder;
+import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.service.ObservationReads;
 import org.mesohub.proto.v1.AddPeerRequest;
 import org.mesohub.proto.v1.ClusterBehind;
@@ -68,62 +65,56 @@ public final class FederationService {
   }
 
   public static Service of(
-      Vertx vertx,
-      Authenticator admission,
-      GrpcMetrics metrics,
+      ServiceContext context,
       NodeApi node,
       FederationApi federation,
       SharedPeers list,
       String nodeId,
       ObjectReadLimiter turns) {
-
     var service = new FederationService(federation, node);
     var objects = new PeerObjectCalls(federation, turns);
-    return new RawServiceBuilder(
-            vertx, admission, metrics, FederationServiceGrpcService.SERVICE_DESCRIPTOR)
-            .serverStream("Digests", Right.PEER, DigestsRequest.parser(), service::digests)
-            .serverStream(
-                "Query",
-                Right.PEER,
-                org.mesohub.proto.v1.RelayedQuery.parser(),
-                (call, ask) -> service.query(call, FederationCodec.read(ask)))
-            .serverStream("Stations", Right.PEER, RelayedList.parser(), service::stations)
-            .serverStream("Days", Right.PEER, RelayedList.parser(), service::days)
-            .serverStream(
-                "Object", Right.PEER, org.mesohub.proto.v1.RelayedObject.parser(), objects::object)
-            .serverStream(
-                "Objects",
-                Right.PEER,
-                org.mesohub.proto.v1.RelayedObjects.parser(),
-                objects::objects)
-            .stream("Link", Right.PEER, call -> TunnelCall.serve(vertx, call, federation, nodeId))
-            .serverStream(
-                "Give",
-                Right.PEER,
-                GiveRequest.parser(),
-                (call, ask) -> PullCall.serve(call, federation, ask))
-            .serverStream("Take", Right.PEER, PassedRows.parser(), service::take)
-            .serverStream(
-                "TakeDeletions", Right.PEER, PassedDeletions.parser(), service::takeDeletions)
-            .unary("Confirm", Right.PEER, RelayedList.parser(), service::confirm)
-            .serverStream("Policies", Right.PEER, PassedPolicies.parser(), service::policies)
-            .unary(
-                "Peers",
-                Right.READ,
-                PeersRequest.parser(),
-                (who, ask) -> Future.succeededFuture(service.peers(who, nodeId)))
-            .unary(
-                "AddPeer",
-                Right.ADMIN,
-                AddPeerRequest.parser(),
-                (who, ask) ->
-                    list.add(FederationCodec.read(ask.getPeer())).map(FederationService::change))
-            .unary(
-                "RemovePeer",
-                Right.ADMIN,
-                RemovePeerRequest.parser(),
-                (who, ask) -> list.remove(ask.getCluster()).map(FederationService::change))
-            .build();
+    return context
+        .service(FederationServiceGrpcService.SERVICE_DESCRIPTOR)
+        .serverStream("Digests", Right.PEER, DigestsRequest.parser(), service::digests)
+        .serverStream(
+            "Query",
+            Right.PEER,
+            org.mesohub.proto.v1.RelayedQuery.parser(),
+            (call, ask) -> service.query(call, FederationCodec.read(ask)))
+        .serverStream("Stations", Right.PEER, RelayedList.parser(), service::stations)
+        .serverStream("Days", Right.PEER, RelayedList.parser(), service::days)
+        .serverStream(
+            "Object", Right.PEER, org.mesohub.proto.v1.RelayedObject.parser(), objects::object)
+        .serverStream(
+            "Objects", Right.PEER, org.mesohub.proto.v1.RelayedObjects.parser(), objects::objects)
+        .stream(
+            "Link", Right.PEER, call -> TunnelCall.serve(context.vertx(), call, federation, nodeId))
+        .serverStream(
+            "Give",
+            Right.PEER,
+            GiveRequest.parser(),
+            (call, ask) -> PullCall.serve(call, federation, ask))
+        .serverStream("Take", Right.PEER, PassedRows.parser(), service::take)
+        .serverStream("TakeDeletions", Right.PEER, PassedDeletions.parser(), service::takeDeletions)
+        .unary("Confirm", Right.PEER, RelayedList.parser(), service::confirm)
+        .serverStream("Policies", Right.PEER, PassedPolicies.parser(), service::policies)
+        .unary(
+            "Peers",
+            Right.READ,
+            PeersRequest.parser(),
+            (who, ask) -> Future.succeededFuture(service.peers(who, nodeId)))
+        .unary(
+            "AddPeer",
+            Right.ADMIN,
+            AddPeerRequest.parser(),
+            (who, ask) ->
+                list.add(FederationCodec.read(ask.getPeer())).map(FederationService::change))
+        .unary(
+            "RemovePeer",
+            Right.ADMIN,
+            RemovePeerRequest.parser(),
+            (who, ask) -> list.remove(ask.getCluster()).map(FederationService::change))
+        .build();
   }
 
   /** The highest protocol that this cluster and another one speak; throws when there is none. */

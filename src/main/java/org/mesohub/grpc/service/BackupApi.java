@@ -4,7 +4,6 @@ import static org.mesohub.grpc.wire.Invalid.invalid;
 
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import java.util.stream.Collectors;
 import org.mesohub.api.Backups;
@@ -12,9 +11,7 @@ import org.mesohub.api.Damage;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Repairs;
 import org.mesohub.api.Right;
-import org.mesohub.grpc.GrpcMetrics;
-import org.mesohub.grpc.call.Authenticator;
-import org.mesohub.grpc.call.RawServiceBuilder;
+import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.DamageCodec;
 import org.mesohub.proto.v1.BackupHeader;
 import org.mesohub.proto.v1.BackupServiceGrpcService;
@@ -36,24 +33,17 @@ public final class BackupApi {
 
   private BackupApi() {}
 
-  public static Service of(
-      Vertx vertx, Authenticator admission, GrpcMetrics metrics, NodeApi node) {
-    return new RawServiceBuilder(
-            vertx, admission, metrics, BackupServiceGrpcService.SERVICE_DESCRIPTOR)
+  public static Service of(ServiceContext context, NodeApi node) {
+    return context.service(BackupServiceGrpcService.SERVICE_DESCRIPTOR).stream(
+            "Backup", Right.ADMIN, call -> BackupCall.handle(node.calledBy(call.caller()), call))
         .stream(
-                "Backup",
-                Right.ADMIN,
-                call -> BackupCall.handle(node.calledBy(call.caller()), call))
-            .stream(
-                "Restore",
-                Right.ADMIN,
-                call -> RestoreCall.handle(node.calledBy(call.caller()), call))
-            .unary(
-                "Repair",
-                Right.ADMIN,
-                RepairRequest.parser(),
-                (who, ask) -> repair(node.calledBy(who.caller()), ask))
-            .build();
+            "Restore", Right.ADMIN, call -> RestoreCall.handle(node.calledBy(call.caller()), call))
+        .unary(
+            "Repair",
+            Right.ADMIN,
+            RepairRequest.parser(),
+            (who, ask) -> repair(node.calledBy(who.caller()), ask))
+        .build();
   }
 
   private static Future<RepairResponse> repair(NodeApi node, RepairRequest request) {

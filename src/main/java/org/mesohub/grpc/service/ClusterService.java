@@ -1,6 +1,5 @@
 package org.mesohub.grpc.service;
 
-import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ClusterApi;
@@ -8,9 +7,7 @@ import org.mesohub.api.ClusterApi.ClusterStatus;
 import org.mesohub.api.ClusterApi.MemberStatus;
 import org.mesohub.api.ClusterApi.Reign;
 import org.mesohub.api.Right;
-import org.mesohub.grpc.GrpcMetrics;
-import org.mesohub.grpc.call.Authenticator;
-import org.mesohub.grpc.call.RawServiceBuilder;
+import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.placement.Member;
 import org.mesohub.proto.v1.AddNodeRequest;
 import org.mesohub.proto.v1.ClusterServiceGrpcService;
@@ -27,10 +24,9 @@ import org.mesohub.proto.v1.TransferLeadershipResponse;
 public final class ClusterService {
   private ClusterService() {}
 
-  public static Service of(
-      Vertx vertx, Authenticator admission, GrpcMetrics metrics, ClusterApi cluster) {
-    return new RawServiceBuilder(
-            vertx, admission, metrics, ClusterServiceGrpcService.SERVICE_DESCRIPTOR)
+  public static Service of(ServiceContext context, ClusterApi cluster) {
+    return context
+        .service(ClusterServiceGrpcService.SERVICE_DESCRIPTOR)
         .unary(
             "Status",
             Right.READ,

@@ -11,10 +11,8 @@ import io.vertx.grpc.health.v1.HealthProto;
 import io.vertx.grpc.server.Service;
 import java.util.Set;
 import org.mesohub.api.ApiException;
-import org.mesohub.grpc.GrpcMetrics;
-import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.Call;
-import org.mesohub.grpc.call.RawServiceBuilder;
+import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.http.Readiness;
 
 /**
@@ -37,15 +35,10 @@ public final class Health {
   }
 
   /** The empty name stands for the server as a whole. */
-  public static Service of(
-      Vertx vertx,
-      Authenticator admission,
-      GrpcMetrics metrics,
-      Readiness readiness,
-      Set<String> services) {
-    var health = new Health(vertx, readiness, services);
-    return new RawServiceBuilder(
-            vertx, admission, metrics, HealthProto.getDescriptor().findServiceByName("Health"))
+  public static Service of(ServiceContext context, Readiness readiness, Set<String> services) {
+    var health = new Health(context.vertx(), readiness, services);
+    return context
+        .service(HealthProto.getDescriptor().findServiceByName("Health"))
         .unary("Check", null, HealthCheckRequest.parser(), (who, ask) -> health.check(ask))
         .unary("List", null, HealthListRequest.parser(), (who, ask) -> health.list())
         .serverStream("Watch", null, HealthCheckRequest.parser(), health::watch)

@@ -2,19 +2,16 @@ package org.mesohub.grpc.service;
 
 import static org.mesohub.grpc.wire.Invalid.invalid;
 
-import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import java.time.Duration;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.Right;
-import org.mesohub.grpc.GrpcMetrics;
-import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.ObjectReadLimiter;
 import org.mesohub.grpc.call.Outbound;
-import org.mesohub.grpc.call.RawServiceBuilder;
 import org.mesohub.grpc.call.ReadCalls;
+import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.DeleteObjectRequest;
 import org.mesohub.proto.v1.GetObjectRequest;
 import org.mesohub.proto.v1.ListObjectsRequest;
@@ -32,29 +29,23 @@ public final class ObjectCalls {
     this.turns = turns;
   }
 
-  public static Service of(
-      Vertx vertx,
-      Authenticator admission,
-      GrpcMetrics metrics,
-      NodeApi node,
-      ObjectReadLimiter turns) {
+  public static Service of(ServiceContext context, NodeApi node, ObjectReadLimiter turns) {
     var calls = new ObjectCalls(node, turns);
-    return new RawServiceBuilder(
-            vertx, admission, metrics, ObjectServiceGrpcService.SERVICE_DESCRIPTOR)
-        .stream("Put", Right.PUT, call -> ObjectPut.handle(node.calledBy(call.caller()), call))
-            .serverStream("Get", Right.READ, GetObjectRequest.parser(), calls::get)
-            .serverStream("Stat", Right.READ, StatObjectRequest.parser(), calls::stat)
-            .serverStream("List", Right.READ, ListObjectsRequest.parser(), calls::list)
-            .unary(
-                "Delete",
-                Right.DELETE,
-                DeleteObjectRequest.parser(),
-                (who, ask) ->
-                    node.calledBy(who.caller())
-                        .objects()
-                        .delete(ask.getId())
-                        .map(ObjectResponses::info))
-            .build();
+    return context.service(ObjectServiceGrpcService.SERVICE_DESCRIPTOR).stream(
+            "Put", Right.PUT, call -> ObjectPut.handle(node.calledBy(call.caller()), call))
+        .serverStream("Get", Right.READ, GetObjectRequest.parser(), calls::get)
+        .serverStream("Stat", Right.READ, StatObjectRequest.parser(), calls::stat)
+        .serverStream("List", Right.READ, ListObjectsRequest.parser(), calls::list)
+        .unary(
+            "Delete",
+            Right.DELETE,
+            DeleteObjectRequest.parser(),
+            (who, ask) ->
+                node.calledBy(who.caller())
+                    .objects()
+                    .delete(ask.getId())
+                    .map(ObjectResponses::info))
+        .build();
   }
 
   /** Objects for a read that may be so stale, and may ask other clusters. */

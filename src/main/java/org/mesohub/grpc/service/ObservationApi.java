@@ -3,18 +3,15 @@ package org.mesohub.grpc.service;
 import static org.mesohub.grpc.wire.Invalid.invalid;
 
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.Right;
 import org.mesohub.cache.ResultCache;
-import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Principals;
-import org.mesohub.grpc.call.Authenticator;
-import org.mesohub.grpc.call.RawServiceBuilder;
+import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.CommitCodec;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
@@ -54,64 +51,58 @@ public final class ObservationApi {
   }
 
   public static Service of(
-      Vertx vertx,
-      Authenticator admission,
-      GrpcMetrics metrics,
-      NodeApi node,
-      ResultCache results,
-      WebGuard guard) {
-    var stats = new StatsCall(vertx, results, guard);
+      ServiceContext context, NodeApi node, ResultCache results, WebGuard guard) {
+    var stats = new StatsCall(context.vertx(), results, guard);
     var api = new ObservationApi(node);
     var reads = new ObservationReads(node, results);
-    return new RawServiceBuilder(
-            vertx, admission, metrics, ObservationServiceGrpcService.SERVICE_DESCRIPTOR)
-        .stream("Put", Right.PUT, call -> ObservationPut.handle(node.calledBy(call.caller()), call))
-            .unary("Delete", Right.DELETE, DeleteRequest.parser(), api::delete)
-            .unary("Commits", Right.READ, CommitsRequest.parser(), api::commits)
-            .unary("Revert", Right.DELETE, RevertRequest.parser(), api::revert)
-            .serverStream("Query", Right.READ, QueryRequest.parser(), reads::query)
-            .serverStream("Latest", Right.READ, LatestRequest.parser(), reads::latest)
-            .serverStream(
-                "Stats",
-                Right.READ,
-                StatsRequest.parser(),
-                (call, ask) ->
-                    stats.serve(
-                        call, reads.reading(call, ask.getMaxStalenessMs(), ask.getScope()), ask))
-            .serverStream("Follow", Right.READ, FollowRequest.parser(), reads::follow)
-            .serverStream(
-                "Stations",
-                Right.READ,
-                StationsRequest.parser(),
-                (call, ask) -> {
-                  if (ask.getSkipDamaged()) {
-                    ReadableStationsCall.handle(node.calledBy(call.caller()), call, ask);
-                  } else {
-                    reads.stations(call, ask);
-                  }
-                })
-            .serverStream("Days", Right.READ, DaysRequest.parser(), reads::days)
-            .unary("Rejects", Right.READ, RejectsRequest.parser(), api::rejects)
-            .unary(
-                "Status",
-                Right.READ,
-                StatusRequest.parser(),
-                (who, ask) ->
-                    node.calledBy(who.caller())
-                        .status()
-                        .map(status -> ResponseCodec.status(status, results.counts())))
-            .unary(
-                "Compact",
-                Right.ADMIN,
-                CompactRequest.parser(),
-                (who, ask) -> node.calledBy(who.caller()).compact().map(ResponseCodec::compact))
-            .unary(
-                "Scrub",
-                Right.ADMIN,
-                ScrubRequest.parser(),
-                (who, ask) ->
-                    node.calledBy(who.caller()).scrub(ask.getStart()).map(ResponseCodec::scrub))
-            .build();
+    return context.service(ObservationServiceGrpcService.SERVICE_DESCRIPTOR).stream(
+            "Put", Right.PUT, call -> ObservationPut.handle(node.calledBy(call.caller()), call))
+        .unary("Delete", Right.DELETE, DeleteRequest.parser(), api::delete)
+        .unary("Commits", Right.READ, CommitsRequest.parser(), api::commits)
+        .unary("Revert", Right.DELETE, RevertRequest.parser(), api::revert)
+        .serverStream("Query", Right.READ, QueryRequest.parser(), reads::query)
+        .serverStream("Latest", Right.READ, LatestRequest.parser(), reads::latest)
+        .serverStream(
+            "Stats",
+            Right.READ,
+            StatsRequest.parser(),
+            (call, ask) ->
+                stats.serve(
+                    call, reads.reading(call, ask.getMaxStalenessMs(), ask.getScope()), ask))
+        .serverStream("Follow", Right.READ, FollowRequest.parser(), reads::follow)
+        .serverStream(
+            "Stations",
+            Right.READ,
+            StationsRequest.parser(),
+            (call, ask) -> {
+              if (ask.getSkipDamaged()) {
+                ReadableStationsCall.handle(node.calledBy(call.caller()), call, ask);
+              } else {
+                reads.stations(call, ask);
+              }
+            })
+        .serverStream("Days", Right.READ, DaysRequest.parser(), reads::days)
+        .unary("Rejects", Right.READ, RejectsRequest.parser(), api::rejects)
+        .unary(
+            "Status",
+            Right.READ,
+            StatusRequest.parser(),
+            (who, ask) ->
+                node.calledBy(who.caller())
+                    .status()
+                    .map(status -> ResponseCodec.status(status, results.counts())))
+        .unary(
+            "Compact",
+            Right.ADMIN,
+            CompactRequest.parser(),
+            (who, ask) -> node.calledBy(who.caller()).compact().map(ResponseCodec::compact))
+        .unary(
+            "Scrub",
+            Right.ADMIN,
+            ScrubRequest.parser(),
+            (who, ask) ->
+                node.calledBy(who.caller()).scrub(ask.getStart()).map(ResponseCodec::scrub))
+        .build();
   }
 
   private Future<DeleteResponse> delete(Principal who, DeleteRequest request) {

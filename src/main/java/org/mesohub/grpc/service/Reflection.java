@@ -6,7 +6,6 @@ import com.google.protobuf.Descriptors.DescriptorValidationException;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.reflection.v1.ErrorResponse;
 import io.vertx.grpc.reflection.v1.FileDescriptorResponse;
@@ -22,11 +21,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.grpc.GrpcMetrics;
-import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
-import org.mesohub.grpc.call.RawServiceBuilder;
+import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.Messages;
 
 /**
@@ -45,8 +42,7 @@ public final class Reflection {
   private Reflection() {}
 
   /** Both reflection services, over themselves and other services. */
-  public static List<Service> of(
-      Vertx vertx, Authenticator admission, GrpcMetrics metrics, List<Service> others) {
+  public static List<Service> of(ServiceContext context, List<Service> others) {
     var reflection = new Reflection();
     others.forEach(service -> reflection.add(service.descriptor()));
     var both = new ArrayList<Service>();
@@ -54,8 +50,8 @@ public final class Reflection {
       ServiceDescriptor service = file.findServiceByName("ServerReflection");
       reflection.add(service);
       both.add(
-          new RawServiceBuilder(vertx, admission, metrics, service)
-              .stream("ServerReflectionInfo", null, reflection::converse).build());
+          context.service(service).stream("ServerReflectionInfo", null, reflection::converse)
+              .build());
     }
     return both;
   }
