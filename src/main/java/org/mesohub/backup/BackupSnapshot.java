@@ -74,22 +74,9 @@ final class BackupSnapshot implements Backups.Copy {
   /**
    * Reads every manifest; blocks.
    *
-   * @param given told the bytes of each chunk that is read
+   * @param plan drops the content of lost chunks from the copy; null when nothing is lost
+   * @param given receives the length of each chunk that is read
    * @param unpin run once when the copy is closed
-   */
-  static BackupSnapshot of(
-      CatalogueState state,
-      ChunkSource manifests,
-      ChunkStore store,
-      IntConsumer given,
-      Runnable unpin) {
-    return of(state, null, manifests, store, given, unpin);
-  }
-
-  /**
-   * The same without the content of lost chunks.
-   *
-   * @param plan drops it from the copy; null when nothing is lost
    */
   static BackupSnapshot of(
       CatalogueState source,

@@ -323,11 +323,6 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     }
   }
 
-  /** Index of the last entry applied here. */
-  long opIndex() {
-    return adapter.opIndex();
-  }
-
   /** Completes every future, then stops Ratis and gives the folder free. */
   @Override
   public void close() throws IOException {

@@ -51,10 +51,6 @@ public final class Deletion {
   private final @Nullable Repairer repairer;
   private final String principal;
 
-  Deletion(CatalogueLog catalogue, QueryEngine engine, Pins pins) {
-    this(catalogue, engine, pins, null);
-  }
-
   /**
    * @param repairer lets deletions cover lost rows; null: they fail where a lost chunk is needed
    */

@@ -1,14 +1,11 @@
 package org.mesohub.grpc;
 
 import io.vertx.grpc.common.GrpcStatus;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Refusal;
 
 /** The one place where failures become statuses of gRPC. Total: every throwable has a status. */
 public final class Statuses {
-  /** Longest description sent, in characters. */
-  static final int DESCRIPTION_LENGTH_MAX = Refusal.TEXT_LENGTH_MAX;
 
   private Statuses() {}
 
@@ -39,15 +36,7 @@ public final class Statuses {
 
   /** What to tell the client; see {@link Refusal#of(Throwable)}. */
   public static Failure of(Throwable failure) {
-    return of(Refusal.of(failure));
-  }
-
-  /** The failure of an expected reason. */
-  static Failure of(Reason reason, @Nullable String message) {
-    return of(Refusal.of(reason, message));
-  }
-
-  private static Failure of(Refusal refusal) {
+    Refusal refusal = Refusal.of(failure);
     return new Failure(grpc(refusal.reason()), refusal.text());
   }
 }

@@ -64,7 +64,7 @@ class LocalRestoreTest {
               .mapToObj(i -> new Row("S" + i % 100, i / 100, random.nextInt()))
               .toArray(Row[]::new));
       BackupSnapshot copy =
-          BackupSnapshot.of(from.catalogue.state(), from.chunks, from, bytes -> {}, () -> {});
+          BackupSnapshot.of(from.catalogue.state(), null, from.chunks, from, bytes -> {}, () -> {});
       assertThat(copy.chunks()).isNotEmpty();
       var parts =
           new LocalBackups.Parts(

@@ -20,7 +20,7 @@ class DeletionTest {
   @Test
   void rows_that_came_while_others_led_are_deleted() {
     try (var world = new IngestWorld()) {
-      var deletion = new Deletion(world.catalogue, world.engine, world.pins);
+      var deletion = new Deletion(world.catalogue, world.engine, world.pins, null);
       world.meanwhile(() -> world.commitElsewhere(new Row("A", 0, 50)));
       assertThat(deletion.between(NETWORK, null, false).deleted()).isOne();
       assertThat(deletion.between(NETWORK, null, false).deleted()).isZero();
@@ -30,7 +30,7 @@ class DeletionTest {
   @Test
   void who_is_cut_off_tells_nobody_that_there_is_nothing() {
     try (var world = new IngestWorld()) {
-      var deletion = new Deletion(world.catalogue, world.engine, world.pins);
+      var deletion = new Deletion(world.catalogue, world.engine, world.pins, null);
       world.meanwhile(
           () -> {
             throw new LogException(LogException.Reason.INDETERMINATE, "no answer", null);

@@ -47,6 +47,6 @@ class StatusesTest {
   @Test
   void cutsDescriptionsThatNoHeaderCouldHold() {
     var failure = Statuses.of(new ApiException(Reason.INVALID, "x".repeat(100_000)));
-    assertThat(failure.description()).hasSizeLessThanOrEqualTo(Statuses.DESCRIPTION_LENGTH_MAX + 1);
+    assertThat(failure.description()).hasSizeLessThanOrEqualTo(Refusal.TEXT_LENGTH_MAX + 1);
   }
 }

@@ -109,10 +109,6 @@ public final class StateMachineAdapter extends BaseStateMachine {
     this.events = events;
   }
 
-  public long opIndex() {
-    return opIndex;
-  }
-
   public long bytesSinceSnapshot() {
     return bytesSinceSnapshot;
   }

@@ -98,20 +98,6 @@ final class BulletinLines {
     return line.indexOf('<') < 0 ? line : normalized(TAGS.matcher(line).replaceAll(" "));
   }
 
-  /** Whether a line can only begin reports, forecasts or a bulletin. */
-  static boolean begins(String raw) {
-    String line = normalized(raw);
-    Stamped stamped = stamped(line);
-    if (stamped != null) {
-      return stamped.rest().isEmpty() ? line.charAt(4) == '/' : isCoded(stamped.rest());
-    }
-    return raw.startsWith(String.valueOf(SOH))
-        || line.equals("METAR")
-        || line.equals("SPECI")
-        || HEADING.matcher(line).matches()
-        || isCoded(line);
-  }
-
   private static boolean isCoded(String line) {
     return Report.BEGINNING.matcher(line).lookingAt()
         || TAF.matcher(line).lookingAt()

@@ -63,11 +63,6 @@ public final class MetarReader implements FormatReader, LineSplitter.Lines {
     sink.wholeReports(ReportPrecedence.INSTANCE);
   }
 
-  /** Whether the first line alone shows that an input is for this reader. */
-  public static boolean begins(String line) {
-    return BulletinLines.begins(line);
-  }
-
   /**
    * Whether an input is for this reader, which refuses TAF and SYNOP by name. Tables with a column
    * of reports are not.

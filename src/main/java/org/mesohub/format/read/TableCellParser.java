@@ -1,13 +1,13 @@
 package org.mesohub.format.read;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.text.DecimalParser;
 import org.mesohub.observation.Column;
@@ -33,9 +33,11 @@ public final class TableCellParser {
   private static final int UNIT_CHARS_MAX = 32;
 
   /** What loggers, spreadsheets and archives write for no value. */
-  private static final List<String> NO_VALUE =
-      List.of(
-          "M", "NAN", "NaN", "nan", "None", "NULL", "null", "NA", "N/A", "#N/A", "-", "--", "/");
+  private static final List<byte[]> NO_VALUE =
+      Stream.of(
+              "M", "NAN", "NaN", "nan", "None", "NULL", "null", "NA", "N/A", "#N/A", "-", "--", "/")
+          .map(word -> word.getBytes(StandardCharsets.UTF_8))
+          .toList();
 
   /** A column of a table. */
   public static final class Cell {
@@ -55,21 +57,9 @@ public final class TableCellParser {
   private final BatchFiller filler;
   private final DecimalParser number = new DecimalParser();
   private final Map<Column, Cell> byColumn = new HashMap<>();
-  private List<byte[]> noValue = bytes(NO_VALUE);
 
   public TableCellParser(BatchFiller filler) {
     this.filler = filler;
-  }
-
-  /** Takes more words for no value. */
-  public void noValue(List<String> words) {
-    List<String> all = new ArrayList<>(NO_VALUE);
-    all.addAll(words);
-    noValue = bytes(all);
-  }
-
-  private static List<byte[]> bytes(List<String> words) {
-    return words.stream().map(word -> word.getBytes(StandardCharsets.UTF_8)).toList();
   }
 
   /** The cell of a column, made once. */
@@ -155,7 +145,7 @@ public final class TableCellParser {
   }
 
   private boolean isNoValue(byte[] b, int from, int to) {
-    for (byte[] word : noValue) {
+    for (byte[] word : NO_VALUE) {
       if (word.length == to - from && Arrays.equals(b, from, to, word, 0, word.length)) {
         return true;
       }

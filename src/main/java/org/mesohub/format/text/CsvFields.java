@@ -173,11 +173,6 @@ public final class CsvFields {
     return new String(bytes, starts[field], ends[field] - starts[field], StandardCharsets.UTF_8);
   }
 
-  /** The text from one field to another with what is between them. */
-  public String string(int first, int last) {
-    return new String(bytes, starts[first], ends[last] - starts[first], StandardCharsets.UTF_8);
-  }
-
   public List<String> strings() {
     List<String> strings = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {

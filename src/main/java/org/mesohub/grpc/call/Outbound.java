@@ -7,10 +7,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.AnswerStream;
 import org.mesohub.cache.Page;
 import org.mesohub.cache.Pages;
-import org.mesohub.query.AnswerBatch;
 
 /**
  * Writes a response stream with back-pressure: requests further messages only when the client has
@@ -30,11 +28,6 @@ public final class Outbound {
    */
   private boolean pending;
 
-  /** Makes messages of a batch, on a worker thread. */
-  interface Encoder {
-    List<Buffer> encode(AnswerBatch batch);
-  }
-
   private Outbound(
       Call call,
       Supplier<Future<@Nullable Page>> next,
@@ -44,27 +37,6 @@ public final class Outbound {
     this.call = call;
     this.next = next;
     this.end = end;
-  }
-
-  /**
-   * Writes an answer and ends the call. The answer is closed when the call is done, however it
-   * ends.
-   */
-  static void pump(Call call, AnswerStream answer, Encoder encoder) {
-    pump(call, answer, encoder, () -> null);
-  }
-
-  /**
-   * The same with a last message.
-   *
-   * @param end made when all batches have been written; null for none
-   */
-  static void pump(
-      Call call, AnswerStream answer, Encoder encoder, Supplier<@Nullable MessageLite> end) {
-    call.cleanup(answer::close);
-    java.util.function.Function<AnswerBatch, Page> encode =
-        batch -> new Page(encoder.encode(batch), batch.rows().rows());
-    new Outbound(call, () -> answer.next(encode), end, call::fail).run();
   }
 
   /**

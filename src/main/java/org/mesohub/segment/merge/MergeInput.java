@@ -31,11 +31,6 @@ public final class MergeInput {
     return ended;
   }
 
-  /** Whether nothing is left. */
-  boolean isDone() {
-    return ended && sources.isEmpty();
-  }
-
   public MergeInputBatch head() {
     return sources.get(0);
   }
