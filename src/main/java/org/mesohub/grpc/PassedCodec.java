@@ -168,13 +168,7 @@ public final class PassedCodec {
     if (isTooLong(origin.cluster()) || isTooLong(origin.source()) || isTooLong(origin.licence())) {
       throw invalid("rows.sources: at most " + TEXT_BYTES_MAX + " UTF-8 bytes for each text");
     }
-    return new Origin(
-        Origin.OWN,
-        origin.cluster(),
-        origin.originCommit(),
-        origin.originTimeMicros(),
-        origin.source(),
-        origin.licence());
+    return origin.recommitted();
   }
 
   private static boolean isTooLong(String text) {

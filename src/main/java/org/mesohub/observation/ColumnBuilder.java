@@ -3,6 +3,7 @@ package org.mesohub.observation;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import org.mesohub.Internal;
 
 /**
  * The cells of one column while rows are added; those that are not set are {@link
@@ -82,8 +83,16 @@ public final class ColumnBuilder {
       states[row] = state;
       return;
     }
-    ColumnVector cells = source.vector(sourceRow + 1);
-    if (cells instanceof ColumnVector.Decimals decimals) {
+    copy(row, source.vector(sourceRow + 1), sourceRow);
+  }
+
+  /** Sets a cell to the one that a vector of the same column has. */
+  @Internal(shared = true)
+  public void copy(int row, ColumnVector cells, int sourceRow) {
+    byte state = cells.states()[sourceRow];
+    if (state < 0) {
+      states[row] = state;
+    } else if (cells instanceof ColumnVector.Decimals decimals) {
       decimal(row, decimals.unscaled()[sourceRow], state);
     } else if (cells instanceof ColumnVector.Floats values) {
       float32(row, values.values()[sourceRow]);

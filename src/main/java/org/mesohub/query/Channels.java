@@ -14,6 +14,7 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Units;
@@ -237,7 +238,7 @@ public final class Channels {
                 : Vectors.coalesce(joined, part, rows.rows());
       }
       Column target = targets.get(i);
-      ColumnVector own = joined == null ? Vectors.absent(target, rows.rows()) : joined;
+      ColumnVector own = joined == null ? EmptyVectors.absent(target, rows.rows()) : joined;
       PlainChannel mixed = plain.isEmpty() ? null : plain.get(i);
       vectors.add(
           mixed == null

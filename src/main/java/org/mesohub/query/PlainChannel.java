@@ -8,9 +8,9 @@ import java.util.function.IntFunction;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
-import org.mesohub.query.result.Vectors;
 
 /** Fills one column of {@link Channels} from its substitutes (see {@link PlainNames}). */
 final class PlainChannel {
@@ -79,7 +79,7 @@ final class PlainChannel {
                     position,
                     at ->
                         at == NONE
-                            ? Vectors.absent(plain.column(), rows.rows())
+                            ? EmptyVectors.absent(plain.column(), rows.rows())
                             : converted.apply(at));
       }
       from[row] = part;

@@ -1,5 +1,7 @@
 package org.mesohub.segment;
 
+import org.mesohub.Internal;
+
 /**
  * Where a row version comes from and when it was committed. Local commit order decides between
  * versions of one key, unless an owner of the network is configured.
@@ -49,6 +51,12 @@ public record Origin(
   /** Whether rows of both are of the same cluster, under the same licence. */
   public boolean isLicensedLike(Origin other) {
     return licence.equals(other.licence) && cluster.equals(other.cluster);
+  }
+
+  /** This origin for a copy that a new commit of this cluster introduces. */
+  @Internal(shared = true)
+  public Origin recommitted() {
+    return new Origin(OWN, cluster, originCommit, originTimeMicros, source, licence);
   }
 
   /** This origin with the placeholders filled in by the commit that introduced the run. */

@@ -91,16 +91,7 @@ final class RestoredCells {
 
   private void write(int version, boolean local) {
     Origin old = originOf(version);
-    Origin copy =
-        local
-            ? Origin.local(old.source(), old.licence())
-            : new Origin(
-                Origin.OWN,
-                old.cluster(),
-                old.originCommit(),
-                old.originTimeMicros(),
-                old.source(),
-                old.licence());
+    Origin copy = local ? Origin.local(old.source(), old.licence()) : old.recommitted();
     rows.add(version);
     origin.add(origins.computeIfAbsent(copy, added -> origins.size()));
   }

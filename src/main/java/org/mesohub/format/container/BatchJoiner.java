@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import org.mesohub.format.RowSink;
 import org.mesohub.observation.CellLimits;
-import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
@@ -68,7 +67,7 @@ final class BatchJoiner {
         ColumnBuilder into =
             columns.computeIfAbsent(cells.column(), column -> new ColumnBuilder(column, rows));
         for (int row = 0; row < batch.rows(); row++) {
-          copy(cells, row, into, first + row);
+          into.copy(first + row, cells, row);
         }
       }
       first += batch.rows();
@@ -79,21 +78,5 @@ final class BatchJoiner {
         station,
         timeMicros,
         columns.values().stream().map(column -> column.vector(rows)).toList());
-  }
-
-  private static void copy(ColumnVector cells, int row, ColumnBuilder into, int intoRow) {
-    byte state = cells.states()[row];
-    if (state == CellState.ABSENT) {
-      return;
-    }
-    if (state == CellState.MISSING) {
-      into.missing(intoRow);
-    } else if (cells instanceof ColumnVector.Decimals decimals) {
-      into.decimal(intoRow, decimals.unscaled()[row], state);
-    } else if (cells instanceof ColumnVector.Floats floats) {
-      into.float32(intoRow, floats.values()[row]);
-    } else if (cells instanceof ColumnVector.Texts texts) {
-      into.text(intoRow, texts.dictionary()[texts.codes()[row]]);
-    }
   }
 }

@@ -212,27 +212,10 @@ public final class ContextSkipper implements FormatReader {
         row = dropped.nextClearBit(row + 1)) {
       kept.addRow(kept.station(batch.stationAt(row)), batch.timeMicros()[row]);
       for (ColumnVector cells : batch.columns()) {
-        copy(cells, row, kept);
+        kept.copy(cells, row);
       }
     }
     return kept.build();
-  }
-
-  private static void copy(ColumnVector cells, int row, BatchBuilder to) {
-    byte state = cells.states()[row];
-    Column column = cells.column();
-    if (state == CellState.ABSENT) {
-      return;
-    }
-    if (state == CellState.MISSING) {
-      to.missing(to.column(column));
-    } else if (cells instanceof ColumnVector.Decimals decimals) {
-      to.decimal(to.column(column), decimals.unscaled()[row], state);
-    } else if (cells instanceof ColumnVector.Floats floats) {
-      to.float32(to.column(column), floats.values()[row]);
-    } else if (cells instanceof ColumnVector.Texts texts) {
-      to.text(to.column(column), texts.dictionary()[texts.codes()[row]]);
-    }
   }
 
   /** Remembers what the context alone yields. */

@@ -23,6 +23,11 @@ public final class PutOutcomes {
   private PutOutcomes() {}
 
   static PutOutcome of(PutInfo info, PutTally tally, long commit) {
+    return of(info, tally, commit, false, "");
+  }
+
+  private static PutOutcome of(
+      PutInfo info, PutTally tally, long commit, boolean replayed, String takenBy) {
     return new PutOutcome(
         tally.stored(),
         tally.unchanged(),
@@ -32,36 +37,19 @@ public final class PutOutcomes {
         commit,
         info.putId(),
         info.format(),
-        false,
+        replayed,
         info.stations(),
         info.days(),
         info.firstRejects().subList(0, Math.min(FIRST_REJECTS_MAX, info.firstRejects().size())),
         info.span(),
-        "",
+        takenBy,
         info.withoutPosition(),
         info.findings());
   }
 
   /** Of a put whose rows another cluster has taken. */
   public static PutOutcome taken(PutInfo info, PutTally tally, PutOutcome there) {
-    PutOutcome read = of(info, tally, 0);
-    return new PutOutcome(
-        read.stored(),
-        read.unchanged(),
-        read.corrected(),
-        read.rejected(),
-        read.future(),
-        0,
-        read.putId(),
-        read.format(),
-        there.replayed(),
-        read.stations(),
-        read.days(),
-        read.firstRejects(),
-        read.span(),
-        there.takenBy(),
-        read.withoutPosition(),
-        read.findings());
+    return of(info, tally, 0, there.replayed(), there.takenBy());
   }
 
   static org.mesohub.proto.internal.v1.PutOutcome toProto(PutInfo info, PutTally tally) {

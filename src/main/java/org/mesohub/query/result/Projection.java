@@ -9,6 +9,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
@@ -157,7 +158,7 @@ public record Projection(
 
   private ColumnVector column(Column target, List<Column> sources, Hits hits, int rows) {
     ColumnVector given = given(target, sources, hits, rows);
-    return given == null ? Vectors.absent(target, rows) : given;
+    return given == null ? EmptyVectors.absent(target, rows) : given;
   }
 
   /** The cells of a column; null when all are absent. */

@@ -8,6 +8,7 @@ import java.util.Objects;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.AnswerBatch;
@@ -146,7 +147,7 @@ public final class ResultBatches {
     for (int i = 0; i < positions.length; i++) {
       vectors.add(
           positions[i] < 0
-              ? Vectors.absent(columns.get(i), rows.rows())
+              ? EmptyVectors.absent(columns.get(i), rows.rows())
               : rows.columns().get(positions[i]));
     }
     return new AnswerBatch(

@@ -15,11 +15,6 @@ import org.mesohub.segment.TextUnion;
 public final class Vectors {
   private Vectors() {}
 
-  /** A column without any cell. */
-  public static ColumnVector absent(Column column, int rows) {
-    return EmptyVectors.absent(column, rows);
-  }
-
   /**
    * The cells of several hits one after the other.
    *
@@ -29,7 +24,7 @@ public final class Vectors {
   static ColumnVector concat(
       Column column, List<@Nullable ColumnVector> parts, List<Hits> hits, int rows) {
     if (parts.stream().allMatch(Objects::isNull)) {
-      return absent(column, rows);
+      return EmptyVectors.absent(column, rows);
     }
     var states = new byte[rows];
     var longs = new long[column.kind() == ValueKind.DECIMAL ? rows : 0];
