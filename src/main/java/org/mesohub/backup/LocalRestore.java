@@ -19,6 +19,7 @@ import org.mesohub.catalog.Restores;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.concurrent.Optimistic;
+import org.mesohub.ingest.RunUpload;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.retrieval.ApiErrors;
@@ -34,9 +35,6 @@ import org.mesohub.upkeep.Inventory;
  */
 final class LocalRestore implements Backups.Restore {
   private static final long PUT_TIMEOUT_MS = 60_000;
-
-  /** Longest wait for the removal of a condemned chunk that has come again. */
-  private static final long COLLECT_TIMEOUT_MS = 30_000;
 
   /** Ids looked for in the store at once. */
   private static final int PAGE = 4_096;
@@ -153,23 +151,9 @@ final class LocalRestore implements Backups.Restore {
         throw refusal("chunk " + chunk.id() + " does not match its hash; nothing was changed");
       }
       hold(chunk.id());
-      awaitRemoval(chunk.id());
+      RunUpload.awaitRemoval(parts.catalogue()::state, chunk.id());
     }
     Blocking.await(parts.store().put(chunks), PUT_TIMEOUT_MS, "the store");
-  }
-
-  private void awaitRemoval(ChunkId id) {
-    long deadline = System.nanoTime() + COLLECT_TIMEOUT_MS * 1_000_000;
-    while (parts.catalogue().state().condemned().contains(id)) {
-      if (System.nanoTime() > deadline) {
-        throw new ApiException(
-            Reason.UNAVAILABLE,
-            "chunk "
-                + id
-                + " is needed again but is being garbage-collected; try again in a minute");
-      }
-      Blocking.pause(10);
-    }
   }
 
   @Override

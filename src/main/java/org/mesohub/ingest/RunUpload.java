@@ -184,6 +184,12 @@ public final class RunUpload {
     if (held.add(id)) {
       leases.hold(id);
     }
+    awaitRemoval(catalogue, id);
+  }
+
+  /** Blocks while a leased chunk is being garbage-collected; UNAVAILABLE after a timeout. */
+  @Internal(shared = true)
+  public static void awaitRemoval(Supplier<CatalogueState> catalogue, ChunkId id) {
     long deadline = System.nanoTime() + COLLECT_TIMEOUT_MS * 1_000_000;
     while (catalogue.get().condemned().contains(id)) {
       if (System.nanoTime() > deadline) {

@@ -26,6 +26,7 @@ import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
 import org.mesohub.placement.Placement;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.store.Batching;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.StoreException;
@@ -257,7 +258,7 @@ public final class ReplicatedChunkStore implements ChunkStore {
         askAll(
                 lane ->
                     Futures.oneByOne(
-                        asked.test(lane.id()) ? MessageBatches.ofIds(ids) : List.of(),
+                        asked.test(lane.id()) ? messages(ids) : List.of(),
                         part ->
                             lane.replica()
                                 .present(part)
@@ -281,10 +282,7 @@ public final class ReplicatedChunkStore implements ChunkStore {
   public Future<Void> delete(Collection<ChunkId> ids) {
     long epoch = local.condemnEpoch();
     return onCaller(
-        askAll(
-                lane ->
-                    Futures.oneByOne(
-                        MessageBatches.ofIds(ids), part -> lane.replica().delete(epoch, part)))
+        askAll(lane -> Futures.oneByOne(messages(ids), part -> lane.replica().delete(epoch, part)))
             .compose(
                 failures -> {
                   StoreException own = failures.get(lanes.members().selfId());
@@ -400,5 +398,10 @@ public final class ReplicatedChunkStore implements ChunkStore {
     public boolean answers(Member member) {
       return holders.answers(member);
     }
+  }
+
+  /** Distinct ids in batches that fit in one message. */
+  private static List<List<ChunkId>> messages(Collection<ChunkId> ids) {
+    return Batching.of(ids.stream().distinct().toList(), ReplicationLimits.IDS_MAX);
   }
 }

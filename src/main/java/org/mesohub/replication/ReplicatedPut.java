@@ -13,6 +13,7 @@ import org.mesohub.concurrent.AsyncSemaphore;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.replication.WriteQuorumTracker.State;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.store.Batching;
 import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.StoreException;
 
@@ -67,7 +68,9 @@ final class ReplicatedPut {
     List<Batch> batches = new ArrayList<>();
     wanted.forEach(
         (lane, chunks) ->
-            MessageBatches.of(chunks).forEach(part -> batches.add(new Batch(lane, part))));
+            Batching.ofChunks(
+                    chunks, ReplicationLimits.BATCH_BYTES_MAX, ReplicationLimits.BATCH_COUNT_MAX)
+                .forEach(part -> batches.add(new Batch(lane, part))));
     synchronized (this) {
       open.addAll(batches);
     }

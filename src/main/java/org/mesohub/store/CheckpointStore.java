@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.store.mongo.MongoCommands;
 
 /**
@@ -53,11 +54,7 @@ public final class CheckpointStore {
 
   /** Removes documents in the order given. */
   public Future<Void> delete(List<String> names) {
-    Future<Void> done = Future.succeededFuture();
-    for (int from = 0; from < names.size(); from += REMOVED_MAX) {
-      List<String> part = names.subList(from, Math.min(names.size(), from + REMOVED_MAX));
-      done = done.compose(before -> database.delete(COLLECTION, part));
-    }
-    return done;
+    return Futures.oneByOne(
+        Batching.of(names, REMOVED_MAX), part -> database.delete(COLLECTION, part));
   }
 }

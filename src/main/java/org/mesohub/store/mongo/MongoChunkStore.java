@@ -3,7 +3,6 @@ package org.mesohub.store.mongo;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.store.Batching;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.StoreException;
@@ -82,23 +82,9 @@ public final class MongoChunkStore implements ChunkStore {
 
   @Override
   public Future<Void> put(List<Blob> chunks) {
-    List<List<Blob>> batches = new ArrayList<>();
-    List<Blob> batch = new ArrayList<>();
-    int bytes = 0;
-    for (Blob chunk : chunks) {
-      int length = checkedLength(chunk);
-      if (bytes + length > BATCH_BYTES_MAX || batch.size() == BATCH_COUNT_MAX) {
-        batches.add(batch);
-        batch = new ArrayList<>();
-        bytes = 0;
-      }
-      batch.add(chunk);
-      bytes += length;
-    }
-    if (!batch.isEmpty()) {
-      batches.add(batch);
-    }
-    return Futures.oneByOne(batches, this::insert);
+    chunks.forEach(MongoChunkStore::checkedLength);
+    return Futures.oneByOne(
+        Batching.ofChunks(chunks, BATCH_BYTES_MAX, BATCH_COUNT_MAX), this::insert);
   }
 
   private Future<Void> insert(List<Blob> part) {
@@ -286,11 +272,6 @@ public final class MongoChunkStore implements ChunkStore {
   }
 
   private static List<List<String>> parts(Collection<ChunkId> ids, int countMax) {
-    List<String> all = ids.stream().map(ChunkId::hex).distinct().toList();
-    List<List<String>> parts = new ArrayList<>();
-    for (int from = 0; from < all.size(); from += countMax) {
-      parts.add(all.subList(from, Math.min(from + countMax, all.size())));
-    }
-    return parts;
+    return Batching.of(ids.stream().map(ChunkId::hex).distinct().toList(), countMax);
   }
 }

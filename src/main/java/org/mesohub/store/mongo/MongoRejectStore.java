@@ -7,6 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Futures;
+import org.mesohub.store.Batching;
 import org.mesohub.store.RejectStore;
 
 /**
@@ -37,14 +39,10 @@ public final class MongoRejectStore implements RejectStore {
 
   @Override
   public Future<Void> add(List<Rejected> rejects) {
-    Future<Void> done = Future.succeededFuture();
-    for (int from = 0; from < rejects.size(); from += BATCH_MAX) {
-      List<JsonObject> batch =
-          rejects.subList(from, Math.min(from + BATCH_MAX, rejects.size())).stream()
-              .map(MongoRejectStore::document)
-              .toList();
-      done = done.compose(ended -> database.insertAbsent(COLLECTION, batch));
-    }
+    List<JsonObject> documents = rejects.stream().map(MongoRejectStore::document).toList();
+    Future<Void> done =
+        Futures.oneByOne(
+            Batching.of(documents, BATCH_MAX), batch -> database.insertAbsent(COLLECTION, batch));
     return rejects.isEmpty() ? done : done.compose(ended -> trim());
   }
 
@@ -101,8 +99,7 @@ public final class MongoRejectStore implements RejectStore {
   private Future<List<Rejected>> read(List<String> ids) {
     List<Rejected> rows = new ArrayList<>();
     Future<Void> done = Future.succeededFuture();
-    for (int from = 0; from < ids.size(); from += BATCH_MAX) {
-      List<String> part = ids.subList(from, Math.min(from + BATCH_MAX, ids.size()));
+    for (List<String> part : Batching.of(ids, BATCH_MAX)) {
       done =
           done.compose(ended -> database.find(COLLECTION, part))
               .map(
