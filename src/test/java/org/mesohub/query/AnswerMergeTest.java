@@ -15,10 +15,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerMerge.Order;
-import org.mesohub.query.result.Vectors;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
@@ -82,7 +82,9 @@ class AnswerMergeTest {
     for (Column column : columns) {
       int at = batch.rows().indexOf(column).orElse(-1);
       vectors.add(
-          at < 0 ? Vectors.absent(column, batch.rows().rows()) : batch.rows().columns().get(at));
+          at < 0
+              ? EmptyVectors.absent(column, batch.rows().rows())
+              : batch.rows().columns().get(at));
     }
     return new AnswerBatch(
         new org.mesohub.observation.ObservationBatch(

@@ -82,7 +82,7 @@ public final class MongoChunkStore implements ChunkStore {
 
   @Override
   public Future<Void> put(List<Blob> chunks) {
-    chunks.forEach(MongoChunkStore::checkedLength);
+    chunks.forEach(MongoChunkStore::checkLength);
     return Futures.oneByOne(
         Batching.ofChunks(chunks, BATCH_BYTES_MAX, BATCH_COUNT_MAX), this::insert);
   }
@@ -111,17 +111,16 @@ public final class MongoChunkStore implements ChunkStore {
 
   @Override
   public Future<Void> replace(Blob chunk) {
-    checkedLength(chunk);
+    checkLength(chunk);
     return database.replace(COLLECTION, document(chunk));
   }
 
-  private static int checkedLength(Blob chunk) {
+  private static void checkLength(Blob chunk) {
     int length = chunk.bytes().length;
     if (length > CHUNK_BYTES_MAX) {
       throw new IllegalArgumentException(
           "chunk " + chunk.id() + " has " + length + " bytes, at most " + CHUNK_BYTES_MAX);
     }
-    return length;
   }
 
   @Override
