@@ -10,10 +10,10 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.concurrent.AsyncSemaphore;
+import org.mesohub.concurrent.Batching;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.replication.WriteQuorumTracker.State;
 import org.mesohub.segment.ChunkId;
-import org.mesohub.store.Batching;
 import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.StoreException;
 
@@ -68,8 +68,11 @@ final class ReplicatedPut {
     List<Batch> batches = new ArrayList<>();
     wanted.forEach(
         (lane, chunks) ->
-            Batching.ofChunks(
-                    chunks, ReplicationLimits.BATCH_BYTES_MAX, ReplicationLimits.BATCH_COUNT_MAX)
+            Batching.bySize(
+                    chunks,
+                    chunk -> chunk.bytes().length,
+                    ReplicationLimits.BATCH_BYTES_MAX,
+                    ReplicationLimits.BATCH_COUNT_MAX)
                 .forEach(part -> batches.add(new Batch(lane, part))));
     synchronized (this) {
       open.addAll(batches);

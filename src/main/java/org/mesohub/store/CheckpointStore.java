@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Batching;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.store.mongo.MongoCommands;
 

@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Batching;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.segment.ChunkId;
-import org.mesohub.store.Batching;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.StoreException;
@@ -84,7 +84,8 @@ public final class MongoChunkStore implements ChunkStore {
   public Future<Void> put(List<Blob> chunks) {
     chunks.forEach(MongoChunkStore::checkLength);
     return Futures.oneByOne(
-        Batching.ofChunks(chunks, BATCH_BYTES_MAX, BATCH_COUNT_MAX), this::insert);
+        Batching.bySize(chunks, chunk -> chunk.bytes().length, BATCH_BYTES_MAX, BATCH_COUNT_MAX),
+        this::insert);
   }
 
   private Future<Void> insert(List<Blob> part) {

@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Batching;
 import org.mesohub.concurrent.Futures;
-import org.mesohub.store.Batching;
 import org.mesohub.store.RejectStore;
 
 /**

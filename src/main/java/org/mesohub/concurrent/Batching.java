@@ -1,28 +1,29 @@
-package org.mesohub.store;
+package org.mesohub.concurrent;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 import org.mesohub.Internal;
-import org.mesohub.store.ChunkStore.Blob;
 
-/** Splits lists of chunks or ids into batches that fit in one message or command. */
+/** Splits lists into batches that fit in one message or command. */
 @Internal(shared = true)
 public final class Batching {
   private Batching() {}
 
-  /** Chunks in their order; one that exceeds {@code bytesMax} is a batch of its own. */
-  public static List<List<Blob>> ofChunks(List<Blob> chunks, long bytesMax, int countMax) {
-    List<List<Blob>> batches = new ArrayList<>();
-    List<Blob> batch = new ArrayList<>();
+  /** Items in their order; one that exceeds {@code bytesMax} is a batch of its own. */
+  public static <T> List<List<T>> bySize(
+      List<T> items, ToIntFunction<T> bytesOf, long bytesMax, int countMax) {
+    List<List<T>> batches = new ArrayList<>();
+    List<T> batch = new ArrayList<>();
     long bytes = 0;
-    for (Blob chunk : chunks) {
-      int length = chunk.bytes().length;
+    for (T item : items) {
+      int length = bytesOf.applyAsInt(item);
       if (!batch.isEmpty() && (bytes + length > bytesMax || batch.size() == countMax)) {
         batches.add(batch);
         batch = new ArrayList<>();
         bytes = 0;
       }
-      batch.add(chunk);
+      batch.add(item);
       bytes += length;
     }
     if (!batch.isEmpty()) {
