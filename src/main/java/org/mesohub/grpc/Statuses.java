@@ -6,7 +6,6 @@ import org.mesohub.api.Refusal;
 
 /** The one place where failures become statuses of gRPC. Total: every throwable has a status. */
 public final class Statuses {
-
   private Statuses() {}
 
   /**

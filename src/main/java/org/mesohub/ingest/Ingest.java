@@ -135,7 +135,6 @@ public final class Ingest implements AutoCloseable {
     this.space = space;
     this.clockMicros = clockMicros;
     this.putIds = new PutIds(clockMicros);
-
     this.drafter =
         new CommitPreparer(
             engine,

@@ -108,7 +108,7 @@ record RecordLayout(
         if (v.begin() > from - bytes(v)) {
           throw Header.damaged("places " + v.name() + " among the records");
         }
-        int entries = v.dimensions().isEmpty() ? 1 : (int) v.dimensions().get(0).length();
+        int entries = v.dimensions().isEmpty() ? 1 : length(v.dimensions().get(0));
         byte[] data = FixedVariable.allocate(v.name(), bytes(v));
         table.put(
             v.name(), new Fixed(v.begin(), new FixedVariable(v.type(), entries, v.texts(), data)));
@@ -122,8 +122,12 @@ record RecordLayout(
     return (int)
         v.dimensions().stream()
             .skip(v.isRecord() ? 1 : 0)
-            .mapToLong(Header.Dimension::length)
+            .mapToLong(RecordLayout::length)
             .reduce(1, (a, b) -> Math.min(Integer.MAX_VALUE, a * b));
+  }
+
+  private static int length(Header.Dimension dimension) {
+    return (int) Math.min(Integer.MAX_VALUE, dimension.length());
   }
 
   private static long bytes(Header.Variable v) {

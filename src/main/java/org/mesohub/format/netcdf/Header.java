@@ -20,14 +20,13 @@ public record Header(long records, List<Variable> variables) {
   /** Longest header read, bytes; that of a MADIS file with 186 variables has 70 KB. */
   static final int BYTES_MAX = 4 << 20;
 
-  /** Most entries of a list, and most bytes of a name. */
+  /** Most entries of a list; more do not fit in {@link #BYTES_MAX}. */
   private static final int COUNT_MAX = 1 << 20;
 
   private static final int TAG_DIMENSION = 10;
   private static final int TAG_VARIABLE = 11;
   private static final int TAG_ATTRIBUTE = 12;
   private static final int VERSION_64_BIT_DATA = 5;
-  private static final int DIMENSIONS_MAX = 1_024;
 
   /** Numbers of an attribute that are kept. */
   private static final int NUMBERS_MAX = 16;
@@ -209,7 +208,7 @@ public record Header(long records, List<Variable> variables) {
       }
       var dimensions = new ArrayList<Dimension>();
       for (int i = list(TAG_DIMENSION); i > 0; i--) {
-        dimensions.add(new Dimension(name(), count(Integer.MAX_VALUE)));
+        dimensions.add(dimension());
       }
       attributes(new HashMap<>(), new HashMap<>());
       var variables = new ArrayList<Variable>();
@@ -219,10 +218,20 @@ public record Header(long records, List<Variable> variables) {
       return new Header(records, variables);
     }
 
+    /** A length of 32 bits is unsigned, as the netCDF library writes it in CDF-2. */
+    private Dimension dimension() {
+      String name = name();
+      long length = version == VERSION_64_BIT_DATA ? size() : size() & 0xFFFF_FFFFL;
+      if (length < 0) {
+        throw damaged("has a dimension of negative length");
+      }
+      return new Dimension(name, length);
+    }
+
     private Variable variable(List<Dimension> dimensions) {
       String name = name();
       var own = new ArrayList<Dimension>();
-      for (int i = count(DIMENSIONS_MAX); i > 0; i--) {
+      for (int i = count(COUNT_MAX); i > 0; i--) {
         long id = size();
         if (id < 0 || id >= dimensions.size()) {
           throw damaged("names a dimension that it does not have");
@@ -284,7 +293,7 @@ public record Header(long records, List<Variable> variables) {
     }
 
     private String name() {
-      String name = text(bytes, count(COUNT_MAX));
+      String name = text(bytes, count(BYTES_MAX));
       align();
       return name;
     }

@@ -27,7 +27,7 @@ final class NetcdfTableReader extends SpoolingReader {
   /** Prefix of a position per row, which replaces the station's nominal one (CF H.2.3). */
   private static final String PRECISE = "precise_";
 
-  private static final int SKIPPED_SHOWN_MAX = 20;
+  private static final int NAMES_SHOWN_MAX = 20;
 
   private final Layer layer;
   private final TextReaders readers;
@@ -72,7 +72,9 @@ final class NetcdfTableReader extends SpoolingReader {
             .orElse(null);
     List<Column> columns = columns(rows, counts);
     layer.reserve(
-        columns.stream().mapToLong(c -> Values.WINDOW_BYTES + 4 * c.variable.valueBytes()).sum(),
+        columns.stream()
+            .mapToLong(c -> Values.WINDOW_BYTES + 4 * Math.min(c.variable.valueBytes(), 1L << 31))
+            .sum(),
         "a row of the netCDF file",
         "put it with fewer variables");
     long recordBytes = DECODING.call(header::recordBytes);
@@ -131,7 +133,7 @@ final class NetcdfTableReader extends SpoolingReader {
       Extent extent = extent(variable, rows, counts);
       if (extent != null) {
         columns.add(new Column(heading(variable, names), variable, extent));
-      } else if (skipped.size() < SKIPPED_SHOWN_MAX) {
+      } else if (skipped.size() < NAMES_SHOWN_MAX) {
         skipped.add(Members.label(name));
       }
     }
@@ -178,6 +180,7 @@ final class NetcdfTableReader extends SpoolingReader {
                 Members.label(variable.name()),
                 Members.label(
                     variable.shape().stream()
+                        .limit(NAMES_SHOWN_MAX)
                         .map(Dimension::name)
                         .collect(Collectors.joining(", ", "(", ")")))),
         0);

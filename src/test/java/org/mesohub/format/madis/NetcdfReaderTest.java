@@ -3,6 +3,8 @@ package org.mesohub.format.madis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -88,6 +90,20 @@ public class NetcdfReaderTest {
           .containsExactly(
               "record: station id 'B 2' has a space or control character",
               "record: observationTime 1.0E300 is not within 1800 to 2199");
+    }
+  }
+
+  @Test
+  void a_dimension_of_more_than_2_to_the_31_does_not_affect_the_records() {
+    String unused = "width of temperature";
+    for (int version : new int[] {2, 5}) {
+      byte[] file = file(version).bytes();
+      List<String> expected = Collected.of(file).rows();
+      int lengthAt =
+          new String(file, StandardCharsets.ISO_8859_1).indexOf(unused) + unused.length();
+      ByteBuffer.wrap(file).putInt(lengthAt, version == 2 ? 0xF000_0000 : 1);
+
+      assertThat(Collected.of(file).rows()).hasSize(5).isEqualTo(expected);
     }
   }
 

@@ -29,10 +29,9 @@ class HeaderTest {
     "1, -2, has a negative number of records",
     "2, 11, is damaged at byte 16",
     "3, 1048577, declares 1048577 elements at byte 16",
-    "5, -1, declares -1 elements at byte 24",
     "9, 12, has values of type 12",
     "10, 524289, has an attribute that exceeds the header size limit",
-    "14, 1025, declares 1025 elements at byte 60",
+    "14, 1048577, declares 1048577 elements at byte 60",
     "15, 1, names a dimension that it does not have",
     "20, -1, has a negative data offset"
   })
