@@ -52,17 +52,17 @@ class ArchitectureTest {
       export: hash observation format;
       routing: hash;
       tls:;
-      bus: placement tls;
+      bus: concurrent placement tls;
       store: concurrent segment placement;
       replication: proto concurrent segment placement catalog routing tls store;
-      cluster: proto placement catalog;
+      cluster: concurrent proto placement catalog;
       api: observation station format segment placement catalog query routing store;
       admission: api;
       access: hash observation segment catalog query routing store api;
       analysis: hash observation query statistics api;
       config: placement tls api;
       retrieval: observation station segment catalog query store cluster api admission;
-      cache: hash observation query routing api;
+      cache: concurrent hash observation query routing api;
       ingest: proto hash concurrent observation station format segment catalog query store cluster api
           retrieval;
       objects: proto concurrent observation segment catalog query store cluster api admission
@@ -77,12 +77,12 @@ class ArchitectureTest {
       grpc: proto hash observation station format segment placement catalog query statistics routing tls store api access admission analysis cache http;
       forward: proto concurrent observation station format segment catalog query routing tls store api
           grpc;
-      recovery: proto observation segment placement catalog query tls store cluster config
+      recovery: concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
       host: placement tls store cluster config ingest recovery;
       service: proto observation segment catalog query routing tls store replication cluster
           api config retrieval ingest objects upkeep deletion grpc forward host;
-      coordination: proto segment placement catalog query store replication cluster api
+      coordination: concurrent proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;
       node: proto observation format segment placement catalog query routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
