@@ -4,9 +4,13 @@ python check.py http://127.0.0.1:8080
 """
 
 import sys
+from types import SimpleNamespace
 
 import pandas as pd
-from erddapy import ERDDAP
+
+# On import, this module of erddapy downloads the short names of public servers from GitHub.
+sys.modules["erddapy.servers.servers"] = SimpleNamespace(servers={})
+from erddapy import ERDDAP  # noqa: E402
 
 base = sys.argv[1]
 node = ERDDAP(server=base + "/erddap", protocol="tabledap")

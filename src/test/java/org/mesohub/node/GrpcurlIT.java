@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** grpcurl knows no service of a node beforehand: it asks for them by reflection. */
+@Tag("long")
 class GrpcurlIT {
   private static final Path GRPCURL =
       Path.of(System.getenv().getOrDefault("MESOHUB_GRPCURL", "target/tools/grpcurl/bin/grpcurl"))

@@ -2,11 +2,9 @@ package org.mesohub.node.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorSet;
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -22,7 +20,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,38 +33,54 @@ import org.mesohub.proto.v1.QueryRequest;
 /** What a node writes, read by DuckDB, erddapy and public clients out of the npm registry. */
 @Tag("long")
 class PublicClientsIT {
-  private static final Path INSTALLED = Path.of("target/clients");
-  private static final String NOT_INSTALLED = "npm is missing: clients are not tried";
+  @TempDir static Path folder;
+  private static NodeFixture node;
 
-  @TempDir Path folder;
+  @BeforeAll
+  static void fill() {
+    node = new NodeFixture(folder.resolve("data"));
+    var rows = new StringBuilder("network,station,time,SLAT,SLON,SELV,TMPF\n");
+    for (int i = 0; i < 20_000; i++) {
+      rows.append(
+          "%d,S%d,2018-03-%02dT%02d:%02d:00Z,40.%d,-111.5,1288.00,%s\n"
+              .formatted(
+                  1 + i % 3,
+                  i % 70,
+                  1 + i / 1_440,
+                  i / 60 % 24,
+                  i % 60,
+                  i % 70,
+                  i % 11 == 0 ? "" : (i % 997) / 10.0));
+    }
+    assertThat(node.put(rows.toString().getBytes(UTF_8)).getStored()).isEqualTo(20_000);
+  }
+
+  @AfterAll
+  static void close() {
+    node.close();
+  }
 
   @Test
   void arrowParquetNetcdfAndGeojsonReadersSeeTheRowsOfTheCsv() throws Exception {
-    assumeTrue(installed(), NOT_INSTALLED);
-    try (var node = filled()) {
-      String query =
-          URLEncoder.encode(
-              "network,station,time,latitude,longitude,altitude,air_temperature"
-                  + "&orderBy(\"network,station,time\")",
-              UTF_8);
-      String said = node("check.mjs", base(node), query);
-      assertThat(said)
-          .contains(
-              "apache-arrow: 20000 rows", "hyparquet: 20000 rows", "netcdfjs:", "check-geojson:");
-    }
+    String query =
+        URLEncoder.encode(
+            "network,station,time,latitude,longitude,altitude,air_temperature"
+                + "&orderBy(\"network,station,time\")",
+            UTF_8);
+    String output = runJavaScript("check.mjs", base(node), query);
+    assertThat(output)
+        .contains(
+            "apache-arrow: 20000 rows", "hyparquet: 20000 rows", "netcdfjs:", "check-geojson:");
   }
 
   @Test
   void erddapyPandasAndXarraySeeTheSameRows() throws Exception {
-    try (var node = filled()) {
-      assertThat(ClientPrograms.python(folder, "erddapy", "check.py", base(node)))
-          .contains("pandas: ", "xarray: ");
-    }
+    assertThat(ClientPrograms.python(folder, "erddapy", "check.py", base(node)))
+        .contains("pandas: ", "xarray: ");
   }
 
   @Test
   void gRpcWebOfConnectAndGoogleSeesTheRowsAndWhatIsWrong() throws Exception {
-    assumeTrue(installed(), NOT_INSTALLED);
     Path descriptors = folder.resolve("protos");
     Files.write(
         descriptors,
@@ -73,28 +88,26 @@ class PublicClientsIT {
             .addFile(QueryRequest.getDescriptor().getFile().toProto())
             .build()
             .toByteArray());
-    try (var node = filled()) {
-      assertThat(node("grpcweb.mjs", base(node), descriptors.toString()))
-          .contains("connect: 96 rows", "TMPX", "grpc-web: ");
-    }
+    assertThat(runJavaScript("grpcweb.mjs", base(node), descriptors.toString()))
+        .contains("connect: 96 rows", "TMPX", "grpc-web: ");
   }
 
   /** The client comes back by itself, with the id that it heard last. */
   @Test
   @Timeout(120)
   void anEventSourceWhoseConnectionBreaksHearsEachRowOnce() throws Exception {
-    assumeTrue(installed(), NOT_INSTALLED);
-    try (var node = new NodeFixture(folder.resolve("data"))) {
-      node.put("network,station,time\n1,KSLC,2018-03-16T22:00:00Z\n".getBytes(UTF_8));
+    try (var own = new NodeFixture(folder.resolve("events"))) {
+      own.put("network,station,time\n1,KSLC,2018-03-16T22:00:00Z\n".getBytes(UTF_8));
       Process listener =
-          new ProcessBuilder("node", "events.mjs", base(node) + "/events?station,time&.since=0")
-              .directory(INSTALLED.toFile())
+          new ProcessBuilder(
+                  ClientPrograms.javaScript(
+                      folder, "events.mjs", base(own) + "/events?station,time&.since=0"))
               .redirectErrorStream(true)
               .start();
       try (BufferedReader heard = listener.inputReader(UTF_8)) {
         assertThat(heard.readLine()).contains("KSLC");
         assertThat(heard.readLine()).startsWith("commit ");
-        node.put("network,station,time\n1,KPVU,2018-03-16T22:00:00Z\n".getBytes(UTF_8));
+        own.put("network,station,time\n1,KPVU,2018-03-16T22:00:00Z\n".getBytes(UTF_8));
         assertThat(heard.readLine()).contains("KPVU");
         assertThat(heard.readLine()).startsWith("commit ");
       } finally {
@@ -105,9 +118,9 @@ class PublicClientsIT {
 
   @Test
   void duckdbReadsTheSameFromParquetAsFromCsv() throws Exception {
-    try (var node = filled();
-        Connection duckdb = DriverManager.getConnection("jdbc:duckdb:");
+    try (Connection duckdb = DriverManager.getConnection("jdbc:duckdb:");
         Statement statement = duckdb.createStatement()) {
+      statement.execute("SET autoinstall_known_extensions = false"); // it would download them
       String table = "http://127.0.0.1:" + node.port() + "/erddap/tabledap/observations.";
       var files = new ArrayList<Path>();
       for (String type : List.of("parquet", "csvp")) {
@@ -150,45 +163,11 @@ class PublicClientsIT {
     }
   }
 
-  private NodeFixture filled() {
-    var node = new NodeFixture(folder.resolve("data"));
-    var rows = new StringBuilder("network,station,time,SLAT,SLON,SELV,TMPF\n");
-    for (int i = 0; i < 20_000; i++) {
-      rows.append(
-          "%d,S%d,2018-03-%02dT%02d:%02d:00Z,40.%d,-111.5,1288.00,%s\n"
-              .formatted(
-                  1 + i % 3,
-                  i % 70,
-                  1 + i / 1_440,
-                  i / 60 % 24,
-                  i % 60,
-                  i % 70,
-                  i % 11 == 0 ? "" : (i % 997) / 10.0));
-    }
-    assertThat(node.put(rows.toString().getBytes(UTF_8)).getStored()).isEqualTo(20_000);
-    return node;
-  }
-
   private static String base(NodeFixture node) {
     return "http://127.0.0.1:" + node.port();
   }
 
-  private static String node(String... arguments) throws IOException {
-    return ClientPrograms.run(
-        INSTALLED, Stream.concat(Stream.of("node"), Stream.of(arguments)).toArray(String[]::new));
-  }
-
-  private static boolean installed() throws IOException {
-    if (Stream.of(System.getenv("PATH").split(File.pathSeparator))
-        .noneMatch(folder -> Files.isExecutable(Path.of(folder, "npm")))) {
-      return false;
-    }
-    Files.createDirectories(INSTALLED);
-    for (String file : List.of("package.json", "check.mjs", "events.mjs", "grpcweb.mjs")) {
-      Files.write(
-          INSTALLED.resolve(file), Files.readAllBytes(ClientPrograms.SCRIPTS.resolve(file)));
-    }
-    ClientPrograms.run(INSTALLED, "npm", "install", "--no-audit", "--no-fund");
-    return true;
+  private static String runJavaScript(String script, String... arguments) throws IOException {
+    return ClientPrograms.run(folder, ClientPrograms.javaScript(folder, script, arguments));
   }
 }

@@ -14,6 +14,7 @@ import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 
 /** SynopticPy and MesoPy read real files from two clusters, of which one then fails. */
+@Tag("long")
 @Tag("slow")
 class SynopticRealFilesIT {
   private static final Path DATA =
