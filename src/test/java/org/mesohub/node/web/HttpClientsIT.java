@@ -1,27 +1,28 @@
 package org.mesohub.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.node.web.SynopticReplay.mesopy;
+import static org.mesohub.node.web.SynopticReplay.synopticpy;
 
 import io.vertx.core.json.JsonObject;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.node.ClientPrograms;
+import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.web.Recording.Replay;
 
 /**
- * Public clients in Python on the Mesonet API and on what {@code openapi.json} describes. Where a
- * client is missing, its requests are sent all the same.
+ * Public clients in Python on the Mesonet API and on what {@code openapi.json} describes. The
+ * recorded requests of SynopticPy and MesoPy are replayed also where they are not installed.
  */
 class HttpClientsIT {
   private static final String ROWS =
@@ -43,13 +44,20 @@ class HttpClientsIT {
       """;
 
   private static final String HOUR = "&start=201803162200&end=201803162300";
+  private static final String KSLC_AIR_TEMP =
+      "{\"value\":10.0,\"date_time\":\"2018-03-16T22:20:00Z\"}";
+
+  private static final Recording SYNOPTICPY = new Recording("SynopticPy", "read_synopticpy.py");
+  private static final Recording MESOPY = new Recording("MesoPy", "read_mesopy.py");
 
   @TempDir static Path folder;
   private static NodeFixture node;
+  private static HttpProbe http;
 
   @BeforeAll
   static void fill() {
     node = new NodeFixture(folder.resolve("data"));
+    http = new HttpProbe(node.port());
     assertThat(node.put(ROWS.getBytes(StandardCharsets.UTF_8)).getStored()).isEqualTo(4);
     assertThat(node.put(STATIONS.getBytes(StandardCharsets.UTF_8)).getStored()).isEqualTo(3);
   }
@@ -59,16 +67,8 @@ class HttpClientsIT {
     node.close();
   }
 
-  private static String base() {
-    return "http://127.0.0.1:" + node.port();
-  }
-
-  private static String text(String path) throws Exception {
-    return HttpClient.newHttpClient()
-        .send(
-            HttpRequest.newBuilder(URI.create(base() + path)).build(),
-            HttpResponse.BodyHandlers.ofString())
-        .body();
+  private static String text(String path) {
+    return http.get(path).text();
   }
 
   /** Ids of the stations, or else of the networks, that an answer tells. */
@@ -145,18 +145,90 @@ class HttpClientsIT {
   }
 
   @Test
+  void theRecordedRequestsOfSynopticpyGetWhatWasPut() throws Exception {
+    Replay replay = SYNOPTICPY.replay(node.port());
+    synopticpy(replay, "metadata?stid=WBB"); // validates the token
+    synopticpy(replay, "timeseries")
+        .has("STID", "KSLC")
+        .has("MNET_ID", "1")
+        .has("OBSERVATIONS/date_time", "[\"2018-03-16T22:20:00Z\",\"2018-03-16T22:40:00Z\"]")
+        .has("OBSERVATIONS/air_temp_set_1", "[50.0,null]")
+        .has("OBSERVATIONS/wind_speed_set_1", "[10.0,0.0]")
+        .has("/STATION/1/STID", "LEWES")
+        .has("/STATION/1/OBSERVATIONS/date_time", "[\"2018-03-16T22:30:00Z\"]")
+        .has("/STATION/1/OBSERVATIONS/air_temp_set_1", "[41.0]")
+        .has("/STATION/1/OBSERVATIONS/wind_speed_set_1", "[5.0]")
+        .has("/UNITS/air_temp", "Fahrenheit")
+        .has("/UNITS/wind_speed", "knots");
+    synopticpy(replay, "latest?radius")
+        .has("STID", "WBB")
+        .has("OBSERVATIONS/air_temp_value_1/value", "48.2")
+        .has("OBSERVATIONS/air_temp_value_1/qc/status", "passed")
+        .has("/STATION/1/STID", "KSLC")
+        .has("/STATION/1/OBSERVATIONS/wind_speed_value_1/value", "0.0")
+        .has("/STATION/1/OBSERVATIONS/wind_speed_value_1/date_time", "2018-03-16T22:40:00Z");
+    synopticpy(replay, "latest?stid=kslc").has("OBSERVATIONS/air_temp_value_1", KSLC_AIR_TEMP);
+    synopticpy(replay, "nearesttime")
+        .has("OBSERVATIONS/air_temp_value_1", KSLC_AIR_TEMP)
+        .lists("STATION", "STID", "KSLC", "WBB");
+    SynopticReplay lewes = synopticpy(replay, "latest?network=").lists("STATION", "STID", "LEWES");
+    synopticpy(replay, "metadata?state=ut")
+        .lists("STATION", "STID", "KSLC", "WBB")
+        .lists("STATION", "MNET_ID", "1", "153")
+        .has("LATITUDE", "40.77");
+    assertThat(synopticpy(replay, "variables").json().getJsonArray("VARIABLES"))
+        .anyMatch(variable -> ((JsonObject) variable).containsKey("air_temp"));
+    synopticpy(replay, "networks")
+        .lists("MNET", "ID", "1", "153", lewes.each("STATION", "MNET_ID").get(0));
+    assertThat(synopticpy(replay, "networktypes").each("MNETCAT", "NAME")).contains("RAWS");
+    assertThat(synopticpy(replay, "qctypes").each("QCTYPES", "SHORTNAME"))
+        .contains("sl_range_check");
+    replay.assertFinished();
+  }
+
+  @Test
+  void theRecordedRequestsOfMesopyGetWhatWasPut() throws Exception {
+    Replay replay = MESOPY.replay(node.port());
+    mesopy(replay, "timeseries")
+        .has("OBSERVATIONS/date_time", "[\"2018-03-16T22:20:00Z\",\"2018-03-16T22:40:00Z\"]")
+        .has("OBSERVATIONS/air_temp_set_1", "[50.0,null]")
+        .has("OBSERVATIONS/wind_speed_set_1", "[10.0,0.0]")
+        .has("/UNITS/air_temp", "Fahrenheit");
+    mesopy(replay, "latest").lists("STATION", "STID", "KSLC", "WBB");
+    mesopy(replay, "nearesttime").has("OBSERVATIONS/air_temp_value_1", KSLC_AIR_TEMP);
+    mesopy(replay, "metadata").lists("STATION", "STID", "KSLC", "WBB");
+    assertThat(mesopy(replay, "variables").json().getJsonArray("VARIABLES")).isNotEmpty();
+    assertThat(mesopy(replay, "networks").each("MNET", "ID")).contains("1", "153");
+    assertThat(mesopy(replay, "networktypes").each("MNETCAT", "ID")).hasSize(14);
+    mesopy(replay, "stid=nope", 2).has("/SUMMARY/NUMBER_OF_OBJECTS", "0"); // MesoPy returns None
+    assertThat(mesopy(replay, "climatology", -1).at("/SUMMARY/RESPONSE_MESSAGE"))
+        .asString()
+        .startsWith("startclim:");
+    replay.assertFinished();
+  }
+
+  @Test
+  @Tag("long")
   void synopticpySeesWhatWasPut() throws Exception {
-    assertThat(ClientPrograms.python(folder, "synoptic", "read_synopticpy.py", base()))
+    assertThat(
+            SYNOPTICPY.live(
+                node.port(),
+                base -> ClientPrograms.python(folder, "synoptic", SYNOPTICPY.script(), base)))
         .contains("SynopticPy: ");
   }
 
   @Test
+  @Tag("long")
   void mesopySeesWhatWasPut() throws Exception {
-    assertThat(ClientPrograms.python(folder, "MesoPy", "read_mesopy.py", base()))
+    assertThat(
+            MESOPY.live(
+                node.port(),
+                base -> ClientPrograms.python(folder, "MesoPy", MESOPY.script(), base)))
         .contains("MesoPy: ");
   }
 
   @Test
+  @Tag("long")
   void everyCallThatIsDescribedCanBeMadeByItsExamples() throws Exception {
     try (var own = new NodeFixture(folder.resolve("described"))) {
       own.put(ROWS.getBytes(StandardCharsets.UTF_8));

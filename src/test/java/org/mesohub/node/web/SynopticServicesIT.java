@@ -2,6 +2,8 @@ package org.mesohub.node.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.node.web.SynopticReplay.mesopy;
+import static org.mesohub.node.web.SynopticReplay.synopticpy;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -15,16 +17,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.ClientPrograms;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.web.Recording.Replay;
 
 /** The services of {@code /v2} that compute their values. */
 class SynopticServicesIT {
   private static final String DAY = "?start=201803160000&end=201803170000&";
   private static final Instant MIDNIGHT = Instant.parse("2018-03-16T00:00:00Z");
   private static final AtomicLong CLOCK = new AtomicLong();
+  private static final Recording SYNOPTICPY = new Recording("SynopticPy", "services_synopticpy.py");
+  private static final Recording MESOPY = new Recording("MesoPy", "services_mesopy.py");
 
   @TempDir static Path folder;
   private static NodeFixture node;
@@ -333,18 +339,71 @@ class SynopticServicesIT {
   }
 
   @Test
+  void theRecordedRequestsOfMesopyGetTheComputedValues() throws Exception {
+    Replay replay = MESOPY.replay(node.port());
+    mesopy(replay, "precipitation?stid=asos").has("OBSERVATIONS/total_precip_value_1", "0.3");
+    mesopy(replay, "pmode=last").has("OBSERVATIONS/precipitation/0/total", "6.0");
+    mesopy(replay, "timeseries").has("OBSERVATIONS/precip_accumulated_set_1d/5", "7.62");
+    mesopy(replay, "statistics").has("STATISTICS/air_temp_set_1/maximum", "68.0");
+    mesopy(replay, "climatology").has("OBSERVATIONS/air_temp_set_1", "[-10.0,10.0]");
+    mesopy(replay, "type=min").has("STATISTICS/air_temp_set_1/minimum", "-10.0");
+    mesopy(replay, "latency").has("LATENCY/values", "[6,5,5]");
+    mesopy(replay, "minmax=1").has("MINMAX/air_temp_value_1/value_max_utc", "[20.0]");
+    mesopy(replay, "dew_point").has("OBSERVATIONS/dew_point_temperature_value_1d/value", "9.27");
+    replay.assertFinished();
+  }
+
+  @Test
+  void theRecordedRequestsOfSynopticpyGetTheComputedValues() throws Exception {
+    Replay replay = SYNOPTICPY.replay(node.port());
+    mesopy(replay, "metadata?stid=WBB", 2); // validates the token, and only warns
+    synopticpy(replay, "stid=asos%2Cgauge")
+        .lists("STATION", "STID", "ASOS", "GAUGE")
+        .has("OBSERVATIONS/precipitation/0/total", "7.62")
+        .has("/STATION/1/OBSERVATIONS/precipitation/0/total", "18.0")
+        .has("/UNITS/precipitation", "Millimeters");
+    assertThat(replayedTotals(synopticpy(replay, "pmode=intervals"), "interval total"))
+        .containsExactly("1 12.0", "2 6.0");
+    assertThat(replayedTotals(synopticpy(replay, "pmode=last"), "accum_hours total"))
+        .containsExactly("1 null", "6 4.0");
+    synopticpy(replay, "precip=1")
+        .has("OBSERVATIONS/precip_accumulated_set_1d", "[0.0,null,0.1,null,0.3,0.3]")
+        .has("/UNITS/precip_accumulated", "Inches");
+    synopticpy(replay, "dew_point")
+        .has("OBSERVATIONS/dew_point_temperature_set_1d", "[0.0,null,9.27,null]")
+        .has("/UNITS/dew_point_temperature", "Celsius");
+    synopticpy(replay, "wind_cardinal")
+        .has("OBSERVATIONS/wind_cardinal_direction_value_1d/value", "S");
+    synopticpy(replay, "minmax=1").has("MINMAX/air_temp_value_1/value_max_utc", "[20.0]");
+    synopticpy(replay, "latency")
+        .has("LATENCY/values", "[6,5,5]")
+        .has(
+            "LATENCY/date_time",
+            "[\"2018-03-16T19:54:00Z\",\"2018-03-16T19:55:00Z\",\"2018-03-16T20:05:00Z\"]");
+    replay.assertFinished();
+  }
+
+  private static List<String> replayedTotals(SynopticReplay response, String names) {
+    return values((JsonArray) response.at("/STATION/0/OBSERVATIONS/precipitation"), names);
+  }
+
+  @Test
+  @Tag("long")
   void mesopyReadsTheServices() throws Exception {
     assertThat(
-            ClientPrograms.python(
-                folder, "MesoPy", "services_mesopy.py", "http://127.0.0.1:" + node.port()))
+            MESOPY.live(
+                node.port(),
+                base -> ClientPrograms.python(folder, "MesoPy", MESOPY.script(), base)))
         .contains("MesoPy: ok");
   }
 
   @Test
+  @Tag("long")
   void synopticpyReadsTheServices() throws Exception {
     assertThat(
-            ClientPrograms.python(
-                folder, "synoptic", "services_synopticpy.py", "http://127.0.0.1:" + node.port()))
+            SYNOPTICPY.live(
+                node.port(),
+                base -> ClientPrograms.python(folder, "synoptic", SYNOPTICPY.script(), base)))
         .contains("SynopticPy: ok");
   }
 }

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ class TableMetadataIT {
           "2,WBB,2018-03-15T00:00:00Z,,,23,,\n");
 
   private static final HttpClient CLIENT = HttpClient.newHttpClient();
+  private static final Recording RERDDAP = new Recording("rerddap", "read_rerddap.R");
 
   @TempDir static Path folder;
   private static NodeFixture node;
@@ -161,23 +163,61 @@ class TableMetadataIT {
   }
 
   @Test
+  @Tag("long")
   void xarray_sees_text_and_the_coverage_of_the_file() throws Exception {
     assertThat(ClientPrograms.python(folder, "xarray", "read_netcdf.py", base()))
         .contains("xarray: ok");
   }
 
   @Test
+  @Tag("long")
+  void the_recorded_requests_of_rerddap_get_what_was_put() throws Exception {
+    var rerddap = new RerddapReplay(RERDDAP.replay(node.port()));
+    String[] all = {"allDatasets", "observations", "network_1", "network_2"};
+    assertThat(rerddap.version()).isEqualTo("ERDDAP_version=2.25");
+    assertThat(rerddap.datasets()).containsExactlyInAnyOrder(all);
+    assertThat(rerddap.info("allDatasets")).contains("variable datasetID  String ");
+    assertThat(rerddap.csv("allDatasets.csv", "datasetID")).containsExactlyInAnyOrder(all);
+    // An empty griddap cell marks a table.
+    assertThat(rerddap.json("searchFor=weather", "Dataset ID", "Title", "griddap"))
+        .containsExactlyInAnyOrder(
+            "observations Surface weather observations of all networks ",
+            "network_1 Surface weather observations of network 1 ",
+            "network_2 Surface weather observations of network 2 ");
+    assertThat(rerddap.json("advanced.json", "Dataset ID", "Title"))
+        .contains("observations Surface weather observations of all networks");
+    assertThat(rerddap.info("observations"))
+        .contains(
+            "variable air_temperature  double ", "attribute air_temperature units String degree_C");
+
+    String[] fields = {"network", "station", "time", "air_temperature"};
+    String[] rows = {
+      "1 KSLC 2018-03-16T22:50:00Z 10.0",
+      "1 KSLC 2018-03-16T23:05:00Z 5.0",
+      "1 KSLC 2018-03-17T01:00:00Z 0.0",
+      "2 KSLC 2018-03-15T00:00:00Z -10.0",
+      "2 WBB 2018-03-15T00:00:00Z -5.0"
+    };
+    assertThat(rerddap.csv("observations.csv ", fields)).containsExactlyInAnyOrder(rows);
+    assertThat(rerddap.csv("observations.csv?", fields)).containsExactlyInAnyOrder(rows);
+    assertThat(rerddap.version()).isEqualTo("ERDDAP_version=2.25"); // the minimum for Parquet
+    assertThat(rerddap.parquet(folder.resolve("rows.parquet"))).containsExactlyInAnyOrder(rows);
+    assertThat(rerddap.csv("orderByMax", fields)).containsExactly(rows[2]);
+    assertThat(rerddap.csv("orderByClosest", fields)).containsExactly(rows[3], rows[1], rows[2]);
+    rerddap.replay().assertFinished();
+  }
+
+  @Test
+  @Tag("long")
   void rerddap_reads_what_was_put() throws Exception {
     String rscript = System.getenv("MESOHUB_RSCRIPT");
     assumeTrue(rscript != null, "no R that has rerddap: name its Rscript in MESOHUB_RSCRIPT");
     Path rows = Files.writeString(folder.resolve("rows.csv"), HEAD + String.join("", ROWS));
+    String script = ClientPrograms.SCRIPTS.resolve(RERDDAP.script()).toString();
     assertThat(
-            ClientPrograms.run(
-                folder,
-                rscript,
-                ClientPrograms.SCRIPTS.resolve("read_rerddap.R").toString(),
-                base(),
-                rows.toString()))
+            RERDDAP.live(
+                node.port(),
+                base -> ClientPrograms.run(folder, rscript, script, base, rows.toString())))
         .contains("rerddap: 5 rows");
   }
 }
