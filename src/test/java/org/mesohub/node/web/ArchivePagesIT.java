@@ -22,18 +22,25 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 
 /** The pages on a store of old and current data. Screenshots go to {@code target/screenshots}. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ArchivePagesIT {
   private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.MINUTES);
   private static final Set<String> TILES_REQUESTED = ConcurrentHashMap.newKeySet();
   private static final String CONTENT = "#station .content";
 
+  @RegisterExtension static final Chromium CHROMIUM = new Chromium();
   @TempDir static Path folder;
   private static HttpServer tiles;
   private static NodeFixture node;
@@ -100,19 +107,6 @@ class ArchivePagesIT {
     tiles.stop(0);
   }
 
-  private static Browser browser(String profile) throws Exception {
-    assumeTrue(Browser.find().isPresent(), "no Chromium");
-    return new Browser(Browser.find().orElseThrow(), folder.resolve(profile));
-  }
-
-  /** The text of an element, once it contains something. */
-  private static String await(Browser browser, String selector, String part) throws Exception {
-    String text =
-        "document.querySelector('%s')?.innerText.replace(/\\s+/g, ' ')".formatted(selector);
-    browser.until("%s?.includes('%s')".formatted(text, part));
-    return browser.value(text);
-  }
-
   private static void search(Browser browser, String input, String text) throws Exception {
     browser.click(input);
     browser.type(text);
@@ -121,37 +115,41 @@ class ArchivePagesIT {
 
   private static String view(Browser browser, String tab, String part) throws Exception {
     browser.click(".tabs [value=\"" + tab + "\"]");
-    String text = await(browser, CONTENT, part);
-    assertThat(
-            browser.value(
-                "(e => e.scrollWidth - e.clientWidth)(document.querySelector('#station .body'))"))
-        .as("overflow of %s", tab)
-        .isEqualTo("0");
+    String text = browser.awaitText(CONTENT, part);
+    browser.eventually(
+        () ->
+            assertThat(
+                    browser.value(
+                        "(e => e.scrollWidth - e.clientWidth)(document.querySelector('#station .body'))"))
+                .as("overflow of %s", tab)
+                .isEqualTo("0"));
     browser.screenshot(
         Path.of("target/screenshots", browser.value("innerWidth") + "-" + tab + ".png"));
     return text;
   }
 
   @Test
+  @Tag("long")
   void theStationPanelShowsStatisticsOnADesktopAndOnAPhone() throws Exception {
-    try (Browser browser = browser("panel")) {
+    try (Browser browser = CHROMIUM.newBrowser()) {
       browser.open(http.url("/#/map?station=old/DECADE&hours=all"));
-      assertThat(await(browser, "#station", "each week"))
-          .contains(
-              "40.000° N, 105.000° W",
-              "1,600 m",
-              "2010-01-01 to 2019-01-10",
-              "UTC−7 (solar)",
-              "Temperature 20 °C",
-              "S 5.1 m/s",
-              "coverage 3%");
+      browser.awaitText(
+          "#station",
+          "each week",
+          "40.000° N, 105.000° W",
+          "1,600 m",
+          "2010-01-01 to 2019-01-10",
+          "UTC−7 (solar)",
+          "Temperature 20 °C",
+          "S 5.1 m/s",
+          "coverage 3%");
       assertViews(browser);
 
       browser.becomeATelephoneAtNight();
       browser.open(http.url("/?phone#/map"));
-      await(browser, "#legend", "stations");
+      browser.awaitText("#legend", "stations");
       search(browser, "#find", "nowhere");
-      assertThat(await(browser, "#station", "No position")).contains("15 °C", "Time zone unknown");
+      browser.awaitText("#station", "No position", "15 °C", "Time zone unknown");
       assertViews(browser);
       assertThat(browser.complaints()).isEmpty();
     }
@@ -159,7 +157,7 @@ class ArchivePagesIT {
 
   private static void assertViews(Browser browser) throws Exception {
     browser.value("location.hash = '#/map?station=old/DECADE&from=2019-01-01&to=2019-01-20'");
-    await(browser, CONTENT, "2019-01-10 23:00");
+    browser.awaitText(CONTENT, "2019-01-10 23:00");
     assertThat(view(browser, "table", "140 of 240 rows"))
         .as("a calm has no direction")
         .contains("2019-01-10 12:00 20 5.14 180", "2019-01-10 11:00 0 0 –");
@@ -172,16 +170,17 @@ class ArchivePagesIT {
     assertThat(view(browser, "availability", "Longest gap"))
         .contains("Days with data 100 of 3,297", "356 d from 2012-01-11");
     browser.click("[data-date=\"2019-01-04\"]");
-    await(browser, CONTENT, "2019-01-04 23:00");
+    browser.awaitText(CONTENT, "2019-01-04 23:00");
     search(browser, "#compare", "nowhere");
-    assertThat(await(browser, CONTENT, "NOWHERE Temperature")).contains("DECADE Temperature");
+    browser.awaitText(CONTENT, "NOWHERE Temperature", "DECADE Temperature");
   }
 
   @Test
+  @Tag("long")
   void theMapFindsDataAndKeepsItsView() throws Exception {
-    try (Browser browser = browser("map")) {
+    try (Browser browser = CHROMIUM.newBrowser()) {
       browser.open(http.url("/"));
-      await(browser, "#legend", NOW.toString().substring(0, 16).replace('T', ' '));
+      browser.awaitText("#legend", NOW.toString().substring(0, 16).replace('T', ' '));
       assertThat(
               browser.value(
                   """
@@ -195,16 +194,16 @@ class ArchivePagesIT {
       browser.until("location.hash.startsWith('#/map?view=47.0000,8.0000,')");
 
       browser.open(http.url("/?shared#/map?network=old&view=60,10,8"));
-      await(browser, "#legend", "1 of 1 stations, 2019-01-11 06:00 UTC");
-      assertThat(await(browser, "#map-tools", "20 km")).contains("A \"tile\" server");
+      browser.awaitText("#legend", "1 of 1 stations, 2019-01-11 06:00 UTC");
+      browser.awaitText("#map-tools", "20 km", "A \"tile\" server");
       NodeFixture.eventually(
           "the tile", () -> assertThat(TILES_REQUESTED).contains("/8/135/74.png"));
 
       openDay(browser, "2019-06-02");
-      assertThat(await(browser, "#legend", "2019-06-02 03:59")).contains("1 of ");
+      browser.awaitText("#legend", "2019-06-02 03:59", "1 of ");
       assertThat(browser.complaints()).isEmpty();
       openDay(browser, "2019-06-01");
-      await(browser, "#station h1", "NOWHERE");
+      browser.awaitText("#station h1", "NOWHERE");
     }
   }
 
@@ -217,11 +216,12 @@ class ArchivePagesIT {
   }
 
   @Test
+  @Tag("long")
   void theDownloadFormDeliversWhatItOffers() throws Exception {
-    try (Browser browser = browser("form")) {
+    try (Browser browser = CHROMIUM.newBrowser()) {
       browser.open(
           http.url("/#/data?station=old/DECADE&from=2019-01-05&to=2019-01-05&units=english"));
-      await(browser, "#download pre", "DECADE");
+      browser.awaitText("#download pre", "DECADE");
       search(browser, "#add-station", "nowhere");
       assertThat(download(browser, "NOWHERE").text().lines())
           .hasSize(1 + 24 + 1)
@@ -242,7 +242,7 @@ class ArchivePagesIT {
                   row.getCellText(1).equals("DECADE") && row.getCellText(3).equals("precipitation"))
           .extracting(row -> row.getCellText(sum))
           .containsExactly("0.1");
-      assertThat(await(browser, "#download", "pd.read_excel")).contains("readxl::read_excel");
+      browser.awaitText("#download", "pd.read_excel", "readxl::read_excel");
       assertThat(browser.complaints()).isEmpty();
     }
   }
@@ -254,7 +254,7 @@ class ArchivePagesIT {
   }
 
   private static HttpProbe.Reply download(Browser browser, String part) throws Exception {
-    return http.get(await(browser, "#download pre", part).substring(http.url("").length()))
+    return http.get(browser.awaitText("#download pre", part).substring(http.url("").length()))
         .expect(200);
   }
 
@@ -265,6 +265,7 @@ class ArchivePagesIT {
   }
 
   @Test
+  @Order(Integer.MAX_VALUE) // it adds thousands of stations to the shared node
   void aRealSnapshotDoesNotHideCurrentData() throws Exception {
     Path file =
         Path.of(

@@ -1,164 +1,85 @@
 package org.mesohub.node.web;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.io.File;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.WebSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
-/** A headless Chromium with one page, spoken to by its DevTools protocol. */
+/** One page in a browser context of its own, driven by the DevTools protocol. */
 final class Browser implements AutoCloseable {
-  private static final long PATIENCE_S = 120;
-  private static final long LOOK_AGAIN_MS = 100;
+  private static final long POLL_MS = 20;
 
-  private final HttpClient client = HttpClient.newHttpClient();
-  private final Map<Integer, CompletableFuture<JsonObject>> answers = new ConcurrentHashMap<>();
-  private final List<String> complaints = new ArrayList<>();
-  private final AtomicInteger calls = new AtomicInteger();
-  private final Process process;
-  private final WebSocket socket;
+  /** The centre of an element, once it stays in place for a frame and nothing covers it. */
+  private static final String CENTRE =
+      """
+      (async (element) => {
+        const centre = () => (b => [b.x + b.width / 2, b.y + b.height / 2])(element.getBoundingClientRect());
+        element.scrollIntoView({ block: 'nearest' });
+        await new Promise(requestAnimationFrame);
+        const before = centre();
+        await new Promise(requestAnimationFrame);
+        if (String(centre()) !== String(before)) throw new Error('it moves');
+        const top = document.elementFromPoint(...before);
+        if (!(element.closest('label') ?? element).contains(top)) throw new Error('covered by ' + top?.outerHTML);
+        return before;
+      })(document.querySelector('%s'))
+      """;
 
-  /** Where Chromium is: of the environment's MESOHUB_CHROMIUM, else on the path. */
-  static Optional<Path> find() {
-    String named = System.getenv("MESOHUB_CHROMIUM");
-    if (named != null) {
-      return Optional.of(Path.of(named));
-    }
-    for (String folder : System.getenv("PATH").split(File.pathSeparator, -1)) {
-      for (String name : List.of("chromium", "chromium-browser", "google-chrome")) {
-        Path file = Path.of(folder, name);
-        if (Files.isExecutable(file)) {
-          return Optional.of(file);
-        }
-      }
-    }
-    return Optional.empty();
-  }
+  private final List<String> complaints = new CopyOnWriteArrayList<>();
+  private final Chromium chromium;
+  private final JsonObject context;
+  private final String session;
 
-  Browser(Path chromium, Path profile) throws Exception {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                chromium.toString(),
-                "--headless",
-                "--disable-gpu",
-                "--disable-quic",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync",
-                "--window-size=1280,800",
-                "--remote-debugging-port=0",
-                "--user-data-dir=" + profile));
-    if (System.getProperty("user.name").equals("root")) {
-      command.add("--no-sandbox"); // it does not start otherwise
-    }
-    command.add("about:blank");
-    process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    socket = client.newWebSocketBuilder().buildAsync(page(profile), new Listener()).join();
+  Browser(Chromium chromium) throws Exception {
+    this.chromium = chromium;
+    context = chromium.call("", "Target.createBrowserContext", new JsonObject());
+    JsonObject window =
+        JsonObject.of("url", "about:blank", "newWindow", true, "width", 1280, "height", 800);
+    JsonObject target = chromium.call("", "Target.createTarget", window.mergeIn(context));
+    session =
+        chromium
+            .call("", "Target.attachToTarget", target.put("flatten", true))
+            .getString("sessionId");
+    chromium.listen(session, this::onEvent);
     call("Runtime.enable", new JsonObject());
     call("Log.enable", new JsonObject());
-    call("Page.enable", new JsonObject());
+    call("Emulation.setFocusEmulationEnabled", JsonObject.of("enabled", true));
   }
 
-  private URI page(Path profile) throws Exception {
-    Path port = profile.resolve("DevToolsActivePort");
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
-    while (System.nanoTime() < end && process.isAlive()) {
-      if (Files.exists(port) && !Files.readAllLines(port).isEmpty()) {
-        var list = URI.create("http://127.0.0.1:" + Files.readAllLines(port).get(0) + "/json/list");
-        try {
-          HttpResponse<String> pages =
-              client.send(
-                  HttpRequest.newBuilder(list).build(), HttpResponse.BodyHandlers.ofString());
-          for (Object target : new JsonArray(pages.body())) {
-            if (((JsonObject) target).getString("type").equals("page")) {
-              return URI.create(((JsonObject) target).getString("webSocketDebuggerUrl"));
-            }
-          }
-        } catch (IOException e) {
-          // it does not listen yet
-        }
-      }
-      Thread.sleep(LOOK_AGAIN_MS);
-    }
-    process.destroyForcibly();
-    throw new IllegalStateException("Chromium did not start");
-  }
-
-  private final class Listener implements WebSocket.Listener {
-    private final StringBuilder text = new StringBuilder();
-
-    @Override
-    public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
-      text.append(data);
-      if (last) {
-        message(new JsonObject(text.toString()));
-        text.setLength(0);
-      }
-      from.request(1);
-      return null;
-    }
-  }
-
-  private void message(JsonObject message) {
-    if (message.containsKey("id")) {
-      answers.remove(message.getInteger("id")).complete(message);
-      return;
-    }
-    JsonObject told = message.getJsonObject("params");
-    boolean bad =
-        switch (message.getString("method")) {
+  private void onEvent(JsonObject event) {
+    JsonObject params = event.getJsonObject("params");
+    boolean error =
+        switch (event.getString("method")) {
           case "Runtime.exceptionThrown" -> true;
-          case "Runtime.consoleAPICalled" -> told.getString("type").equals("error");
-          case "Log.entryAdded" -> told.getJsonObject("entry").getString("level").equals("error");
+          case "Runtime.consoleAPICalled" -> params.getString("type").equals("error");
+          case "Log.entryAdded" -> params.getJsonObject("entry").getString("level").equals("error");
           default -> false;
         };
-    if (bad) {
-      synchronized (complaints) {
-        complaints.add(told.encode());
-      }
+    if (error) {
+      complaints.add(params.encode());
     }
   }
 
   /** Errors in the console so far. */
   List<String> complaints() {
-    synchronized (complaints) {
-      return List.copyOf(complaints);
-    }
+    return List.copyOf(complaints);
   }
 
   private JsonObject call(String method, JsonObject params) throws Exception {
-    int id = calls.incrementAndGet();
-    var answer = new CompletableFuture<JsonObject>();
-    answers.put(id, answer);
-    var call = new JsonObject().put("id", id).put("method", method).put("params", params);
-    socket.sendText(call.encode(), true).join();
-    return answer.get(PATIENCE_S, TimeUnit.SECONDS);
+    return chromium.call(session, method, params);
   }
 
+  /** Navigates, and waits until the document has loaded. */
   void open(String url) throws Exception {
-    call("Page.navigate", new JsonObject().put("url", url));
+    assertThat(call("Page.navigate", JsonObject.of("url", url)).getString("errorText")).isNull();
+    until("document.readyState === 'complete' && location.protocol !== 'about:'");
   }
 
   /** Shows the pages as a telephone at night does: 360 pixels wide and dark. */
@@ -174,52 +95,70 @@ final class Browser implements AutoCloseable {
     call("Emulation.setEmulatedMedia", new JsonObject().put("features", JsonArray.of(dark)));
   }
 
-  /** Value of an expression in the page, as text. */
+  /** The value of an expression as text. A promise is awaited; an exception fails the test. */
   String value(String expression) throws Exception {
-    JsonObject answer =
+    JsonObject result =
         call(
             "Runtime.evaluate",
-            new JsonObject()
-                .put("expression", "String(" + expression + ")")
-                .put("awaitPromise", true));
-    return answer.getJsonObject("result").getJsonObject("result").getString("value", "");
+            JsonObject.of(
+                "expression",
+                "Promise.resolve(" + expression + ").then(String)",
+                "awaitPromise",
+                true));
+    assertThat(result.getValue("exceptionDetails")).as("%s", expression).isNull();
+    return result.getJsonObject("result").getString("value");
+  }
+
+  /** Waits until the assertions of a check hold, and returns its result. */
+  <T> T eventually(Callable<T> check) throws Exception {
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Chromium.TIMEOUT_S);
+    while (true) {
+      try {
+        return check.call();
+      } catch (AssertionError e) {
+        if (System.nanoTime() > deadline) {
+          throw new AssertionError(
+              e.getMessage() + "\nThe page shows: " + value("document.body.innerText"), e);
+        }
+        Thread.sleep(POLL_MS);
+      }
+    }
   }
 
   /** Waits until an expression is true. */
   void until(String expression) throws Exception {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
-    while (!value(expression).equals("true")) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError(
-            expression + " did not come true; the page says: " + value("document.body.innerText"));
-      }
-      Thread.sleep(LOOK_AGAIN_MS);
-    }
+    eventually(() -> assertThat(value(expression)).as("%s", expression).isEqualTo("true"));
   }
 
-  /** A click in the middle of the element that a selector finds. */
+  /** The text of an element, with each run of white space as one space. */
+  String text(String selector) throws Exception {
+    return value(
+        "document.querySelector('%s').innerText.replace(/\\s+/g, ' ')".formatted(selector));
+  }
+
+  /** Waits until the text of an element contains all the parts, and returns it. */
+  String awaitText(String selector, String... parts) throws Exception {
+    return eventually(() -> assertThat(text(selector)).as(selector).contains(parts).actual());
+  }
+
+  /** Clicks the centre of an element. */
   void click(String selector) throws Exception {
-    double[] at = middle(selector);
+    double[] at = centre(selector);
     for (String type : List.of("mouseMoved", "mousePressed", "mouseReleased")) {
       mouse(type, at[0], at[1]);
     }
   }
 
-  /** Moves the mouse to the middle of an element. */
+  /** Moves the mouse to the centre of an element. */
   void hover(String selector) throws Exception {
-    double[] at = middle(selector);
+    double[] at = centre(selector);
     mouse("mouseMoved", at[0] - 2, at[1]); // it may have been there already
     mouse("mouseMoved", at[0], at[1]);
   }
 
-  private double[] middle(String selector) throws Exception {
-    String element = "document.querySelector('%s')".formatted(selector);
-    value(element + ".scrollIntoView({ block: 'nearest' })");
-    String box = element + ".getBoundingClientRect()";
-    return new double[] {
-      Double.parseDouble(value("(b => b.x + b.width / 2)(" + box + ")")),
-      Double.parseDouble(value("(b => b.y + b.height / 2)(" + box + ")"))
-    };
+  private double[] centre(String selector) throws Exception {
+    String[] at = eventually(() -> value(CENTRE.formatted(selector))).split(",", -1);
+    return new double[] {Double.parseDouble(at[0]), Double.parseDouble(at[1])};
   }
 
   private void mouse(String type, double x, double y) throws Exception {
@@ -255,22 +194,19 @@ final class Browser implements AutoCloseable {
 
   /** Saves what the page shows as a PNG file. */
   void screenshot(Path file) throws Exception {
-    JsonObject result = call("Page.captureScreenshot", new JsonObject()).getJsonObject("result");
+    JsonObject result = call("Page.captureScreenshot", new JsonObject());
     Files.createDirectories(file.getParent());
     Files.write(file, Base64.getDecoder().decode(result.getString("data")));
   }
 
-  /** Lets files be saved, into a folder. */
+  /** Allows downloads, into a folder. */
   void saveTo(Path folder) throws Exception {
-    call(
-        "Browser.setDownloadBehavior",
-        new JsonObject().put("behavior", "allow").put("downloadPath", folder.toString()));
+    JsonObject behavior = JsonObject.of("behavior", "allow", "downloadPath", folder.toString());
+    chromium.call("", "Browser.setDownloadBehavior", behavior.mergeIn(context));
   }
 
   @Override
   public void close() throws Exception {
-    socket.abort();
-    process.destroy();
-    process.waitFor(PATIENCE_S, TimeUnit.SECONDS);
+    chromium.call("", "Target.disposeBrowserContext", context);
   }
 }

@@ -2,7 +2,6 @@ package org.mesohub.node.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
@@ -24,7 +24,6 @@ import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 
 /** What HTTP clients get while another cluster changes or is down. */
-@Tag("long")
 class HttpCompletenessIT {
   private static final String TABLE = "/erddap/tabledap/observations.";
   private static final String FIELD = "/pages/field?time=2018-03-16T22:30Z";
@@ -41,6 +40,7 @@ class HttpCompletenessIT {
           "/plot.png" + STATION,
           "/pages/holdings?scope=auto");
 
+  @RegisterExtension static final Chromium CHROMIUM = new Chromium();
   @TempDir Path folder;
   private Federation clusters;
 
@@ -203,15 +203,15 @@ class HttpCompletenessIT {
   }
 
   @Test
+  @Tag("long")
   @Tag("slow")
   void thePagesShowABanner() throws Exception {
-    assumeTrue(Browser.find().isPresent(), "no Chromium");
     HttpProbe http = startA("");
-    try (var browser = new Browser(Browser.find().orElseThrow(), folder.resolve("profile"))) {
+    try (Browser browser = CHROMIUM.newBrowser()) {
       browser.open(http.url("/#/map?station=1/HERE"));
       String banner = "document.getElementById('partial')";
       browser.until("document.querySelector('#station .plot') !== null");
-      assertThat(browser.value(banner + ".textContent")).contains("cluster b");
+      browser.awaitText("#partial", "cluster b");
       // The banner resizes the canvas, which clears it.
       browser.until(
           "(map => new Set(map.getContext('2d').getImageData(0, 0, map.width, map.height).data).size > 20)(document.getElementById('map'))");
@@ -223,10 +223,8 @@ class HttpCompletenessIT {
 
       // No other cluster has rows at the map's time, so the banner is the panel's.
       browser.open(http.url("/#/map?time=1990-01-01&station=1/HERE&tab=availability"));
-      browser.until("document.querySelector('#station .body')?.ariaBusy === null");
-      assertThat(browser.value("document.querySelector('#station').innerText"))
-          .contains("Days with data");
-      assertThat(browser.value(banner + ".textContent")).contains("cluster b");
+      browser.awaitText("#station", "Days with data");
+      browser.awaitText("#partial", "cluster b");
     }
   }
 }

@@ -1,7 +1,6 @@
 package org.mesohub.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,22 +11,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.NodeFixture;
 
 /** The map and its stations as visitors use them: with a mouse, and with a keyboard alone. */
+@Tag("long")
 class MapIT {
   /** Hourly rows of KSLC, whose temperature rises by a degree and whose wind by two knots. */
   private static final int HOURS = 11;
 
   private static final Pattern ADDRESS = Pattern.compile("http[^'\\s]+");
 
+  @RegisterExtension static final Chromium CHROMIUM = new Chromium();
   @TempDir static Path folder;
   private static NodeFixture node;
 
@@ -58,21 +60,10 @@ class MapIT {
     node.close();
   }
 
-  /** A browser that was just started and has opened a page of the node. */
-  private static Browser open(String profile, String page) throws Exception {
-    Optional<Path> chromium = Browser.find();
-    assumeTrue(chromium.isPresent(), "no Chromium");
-    var browser = new Browser(chromium.get(), folder.resolve(profile));
+  private static Browser open(String page) throws Exception {
+    Browser browser = CHROMIUM.newBrowser();
     browser.open("http://127.0.0.1:" + node.port() + "/" + page);
     return browser;
-  }
-
-  private static String text(String selector) {
-    return "document.querySelector('%s')?.innerText".formatted(selector);
-  }
-
-  private static void untilItSays(Browser browser, String selector, String text) throws Exception {
-    browser.until("%s?.includes('%s')".formatted(text(selector), text));
   }
 
   private static void focus(Browser browser, String selector) throws Exception {
@@ -81,8 +72,8 @@ class MapIT {
 
   @Test
   void aClickOnAStationDrawsItsCurves() throws Exception {
-    try (Browser browser = open("click", "#/map?network=1")) {
-      untilItSays(browser, "#legend", "1 of 1 stations");
+    try (Browser browser = open("#/map?network=1")) {
+      browser.awaitText("#legend", "1 of 1 stations");
       browser.click("#map"); // whose middle is where its only station is
       browser.until("location.hash.includes('station=1%2FKSLC')");
       browser.until("document.querySelector('#station .body')?.ariaBusy === null");
@@ -90,12 +81,14 @@ class MapIT {
               browser.value(
                   "[...document.querySelectorAll('#station .plot h2')].map(h => h.innerText)"))
           .isEqualTo("Temperature °C,Wind m/s,Pressure hPa");
-      assertThat(Integer.parseInt(browser.value(columnsWithCurve())))
-          .as("pixels from left to right of ten hours' curve in a plot of a day")
-          .isBetween(180, 250);
+      // A plot is drawn once it has been laid out.
+      browser.eventually(
+          () ->
+              assertThat(Integer.parseInt(browser.value(columnsWithCurve())))
+                  .as("pixels from left to right of ten hours' curve in a plot of a day")
+                  .isBetween(180, 250));
       browser.hover("#station .plot .u-over");
-      untilItSays(browser, "#station .u-legend", "2018-03-16 05:10"); // solar time
-      assertThat(browser.value(text("#station .u-legend"))).contains("5 °C");
+      browser.awaitText("#station .u-legend", "2018-03-16 05:10", "5 °C"); // solar time
       assertThat(browser.complaints()).isEmpty();
     }
   }
@@ -122,33 +115,32 @@ class MapIT {
 
   @Test
   void manyDotsHaveTheirColoursAndLaterOnesAreOnTop() throws Exception {
-    try (Browser browser = open("dots", "")) {
+    try (Browser browser = open("")) {
       browser.until("document.querySelector('link[href$=\"/dots.js\"]') !== null");
-      browser.value(
-          """
+      String pixels =
+          browser.value(
+              """
           import(document.querySelector('link[href$="/dots.js"]').href).then(({ drawDots }) => {
             const c = new OffscreenCanvas(20, 10).getContext('2d');
             const places = [0, 0, 5, 0, 9, 5, 0, 15, 5, 1, 15, 5];
             drawDots(c, { width: 20, height: 10, ratio: 1 }, 2.7, places, ['rgb(200 10 20)', 'rgb(1 2 255)']);
-            window.seen = [0, 5, 9, 15].map((x) => c.getImageData(x, 5, 1, 1).data.join(' ')).join();
+            return [0, 5, 9, 15].map((x) => c.getImageData(x, 5, 1, 1).data.join(' ')).join();
           })
           """);
-      browser.until("window.seen !== undefined");
-      assertThat(browser.value("window.seen"))
-          .isEqualTo("200 10 20 255,0 0 0 0,200 10 20 255,1 2 255 255");
+      assertThat(pixels).isEqualTo("200 10 20 255,0 0 0 0,200 10 20 255,1 2 255 255");
       assertThat(browser.complaints()).isEmpty();
     }
   }
 
   @Test
   void theKeyboardReachesEveryStation() throws Exception {
-    try (Browser browser = open("keyboard", "")) {
-      untilItSays(browser, "#legend", "3 of 3 stations");
+    try (Browser browser = open("")) {
+      browser.awaitText("#legend", "3 of 3 stations");
       for (int i = 0; i < 9 && !browser.value("document.activeElement.id").equals("map"); i++) {
         browser.press("Tab");
       }
       browser.press("Enter");
-      untilItSays(browser, "#station h1", "WBB");
+      browser.awaitText("#station h1", "WBB");
       browser.press("Escape");
       browser.until("document.querySelector('#station').hidden");
       browser.press("0");
@@ -156,7 +148,7 @@ class MapIT {
         browser.press("ArrowRight");
       }
       browser.press("Enter");
-      untilItSays(browser, "#station h1", "ALTA");
+      browser.awaitText("#station h1", "ALTA");
       assertThat(browser.value("location.hash")).startsWith("#/map?station=153%2FALTA&view=");
       assertThat(browser.complaints()).isEmpty();
     }
@@ -164,55 +156,59 @@ class MapIT {
 
   @Test
   void whatIsChosenIsOnTheMapAndInTheAddress() throws Exception {
-    try (Browser browser = open("choices", "")) {
-      untilItSays(browser, "#legend", "3 of 3 stations");
+    try (Browser browser = open("")) {
+      browser.awaitText("#legend", "3 of 3 stations");
       focus(browser, "#network");
       browser.press("ArrowDown"); // 153, which has the most stations
       browser.press("ArrowDown");
       browser.until("location.hash === '#/map?network=1'");
-      untilItSays(browser, "#legend", "1 of 1 stations");
+      browser.awaitText("#legend", "1 of 1 stations");
       focus(browser, "#map");
       browser.press("0");
-      untilMiddleSays(browser, "KSLC 15 °C 0 min before");
+      awaitHint(browser, "KSLC 15 °C 0 min before");
 
       focus(browser, "#variable");
       browser.press("w");
       browser.until("location.hash === '#/map?variable=wind_speed&network=1'");
-      untilItSays(browser, "#legend", "Wind m/s");
-      untilMiddleSays(browser, "KSLC 15.43 m/s 0 min before");
+      browser.awaitText("#legend", "Wind m/s");
+      awaitHint(browser, "KSLC 15.43 m/s 0 min before");
 
       browser.click("[data-minutes=\"-60\"]");
       browser.until("location.hash.endsWith('&time=2018-03-16T21%3A10Z')");
-      untilItSays(browser, "#legend", "2018-03-16 21:10 UTC");
-      untilMiddleSays(browser, "KSLC 14.4 m/s 0 min before");
+      browser.awaitText("#legend", "2018-03-16 21:10 UTC");
+      awaitHint(browser, "KSLC 14.4 m/s 0 min before");
 
       browser.value("document.querySelector('#time').select()");
       browser.type("2018-03-16 13:30");
       browser.press("Enter");
       browser.until("location.hash.endsWith('&time=2018-03-16T13%3A30Z')");
-      untilItSays(browser, "#legend", "2018-03-16 13:30 UTC");
-      untilMiddleSays(browser, "KSLC 6.17 m/s 20 min before");
+      browser.awaitText("#legend", "2018-03-16 13:30 UTC");
+      awaitHint(browser, "KSLC 6.17 m/s 20 min before");
 
       browser.value("history.back()");
-      untilItSays(browser, "#legend", "2018-03-16 21:10 UTC");
+      browser.awaitText("#legend", "2018-03-16 21:10 UTC");
       browser.click("#latest");
       browser.until("location.hash === '#/map?variable=wind_speed&network=1'");
       focus(browser, "#units");
       browser.press("ArrowDown");
-      untilItSays(browser, "#legend", "Wind kt");
-      untilMiddleSays(browser, "KSLC 30 kt 0 min before");
+      browser.awaitText("#legend", "Wind kt");
+      awaitHint(browser, "KSLC 30 kt 0 min before");
       assertThat(browser.complaints()).isEmpty();
     }
   }
 
-  private static void untilMiddleSays(Browser browser, String text) throws Exception {
-    browser.hover("#map");
-    browser.until(text("#hint") + ".replace(/\\s+/g, ' ') === '" + text + "'");
+  private static void awaitHint(Browser browser, String text) throws Exception {
+    // The hint changes only when the mouse moves.
+    browser.eventually(
+        () -> {
+          browser.hover("#map");
+          return assertThat(browser.text("#hint")).isEqualTo(text);
+        });
   }
 
   @Test
   void theAddressesBelowTheCurvesGiveTheirRows() throws Exception {
-    try (Browser browser = open("addresses", "#/map?station=1%2FKSLC")) {
+    try (Browser browser = open("#/map?station=1%2FKSLC")) {
       browser.until("document.querySelectorAll('#station .elsewhere button').length === 5");
       for (int i = 1; i <= 3; i++) {
         browser.click("#station .elsewhere button:nth-of-type(" + i + ")");
@@ -233,7 +229,7 @@ class MapIT {
 
   /** What the address in the text on the page leads to. */
   private static HttpResponse<byte[]> shown(Browser browser) throws Exception {
-    Matcher address = ADDRESS.matcher(browser.value(text("#station .elsewhere pre")));
+    Matcher address = ADDRESS.matcher(browser.text("#station .elsewhere pre"));
     assertThat(address.find()).isTrue();
     return get(address.group());
   }

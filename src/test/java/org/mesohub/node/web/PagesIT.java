@@ -1,7 +1,6 @@
 package org.mesohub.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -13,16 +12,18 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.NodeFixture;
 
-/** The pages, by what they ask for, and in a browser where there is one. */
+/** The pages, by what they ask for, and in a browser. */
 class PagesIT {
   private static final String ROWS =
       """
@@ -40,6 +41,9 @@ class PagesIT {
       1,KSLC,2018-03-16T21:50:00Z,53.60
       """;
 
+  private static final HttpClient CLIENT = HttpClient.newHttpClient();
+
+  @RegisterExtension static final Chromium CHROMIUM = new Chromium();
   @TempDir static Path folder;
   private static NodeFixture node;
 
@@ -60,7 +64,7 @@ class PagesIT {
     if (headers.length > 0) {
       request.headers(headers);
     }
-    return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
+    return CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
   }
 
   private static JsonObject json(String path) throws Exception {
@@ -89,10 +93,7 @@ class PagesIT {
     try (var empty = new NodeFixture(folder.resolve("empty"))) {
       var request =
           HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + empty.port() + "/pages/field"));
-      String body =
-          HttpClient.newHttpClient()
-              .send(request.build(), HttpResponse.BodyHandlers.ofString())
-              .body();
+      String body = CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
       assertThat(new JsonObject(body).getJsonArray("station")).isEmpty();
     }
   }
@@ -179,30 +180,23 @@ class PagesIT {
   }
 
   @Test
+  @Tag("long")
   void aVisitorFindsAStationItsMeteogramAndTheCluster() throws Exception {
-    Optional<Path> chromium = Browser.find();
-    assumeTrue(
-        chromium.isPresent(),
-        "no Chromium: apt-get install chromium, or name one in MESOHUB_CHROMIUM");
-    try (var browser = new Browser(chromium.get(), folder.resolve("profile"))) {
+    try (Browser browser = CHROMIUM.newBrowser()) {
       browser.open("http://127.0.0.1:" + node.port() + "/");
-      browser.until("document.querySelector('#legend')?.innerText.includes('2 of 4 stations')");
+      browser.awaitText("#legend", "2 of 4 stations");
       browser.click("#find");
       browser.type("kslc");
       browser.press("Enter");
       browser.until("document.querySelectorAll('#station .plot canvas').length >= 3");
-      assertThat(browser.value("document.querySelector('#station').innerText"))
-          .contains("KSLC", "1 corrected value", "curl");
+      browser.awaitText("#station", "KSLC", "1 corrected value", "curl");
       browser.press("Escape");
       browser.until("document.querySelector('#station').hidden");
       browser.value("location.hash = '#/map?station=153/HOT'");
-      browser.until(
-          "document.querySelector('#station').innerText"
-              + ".includes('1 value that failed a quality check is omitted: temperature.')");
+      browser.awaitText("#station", "1 value that failed a quality check is omitted: temperature.");
       browser.click("nav a[href=\"#/cluster\"]");
       browser.until("document.querySelectorAll('.day.l5').length === 1");
-      assertThat(browser.value("document.querySelector('#part-networks').innerText"))
-          .contains("Network 153");
+      browser.awaitText("#part-networks", "Network 153");
       browser.click("nav a[href=\"#/data\"]");
       browser.until("document.querySelectorAll('#data-page td a').length > 10");
       assertThat(browser.complaints()).isEmpty();
@@ -210,21 +204,23 @@ class PagesIT {
   }
 
   @Test
+  @Tag("long")
   void thePagesFitATelephoneAreDarkAtNightAndGoByKeyboard() throws Exception {
-    Optional<Path> chromium = Browser.find();
-    assumeTrue(chromium.isPresent(), "no Chromium");
-    try (var browser = new Browser(chromium.get(), folder.resolve("telephone"))) {
+    try (Browser browser = CHROMIUM.newBrowser()) {
       browser.becomeATelephoneAtNight();
       browser.open("http://127.0.0.1:" + node.port() + "/");
-      browser.until("document.querySelector('#legend')?.innerText.includes('2 of 4 stations')");
+      browser.awaitText("#legend", "2 of 4 stations");
       String brightness =
           "getComputedStyle(document.body).backgroundColor.match(/[0-9]+/g).slice(0, 3)"
               + ".reduce((sum, part) => sum + Number(part), 0)";
       assertThat(Integer.parseInt(browser.value(brightness))).isLessThan(3 * 80);
+      var content = Map.of("map", "#legend canvas", "cluster", ".day.l5", "data", "#download pre");
       for (String page : List.of("map", "cluster", "data")) {
         browser.value("document.querySelector('nav a[href=\"#/" + page + "\"]').focus()");
         browser.press("Enter");
         browser.until("location.hash === '#/" + page + "'");
+        browser.until(
+            "document.querySelector('%s').checkVisibility()".formatted(content.get(page)));
         assertThat(browser.value("document.documentElement.scrollWidth")).as(page).isEqualTo("360");
       }
       browser.value(
@@ -250,12 +246,11 @@ class PagesIT {
   }
 
   @Test
+  @Tag("long")
   void aPageThatIsLeftBeforeItsScriptHasComeIsNotMadeUnseen() throws Exception {
-    Optional<Path> chromium = Browser.find();
-    assumeTrue(chromium.isPresent(), "no Chromium");
-    try (var browser = new Browser(chromium.get(), folder.resolve("hasty"))) {
+    try (Browser browser = CHROMIUM.newBrowser()) {
       browser.open("http://127.0.0.1:" + node.port() + "/");
-      browser.until("document.querySelector('#legend')?.innerText.includes('2 of 4 stations')");
+      browser.awaitText("#legend", "2 of 4 stations");
       browser.value(
           """
           (() => {
@@ -277,10 +272,9 @@ class PagesIT {
   }
 
   @Test
+  @Tag("long")
   void theFileOfAStationIsAskedForByItsWholeIdAndWithTheTokenOfTheTab() throws Exception {
-    Optional<Path> chromium = Browser.find();
-    assumeTrue(chromium.isPresent(), "no Chromium");
-    try (var browser = new Browser(chromium.get(), folder.resolve("other"))) {
+    try (Browser browser = CHROMIUM.newBrowser()) {
       browser.open("http://127.0.0.1:" + node.port() + "/#/map?station=" + encode("9/O'NEIL#2&3+"));
       String link = "document.querySelector('#station .elsewhere a')";
       browser.until(link + " !== null");
