@@ -5,6 +5,7 @@ import static org.mesohub.node.web.SynopticReplay.mesopy;
 import static org.mesohub.node.web.SynopticReplay.synopticpy;
 
 import io.vertx.core.json.JsonObject;
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,7 +58,7 @@ class HttpClientsIT {
   @BeforeAll
   static void fill() {
     node = new NodeFixture(folder.resolve("data"));
-    http = new HttpProbe(node.port());
+    http = new HttpProbe(node.port(), HttpClient.newHttpClient());
     assertThat(node.put(ROWS.getBytes(StandardCharsets.UTF_8)).getStored()).isEqualTo(4);
     assertThat(node.put(STATIONS.getBytes(StandardCharsets.UTF_8)).getStored()).isEqualTo(3);
   }
@@ -148,33 +149,40 @@ class HttpClientsIT {
   void theRecordedRequestsOfSynopticpyGetWhatWasPut() throws Exception {
     Replay replay = SYNOPTICPY.replay(node.port());
     synopticpy(replay, "metadata?stid=WBB"); // validates the token
-    synopticpy(replay, "timeseries")
-        .has("STID", "KSLC")
+    SynopticReplay series = synopticpy(replay, "timeseries");
+    series
+        .station("KSLC")
         .has("MNET_ID", "1")
         .has("OBSERVATIONS/date_time", "[\"2018-03-16T22:20:00Z\",\"2018-03-16T22:40:00Z\"]")
         .has("OBSERVATIONS/air_temp_set_1", "[50.0,null]")
-        .has("OBSERVATIONS/wind_speed_set_1", "[10.0,0.0]")
-        .has("/STATION/1/STID", "LEWES")
-        .has("/STATION/1/OBSERVATIONS/date_time", "[\"2018-03-16T22:30:00Z\"]")
-        .has("/STATION/1/OBSERVATIONS/air_temp_set_1", "[41.0]")
-        .has("/STATION/1/OBSERVATIONS/wind_speed_set_1", "[5.0]")
+        .has("OBSERVATIONS/wind_speed_set_1", "[10.0,0.0]");
+    series
+        .station("LEWES")
+        .has("OBSERVATIONS/date_time", "[\"2018-03-16T22:30:00Z\"]")
+        .has("OBSERVATIONS/air_temp_set_1", "[41.0]")
+        .has("OBSERVATIONS/wind_speed_set_1", "[5.0]")
         .has("/UNITS/air_temp", "Fahrenheit")
         .has("/UNITS/wind_speed", "knots");
-    synopticpy(replay, "latest?radius")
-        .has("STID", "WBB")
+    SynopticReplay latest = synopticpy(replay, "latest?radius");
+    latest
+        .station("WBB")
         .has("OBSERVATIONS/air_temp_value_1/value", "48.2")
-        .has("OBSERVATIONS/air_temp_value_1/qc/status", "passed")
-        .has("/STATION/1/STID", "KSLC")
-        .has("/STATION/1/OBSERVATIONS/wind_speed_value_1/value", "0.0")
-        .has("/STATION/1/OBSERVATIONS/wind_speed_value_1/date_time", "2018-03-16T22:40:00Z");
+        .has("OBSERVATIONS/air_temp_value_1/qc/status", "passed");
+    latest
+        .station("KSLC")
+        .has("OBSERVATIONS/wind_speed_value_1/qc/status", "passed")
+        .has("OBSERVATIONS/wind_speed_value_1/value", "0.0")
+        .has("OBSERVATIONS/wind_speed_value_1/date_time", "2018-03-16T22:40:00Z");
     synopticpy(replay, "latest?stid=kslc").has("OBSERVATIONS/air_temp_value_1", KSLC_AIR_TEMP);
     synopticpy(replay, "nearesttime")
-        .has("OBSERVATIONS/air_temp_value_1", KSLC_AIR_TEMP)
-        .lists("STATION", "STID", "KSLC", "WBB");
+        .lists("STATION", "STID", "KSLC", "WBB")
+        .station("KSLC")
+        .has("OBSERVATIONS/air_temp_value_1", KSLC_AIR_TEMP);
     SynopticReplay lewes = synopticpy(replay, "latest?network=").lists("STATION", "STID", "LEWES");
     synopticpy(replay, "metadata?state=ut")
         .lists("STATION", "STID", "KSLC", "WBB")
         .lists("STATION", "MNET_ID", "1", "153")
+        .station("KSLC")
         .has("LATITUDE", "40.77");
     assertThat(synopticpy(replay, "variables").json().getJsonArray("VARIABLES"))
         .anyMatch(variable -> ((JsonObject) variable).containsKey("air_temp"));
@@ -195,7 +203,9 @@ class HttpClientsIT {
         .has("OBSERVATIONS/wind_speed_set_1", "[10.0,0.0]")
         .has("/UNITS/air_temp", "Fahrenheit");
     mesopy(replay, "latest").lists("STATION", "STID", "KSLC", "WBB");
-    mesopy(replay, "nearesttime").has("OBSERVATIONS/air_temp_value_1", KSLC_AIR_TEMP);
+    mesopy(replay, "nearesttime")
+        .station("KSLC")
+        .has("OBSERVATIONS/air_temp_value_1", KSLC_AIR_TEMP);
     mesopy(replay, "metadata").lists("STATION", "STID", "KSLC", "WBB");
     assertThat(mesopy(replay, "variables").json().getJsonArray("VARIABLES")).isNotEmpty();
     assertThat(mesopy(replay, "networks").each("MNET", "ID")).contains("1", "153");

@@ -2,6 +2,7 @@ package org.mesohub.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.pointer.JsonPointer;
 import java.io.IOException;
@@ -124,6 +125,13 @@ record SynopticReplay(JsonObject json) {
         : List.of();
   }
 
+  /** The response with only one of its stations, whose order is unspecified. */
+  SynopticReplay station(String id) {
+    var found =
+        objects("STATION").stream().filter(one -> id.equals(one.getString("STID"))).toList();
+    return new SynopticReplay(json.copy().put("STATION", new JsonArray(found)));
+  }
+
   /** The value at a JSON pointer, or null. */
   Object at(String pointer) {
     return JsonPointer.from(pointer).queryJson(json);
@@ -141,10 +149,12 @@ record SynopticReplay(JsonObject json) {
   }
 
   /**
-   * Asserts the text of a value: a pointer that starts with a slash, or a path in the first
-   * station.
+   * Asserts the text of a value: a pointer that starts with a slash, or a path in the only station.
    */
   SynopticReplay has(String path, String expected) {
+    if (!path.startsWith("/")) {
+      assertThat(objects("STATION")).hasSize(1);
+    }
     assertThat(String.valueOf(at(path.startsWith("/") ? path : "/STATION/0/" + path)))
         .as("%s in %s", path, json)
         .isEqualTo(expected);

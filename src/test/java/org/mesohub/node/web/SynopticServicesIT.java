@@ -357,11 +357,10 @@ class SynopticServicesIT {
   void theRecordedRequestsOfSynopticpyGetTheComputedValues() throws Exception {
     Replay replay = SYNOPTICPY.replay(node.port());
     mesopy(replay, "metadata?stid=WBB", 2); // validates the token, and only warns
-    synopticpy(replay, "stid=asos%2Cgauge")
-        .lists("STATION", "STID", "ASOS", "GAUGE")
-        .has("OBSERVATIONS/precipitation/0/total", "7.62")
-        .has("/STATION/1/OBSERVATIONS/precipitation/0/total", "18.0")
-        .has("/UNITS/precipitation", "Millimeters");
+    SynopticReplay totals =
+        synopticpy(replay, "pmode=totals").has("/UNITS/precipitation", "Millimeters");
+    totals.station("ASOS").has("OBSERVATIONS/precipitation/0/total", "7.62");
+    totals.station("GAUGE").has("OBSERVATIONS/precipitation/0/total", "18.0");
     assertThat(replayedTotals(synopticpy(replay, "pmode=intervals"), "interval total"))
         .containsExactly("1 12.0", "2 6.0");
     assertThat(replayedTotals(synopticpy(replay, "pmode=last"), "accum_hours total"))
