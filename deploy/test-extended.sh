@@ -13,6 +13,7 @@ install_and_lint() {
   [ -n "${MESOHUB_CHROMIUM:-}" ] || install_program chromium chromium chromium-browser google-chrome
   install_mongod
   install_erddapy
+  install_js_clients
   install_forged grpcurl bin/grpcurl MESOHUB_GRPCURL grpcurl=1.9
   install_prometheus
   deploy/lint.sh --install

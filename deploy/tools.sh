@@ -142,18 +142,23 @@ install_prometheus() {
     echo "$(basename "$0"): could not unpack prometheus; tests that need it are skipped unless MESOHUB_PROMETHEUS is set to its path" >&2
 }
 
-# What meteorologists read data with: erddapy, pandas, xarray and MetPy; SynopticPy where the channel has it. And a client made of openapi.json.
+# What meteorologists read data with: erddapy, pandas, xarray and MetPy. And a client made of openapi.json.
 install_erddapy() {
-  local home="$PWD/target/tools/erddapy"
-  if [ -x "$home/bin/python" ]; then
-    return 0
-  fi
   install_forged erddapy bin/python MESOHUB_PYTHON \
     python=3.12 erddapy xarray netcdf4 openapi-core=0.22 openapi-spec-validator requests metpy
-  if [ -x "$home/bin/python" ]; then
-    micromamba install -q -y -p "$home" -c conda-forge synopticpy=2025.9 >/dev/null 2>&1 ||
-      echo "$(basename "$0"): could not install SynopticPy; its test is skipped" >&2
+}
+
+# The JavaScript clients of src/test/clients, in the versions of its lock file.
+install_js_clients() {
+  local home="$PWD/target/tools/js-clients"
+  if cmp -s src/test/clients/package-lock.json "$home/installed.json"; then
+    return 0
   fi
+  install_program npm npm
+  mkdir -p "$home"
+  cp src/test/clients/package{,-lock}.json "$home"
+  (cd "$home" && npm ci --ignore-scripts --no-audit --no-fund && cp package-lock.json installed.json) >&2 ||
+    echo "$(basename "$0"): could not install the JavaScript clients; their tests are skipped" >&2
 }
 
 # For the slow suite: it computes winds over terrain from the stations of a node. 170 MB.

@@ -257,14 +257,6 @@ final class ClusterModule implements AutoCloseable {
         : peer.prepare().toCompletionStage().toCompletableFuture();
   }
 
-  Membership membership() {
-    return membership;
-  }
-
-  ChunkStore chunks() {
-    return store;
-  }
-
   /** The chunk store for work that frees space: see {@link ReplicatedChunkStore#inReserve}. */
   ChunkStore chunksInReserve() {
     return store.inReserve();
