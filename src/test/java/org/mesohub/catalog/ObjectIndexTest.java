@@ -88,9 +88,9 @@ class ObjectIndexTest {
             });
         root = index.with(root, changes, page -> stored.put(ChunkId.of(page), page));
         String where = "seed " + seed + " round " + round;
-        List<StoredObject> byDay = new ArrayList<>(oracle.values());
-        byDay.sort(java.util.Comparator.comparing(ObjectIndexTest::key));
-        List<StoredObject> all = new ArrayList<>(byDay);
+        var byDay = new TreeMap<String, StoredObject>();
+        oracle.values().forEach(object -> byDay.put(key(object), object));
+        List<StoredObject> all = new ArrayList<>(byDay.values());
         all.addAll(oracle.values());
         assertThat(scan(root, "")).as(where).isEqualTo(all);
         String from = "cam" + random.nextInt(4_000);

@@ -86,10 +86,10 @@ final class SimulatedStore {
     Node from = nodes.get(leader);
     Node to = nodes.get((leader + 1 + random.nextInt(NODES - 1)) % NODES);
     to.term = from.term;
-    int same = 0;
-    while (same < Math.min(from.log.size(), to.log.size())
-        && from.log.get(same).equals(to.log.get(same))) {
-      same++;
+    // Raft's log matching property: logs that share an entry share all entries before it.
+    int same = Math.min(from.log.size(), to.log.size());
+    while (same > 0 && !from.log.get(same - 1).equals(to.log.get(same - 1))) {
+      same--;
     }
     if (same < from.log.size()) {
       to.log.subList(same, to.log.size()).clear();

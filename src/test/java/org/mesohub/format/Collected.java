@@ -96,14 +96,18 @@ public final class Collected implements RowSink {
   public List<String> rows() {
     List<String> rows = new ArrayList<>();
     for (ObservationBatch batch : batches) {
+      List<String> labels =
+          batch.columns().stream()
+              .map(vector -> VariableDictionary.label(vector.column()))
+              .toList();
       for (int row = 0; row < batch.rows(); row++) {
         var text = new StringBuilder();
         text.append(batch.stationAt(row)).append(' ');
         text.append(Timestamps.format(batch.timeMicros()[row]));
-        for (ColumnVector vector : batch.columns()) {
+        for (int c = 0; c < labels.size(); c++) {
+          ColumnVector vector = batch.columns().get(c);
           if (vector.states()[row] != CellState.ABSENT) {
-            text.append(' ').append(VariableDictionary.label(vector.column()));
-            text.append('=').append(cell(vector, row));
+            text.append(' ').append(labels.get(c)).append('=').append(cell(vector, row));
           }
         }
         rows.add(text.toString());

@@ -204,15 +204,18 @@ class WideRowsTest {
   private List<ObservationBatch> rows(
       int count, IntFunction<RowKey> keys, IntFunction<IntStream> columns, Random random) {
     var batches = new ArrayList<ObservationBatch>();
+    var known = new HashMap<Integer, Column>();
     for (int from = 0; from < count; from += 250) {
       var builder = new BatchBuilder(250);
       for (int row = from; row < Math.min(count, from + 250); row++) {
         RowKey key = keys.apply(row);
         builder.addRow(builder.station(key.station()), key.timeMicros());
+        Map<String, Long> cells = oracle.computeIfAbsent(key, added -> new HashMap<>());
         for (int c : columns.apply(row).toArray()) {
+          Column column = known.computeIfAbsent(c, i -> Column.decimal("c" + i, 0, ""));
           long value = random.nextInt(1_000);
-          builder.decimal(builder.column(Column.decimal("c" + c, 0, "")), value, 0);
-          oracle.computeIfAbsent(key, added -> new HashMap<>()).put("c" + c, value);
+          builder.decimal(builder.column(column), value, 0);
+          cells.put(column.variable(), value);
         }
       }
       batches.add(builder.build());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.query.QueryEngineTest.rows;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -204,11 +205,7 @@ class CorrectedKeysTest {
           Set<String> owners = rank.owners(key.station().network());
           versions.sort((a, b) -> rank.compare(a.origin(), b.origin(), owners));
           var cells = new TreeMap<Column, Object>();
-          for (OracleRow version : versions) {
-            Set<Column> newer = version.cells().keySet();
-            cells.keySet().removeIf(old -> newer.stream().anyMatch(c -> Oracle.replaces(c, old)));
-            cells.putAll(version.cells());
-          }
+          versions.forEach(version -> Oracle.lay(version.cells(), cells));
           resolved.add(cells);
         });
     assertThat(resolved)
@@ -226,9 +223,8 @@ class CorrectedKeysTest {
         found.addAll(OracleRow.of(new AnswerBatch(batch.rows(), batch.flags(), List.of(), null)));
       }
     }
-    assertThat(found)
-        .as("stored, %s", what)
-        .containsExactlyInAnyOrderElementsOf(oracle.rows(Selection.ALL, Long.MAX_VALUE));
+    found.sort(Comparator.comparing(OracleRow::key)); // batches come in no order
+    assertThat(found).as("stored, %s", what).isEqualTo(oracle.rows(Selection.ALL, Long.MAX_VALUE));
   }
 
   private static long versionsRead(World world, long asOfCommit) {

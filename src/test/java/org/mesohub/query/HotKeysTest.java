@@ -76,8 +76,7 @@ class HotKeysTest {
             .as("seed %d, step %d", seed, step)
             .containsExactlyElementsOf(
                 new Oracle(world, owned, (box, station) -> false)
-                    .rows(Selection.ALL, Long.MAX_VALUE).stream()
-                        .filter(row -> keys.contains(row.key()))
+                    .rows(keys::contains, Long.MAX_VALUE).stream()
                         .map(row -> unflagged(QueryEngineTest.only(row, columns)))
                         .toList());
       }

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,9 +12,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.StationKey;
@@ -24,12 +25,30 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Tombstone;
 
-/** Answers queries over the plain list of versions, row by row. */
+/**
+ * Answers queries over the plain list of versions, row by row. It keeps what it has folded, so a
+ * world that changes needs a new oracle.
+ */
 final class Oracle {
   private final World world;
   private final Set<String> owned;
   private final BiPredicate<BoundingBox, StationKey> listed;
+  private final Map<Long, TreeMap<RowKey, History>> histories = new HashMap<>();
   private List<Version> versions;
+
+  /** The existing versions of one key, folded on first use. */
+  private final class History {
+    final List<Version> versions = new ArrayList<>();
+    private OracleRow row;
+
+    Version newest() {
+      return ranked(versions).get(versions.size() - 1);
+    }
+
+    OracleRow row() {
+      return row == null ? row = fold(ranked(versions)) : row;
+    }
+  }
 
   /**
    * @param listed whether a list has a station in a box
@@ -47,13 +66,9 @@ final class Oracle {
 
   private List<Version> listed() {
     var all = new ArrayList<Version>();
-    for (RunRef ref : world.inOrder(world.days.keySet())) {
-      for (Map.Entry<Day, List<RunRef>> day : world.days.entrySet()) {
-        if (day.getValue().contains(ref)) {
-          world.of(ref, day.getKey()).forEach(v -> all.add(resolved(v, ref)));
-        }
-      }
-    }
+    world.days.forEach(
+        (day, refs) ->
+            refs.forEach(ref -> world.of(ref, day).forEach(v -> all.add(resolved(v, ref)))));
     all.sort(Comparator.comparing(Version::key).thenComparingLong(v -> v.origin().commit()));
     return all;
   }
@@ -78,28 +93,27 @@ final class Oracle {
     return true;
   }
 
-  /** Existing versions by key. */
-  TreeMap<RowKey, List<Version>> byKey(long asOf) {
-    var byKey = new TreeMap<RowKey, List<Version>>();
-    for (Version v : versions()) {
-      if (exists(v, asOf)) {
-        byKey.computeIfAbsent(v.key(), k -> new ArrayList<>()).add(v);
-      }
-    }
-    return byKey;
+  private TreeMap<RowKey, History> byKey(long asOf) {
+    return histories.computeIfAbsent(
+        asOf,
+        absent -> {
+          var byKey = new TreeMap<RowKey, History>();
+          for (Version v : versions()) {
+            if (exists(v, asOf)) {
+              byKey.computeIfAbsent(v.key(), k -> new History()).versions.add(v);
+            }
+          }
+          return byKey;
+        });
   }
 
   /** The rows with the origins of their newest versions. */
   List<OracleRow> stamped(List<OracleRow> rows, long asOf) {
-    TreeMap<RowKey, List<Version>> byKey = byKey(asOf);
+    TreeMap<RowKey, History> byKey = byKey(asOf);
     return rows.stream()
-        .map(r -> new OracleRow(r.key(), r.cells(), r.flags(), newest(byKey.get(r.key())).origin()))
+        .map(
+            r -> new OracleRow(r.key(), r.cells(), r.flags(), byKey.get(r.key()).newest().origin()))
         .toList();
-  }
-
-  private Version newest(List<Version> versions) {
-    List<Version> ranked = ranked(versions);
-    return ranked.get(ranked.size() - 1);
   }
 
   private List<Version> ranked(List<Version> versions) {
@@ -113,15 +127,27 @@ final class Oracle {
     return ranked;
   }
 
-  private OracleRow fold(List<Version> versions) {
-    List<Version> ranked = ranked(versions);
+  private static OracleRow fold(List<Version> ranked) {
     var cells = new TreeMap<Column, Object>();
-    for (Version v : ranked) {
-      cells.keySet().removeIf(old -> v.cells().keySet().stream().anyMatch(c -> replaces(c, old)));
-      cells.putAll(v.cells());
-    }
+    ranked.forEach(v -> lay(v.cells(), cells));
     Version newest = ranked.get(ranked.size() - 1);
     return new OracleRow(newest.key(), cells, flags(newest), null);
+  }
+
+  /** Lays newer cells over those of a row. */
+  static void lay(Map<Column, Object> newer, Map<Column, Object> row) {
+    Column[] columns = newer.keySet().toArray(Column[]::new);
+    row.keySet().removeIf(old -> isReplaced(old, columns));
+    row.putAll(newer);
+  }
+
+  private static boolean isReplaced(Column older, Column[] newer) {
+    for (Column column : newer) {
+      if (replaces(column, older)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether a value takes the place of another of the same sensor, or of what was said of it. */
@@ -131,7 +157,7 @@ final class Oracle {
         && newer.level().equals(older.level())
         && newer.sensor() == older.sensor()
         && newer.intervalSeconds() == older.intervalSeconds()
-        && older.variable().equals(newer.variable() + (isNumber ? "" : "_qc"));
+        && older.variable().equals(isNumber ? newer.variable() : newer.variable() + "_qc");
   }
 
   private static int flags(Version v) {
@@ -139,38 +165,35 @@ final class Oracle {
   }
 
   List<OracleRow> rows(Selection selection, long asOf) {
-    var rows = new ArrayList<OracleRow>();
-    for (List<Version> versions : byKey(asOf).values()) {
-      OracleRow row = fold(versions);
-      if (matches(row, selection)) {
-        rows.add(row);
-      }
-    }
-    return rows;
+    return rows(key -> selects(selection, key), asOf).stream()
+        .filter(row -> matches(row, selection))
+        .toList();
+  }
+
+  List<OracleRow> rows(Predicate<RowKey> keys, long asOf) {
+    return byKey(asOf).entrySet().stream()
+        .filter(entry -> keys.test(entry.getKey()))
+        .map(entry -> entry.getValue().row())
+        .toList();
   }
 
   List<OracleRow> query(Query query) {
     long asOf = query.asOfCommit() == 0 ? Long.MAX_VALUE : query.asOfCommit();
     List<OracleRow> rows = rows(query.selection(), asOf);
     if (query.history()) {
-      var keys = new HashSet<RowKey>();
-      rows.forEach(r -> keys.add(r.key()));
-      rows = new ArrayList<>();
-      for (List<Version> versions : byKey(asOf).values()) {
-        for (Version v : versions) {
-          if (keys.contains(v.key())) {
-            rows.add(new OracleRow(v.key(), v.cells(), flags(v), v.origin()));
-          }
-        }
-      }
+      rows =
+          rows.stream()
+              .flatMap(row -> byKey(asOf).get(row.key()).versions.stream())
+              .map(v -> new OracleRow(v.key(), v.cells(), flags(v), v.origin()))
+              .toList();
     }
     if (query.stamped()) {
       rows = stamped(rows, asOf);
     }
-    return rows.stream()
-        .limit(query.limit() == 0 ? Long.MAX_VALUE : query.limit())
-        .map(r -> project(r, query.variables(), query.units()))
-        .toList();
+    return project(
+        rows.stream().limit(query.limit() == 0 ? Long.MAX_VALUE : query.limit()).toList(),
+        query.variables(),
+        query.units());
   }
 
   List<OracleRow> latest(Selection selection, List<String> variables, String units) {
@@ -181,16 +204,19 @@ final class Oracle {
         latest.put(row.key().station(), row);
       }
     }
-    return latest.values().stream().map(r -> project(r, variables, units)).toList();
+    return project(latest.values(), variables, units);
+  }
+
+  private static boolean selects(Selection selection, RowKey key) {
+    StationKey station = key.station();
+    return selection.range().contains(key.timeMicros())
+        && (selection.networks().isEmpty() || selection.networks().contains(station.network()))
+        && (selection.stations().isEmpty()
+            || selection.stations().stream().anyMatch(s -> s.matches(station)));
   }
 
   private boolean matches(OracleRow row, Selection selection) {
-    StationKey station = row.key().station();
-    return selection.range().contains(row.key().timeMicros())
-        && (selection.networks().isEmpty() || selection.networks().contains(station.network()))
-        && (selection.stations().isEmpty()
-            || selection.stations().stream().anyMatch(s -> s.matches(station)))
-        && inBox(row, selection.bbox())
+    return inBox(row, selection.bbox())
         && selection.where().stream().allMatch(c -> satisfies(row, c));
   }
 
@@ -267,23 +293,35 @@ final class Oracle {
         .toList();
   }
 
-  private static OracleRow project(OracleRow row, List<String> variables, String units) {
+  private static List<OracleRow> project(
+      Collection<OracleRow> rows, List<String> variables, String units) {
     var ids = new HashSet<String>();
     for (String name : variables) {
       ids.add(VariableDictionary.named(name).orElseThrow().variable().id());
     }
-    Map<Column, Object> cells = new LinkedHashMap<>();
-    for (Column column : inPlanOrder(row.cells().keySet())) {
-      if (!ids.isEmpty() && !ids.contains(column.variable())) {
-        continue;
-      }
-      Column target = target(column, units);
-      Object value = convert(row.cells().get(column), column.unit(), target.unit());
-      if (!cells.containsKey(target) || cells.get(target).equals(Cell.MISSING)) {
-        cells.put(target, value);
+    var columns = new HashSet<Column>();
+    rows.forEach(row -> columns.addAll(row.cells().keySet()));
+    var targets = new LinkedHashMap<Column, Column>();
+    for (Column column : inPlanOrder(columns)) {
+      if (ids.isEmpty() || ids.contains(column.variable())) {
+        targets.put(column, target(column, units));
       }
     }
-    return new OracleRow(row.key(), new TreeMap<>(cells), row.flags(), row.origin());
+    return rows.stream().map(row -> project(row, targets)).toList();
+  }
+
+  /** Of the columns that share a target, the first with a value fills it. */
+  private static OracleRow project(OracleRow row, Map<Column, Column> targets) {
+    var stored = new HashMap<>(row.cells());
+    var cells = new HashMap<Column, Object>();
+    targets.forEach(
+        (column, target) -> {
+          Object value = stored.get(column);
+          if (value != null && cells.getOrDefault(target, Cell.MISSING).equals(Cell.MISSING)) {
+            cells.put(target, convert(value, column.unit(), target.unit()));
+          }
+        });
+    return new OracleRow(row.key(), cells, row.flags(), row.origin());
   }
 
   private static Column target(Column column, String units) {

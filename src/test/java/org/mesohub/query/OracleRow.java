@@ -1,9 +1,9 @@
 package org.mesohub.query;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -34,7 +34,7 @@ public record OracleRow(RowKey key, Map<Column, Object> cells, int flags, Origin
   }
 
   static Map<Column, Object> cells(ObservationBatch rows, int row) {
-    var cells = new TreeMap<Column, Object>();
+    var cells = new LinkedHashMap<Column, Object>();
     for (ColumnVector vector : rows.columns()) {
       Object cell = Cell.of(vector, row);
       if (cell != null) {

@@ -150,20 +150,18 @@ public class QueryEngineTest {
         assertThat(engine.count(world.state(), query.selection(), query.asOfCommit()))
             .as("count, %s", what)
             .isEqualTo(oracle.rows(query.selection(), asOf(query)).size());
+        List<OracleRow> latest = oracle.latest(query.selection(), query.variables(), query.units());
         assertThat(
                 rows(
                     engine.latest(
                         world.state(), query.selection(), query.variables(), query.units())))
             .as("latest, %s", what)
-            .isEqualTo(oracle.latest(query.selection(), query.variables(), query.units()));
+            .isEqualTo(latest);
         var now =
             new Query(query.selection(), query.variables(), query.units(), 0, false, 0).stamp();
         assertThat(rows(engine.latest(world.state(), now)))
             .as("latest, stamped, %s", what)
-            .isEqualTo(
-                oracle.stamped(
-                    oracle.latest(query.selection(), query.variables(), query.units()),
-                    Long.MAX_VALUE));
+            .isEqualTo(oracle.stamped(latest, Long.MAX_VALUE));
       } catch (RuntimeException e) {
         throw new AssertionError(what, e);
       }

@@ -1,6 +1,7 @@
 package org.mesohub.query;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +32,14 @@ record Version(RowKey key, Map<Column, Object> cells, Origin origin) {
 
   static VersionBatch batch(List<Version> sorted) {
     var builder = new BatchBuilder(sorted.size());
-    var stations = new TreeSet<StationKey>();
-    var columns = new TreeSet<Column>();
+    var stations = new HashSet<StationKey>();
+    var columns = new HashSet<Column>();
     for (Version version : sorted) {
       stations.add(version.key().station());
       columns.addAll(version.cells().keySet());
     }
-    stations.forEach(builder::station);
-    columns.forEach(builder::column);
+    new TreeSet<>(stations).forEach(builder::station);
+    new TreeSet<>(columns).forEach(builder::column);
     var origins = new LinkedHashMap<Origin, Integer>();
     var origin = new int[sorted.size()];
     for (int row = 0; row < origin.length; row++) {

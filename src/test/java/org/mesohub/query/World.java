@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
@@ -63,7 +65,19 @@ public final class World implements ChunkSource {
   boolean keepsDecoded;
 
   private final Map<ChunkId, DecodedChunk> decoded = new ConcurrentHashMap<>();
+  private final Map<RunRef, Map<Day, DayOfRun>> byDay = new IdentityHashMap<>();
   private boolean oneChunk;
+
+  /** The versions that one run has in one day, in order, and their networks. */
+  private record DayOfRun(List<Version> versions, Set<String> networks) {
+    static final DayOfRun NONE = new DayOfRun(List.of(), Set.of());
+
+    static DayOfRun of(List<Version> versions) {
+      return new DayOfRun(
+          List.copyOf(versions),
+          versions.stream().map(v -> v.key().station().network()).collect(Collectors.toSet()));
+    }
+  }
 
   public World(long seed, int commits, int rowsMax, long step) {
     this.random = new Random(seed);
@@ -205,7 +219,7 @@ public final class World implements ChunkSource {
     for (Map.Entry<Day, List<RunRef>> day : days.entrySet()) {
       var networks = new TreeSet<String>();
       for (RunRef ref : day.getValue()) {
-        of(ref, day.getKey()).forEach(v -> networks.add(v.key().station().network()));
+        networks.addAll(dayOfRun(ref, day.getKey()).networks());
       }
       entries =
           entries.plus(
@@ -226,9 +240,11 @@ public final class World implements ChunkSource {
 
   /** Versions of a reference in a day, in order. */
   List<Version> of(RunRef ref, Day day) {
-    return rows.getOrDefault(ref, List.of()).stream()
-        .filter(v -> Day.of(v.key().timeMicros()).equals(day))
-        .toList();
+    return dayOfRun(ref, day).versions();
+  }
+
+  private DayOfRun dayOfRun(RunRef ref, Day day) {
+    return byDay.get(ref).getOrDefault(day, DayOfRun.NONE);
   }
 
   @Override
@@ -394,13 +410,12 @@ public final class World implements ChunkSource {
     for (Day day : replaced == null ? Set.<Day>of() : replaced) {
       days.put(day, new ArrayList<>());
     }
-    for (Version version : all) {
-      List<RunRef> listed =
-          days.computeIfAbsent(Day.of(version.key().timeMicros()), d -> new ArrayList<>());
-      if (!listed.contains(ref)) {
-        listed.add(ref);
-      }
-    }
+    var own = new TreeMap<Day, DayOfRun>();
+    all.stream()
+        .collect(Collectors.groupingBy(version -> Day.epochDayOf(version.key().timeMicros())))
+        .forEach((day, ofDay) -> own.put(new Day(day), DayOfRun.of(ofDay)));
+    byDay.put(ref, own);
+    own.keySet().forEach(day -> days.computeIfAbsent(day, d -> new ArrayList<>()).add(ref));
     days.values().removeIf(List::isEmpty);
   }
 

@@ -2,9 +2,13 @@ package org.mesohub.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FilterKeeperTest {
@@ -52,20 +56,23 @@ class FilterKeeperTest {
     var networks = new TreeSet<String>();
     truth.values().forEach(networks::addAll);
     assertThat(digest.networks()).as(what).isEqualTo(networks);
+    List<String> names = IntStream.range(0, 40).mapToObj(i -> "n" + i).toList();
+    var missed = new ArrayList<String>();
     int wrong = 0;
     for (int day = -20; day < 80; day++) {
-      for (int network = 0; network < 40; network++) {
-        boolean there = truth.getOrDefault(day, new TreeSet<>()).contains("n" + network);
-        if (there) {
-          assertThat(digest.mayHold(day, "n" + network)).as(what).isTrue();
-        } else {
-          wrong += digest.filter().mayHold(day, "n" + network) ? 1 : 0;
+      Set<String> held = truth.getOrDefault(day, new TreeSet<>());
+      for (String network : names) {
+        if (!held.contains(network)) {
+          wrong += digest.filter().mayHold(day, network) ? 1 : 0;
+        } else if (!digest.mayHold(day, network)) {
+          missed.add(network + " on " + day);
         }
       }
       if (truth.containsKey(day)) {
         assertThat(digest.mayHold(day)).as(what).isTrue();
       }
     }
+    assertThat(missed).as(what).isEmpty();
     assertThat(wrong).as(what).isLessThan(4_000 * 3 / 100);
   }
 

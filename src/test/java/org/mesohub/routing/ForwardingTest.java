@@ -1,6 +1,7 @@
 package org.mesohub.routing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,16 @@ class ForwardingTest {
   }
 
   /** Whether a peer that gets its share of a query would tell rows of a network's day. */
+  /** Called about a million times, so the message is built only on a mismatch. */
+  private static void assertAsked(
+      boolean asked, boolean expected, long seed, int peer, String network, int day) {
+    if (asked != expected) {
+      fail(
+          "seed %d: c%d is %s for %s on %d",
+          seed, peer, asked ? "asked" : "not asked", network, day);
+    }
+  }
+
   private static boolean asks(
       Forwarding plan, Wanted wanted, String peer, int day, String network) {
     Share share = share(plan, peer);
@@ -119,11 +130,10 @@ class ForwardingTest {
             boolean wanted =
                 day >= first && day <= last && (networks == null || networks.contains(network));
             boolean ours = scope == Scope.AUTO && (n == 1 || n == 2) && here.holds(day, network);
-            String what = "seed %d: c%d %s on %d".formatted(seed, i, network, day);
             if (scope == Scope.LOCAL || !wanted || ours) {
-              assertThat(asked).as(what).isFalse();
+              assertAsked(asked, false, seed, i, network, day);
             } else if (others.get(i).holds(day, network)) {
-              assertThat(asked).as(what).isTrue();
+              assertAsked(asked, true, seed, i, network, day);
             } else if (views.get(i).isCurrent(NOW)) {
               spared += asked ? 0 : 1;
             }
@@ -179,9 +189,8 @@ class ForwardingTest {
             boolean taken =
                 wanted && overflowed.getOrDefault("c" + i, NotedDays.NONE).has(day, network);
             boolean asked = asks(plan, query, "c" + i, day, network);
-            assertThat(asked)
-                .as("seed %d: c%d %s on %d", seed, i, network, day)
-                .isEqualTo(taken || asks(usual, query, "c" + i, day, network));
+            assertAsked(
+                asked, taken || asks(usual, query, "c" + i, day, network), seed, i, network, day);
             more += taken && here.holds(day, network) ? 1 : 0;
             any |= asked;
           }
@@ -240,12 +249,11 @@ class ForwardingTest {
                       && day <= view.digest().lastDay();
             }
             boolean asked = asks(plan, query, "c" + i, day, network);
-            String what = "seed %d: c%d %s on %d".formatted(seed, i, network, day);
             if (!needed) {
-              assertThat(asked).as(what).isFalse();
+              assertAsked(asked, false, seed, i, network, day);
               spared += others.get(i).holds(day, network) ? 1 : 0;
             } else if (others.get(i).holds(day, network)) {
-              assertThat(asked).as(what).isTrue();
+              assertAsked(asked, true, seed, i, network, day);
               more += here.holds(day, network) ? 1 : 0;
             }
           }

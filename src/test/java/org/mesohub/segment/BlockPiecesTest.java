@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -74,10 +75,11 @@ class BlockPiecesTest {
   /** Columns of each kind that are dense, sparse, or confined to a range of rows. */
   private static ObservationBatch rows(Random random) {
     var builder = new BatchBuilder(ROWS);
+    var columns = new Column[COLUMNS];
+    Arrays.setAll(columns, c -> new Column("c" + c, "", 0, 0, "", ValueKind.values()[c % 3]));
     for (int row = 0; row < ROWS; row++) {
       builder.addRow(builder.station(new StationKey("1", "S")), row);
       for (int c = 0; c < COLUMNS; c++) {
-        ValueKind kind = ValueKind.values()[c % 3];
         boolean has =
             switch (c % 4) {
               case 0 -> true;
@@ -86,11 +88,7 @@ class BlockPiecesTest {
               default -> random.nextBoolean();
             };
         if (has) {
-          set(
-              builder,
-              builder.column(new Column("c" + c, "", 0, 0, "", kind)),
-              kind,
-              random.nextInt(8));
+          set(builder, builder.column(columns[c]), columns[c].kind(), random.nextInt(8));
         }
       }
     }

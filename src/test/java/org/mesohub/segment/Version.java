@@ -3,10 +3,11 @@ package org.mesohub.segment;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -96,13 +97,13 @@ record Version(RowKey key, TreeMap<Column, Object> cells, Origin origin) {
 
   /** The versions as a batch, in the order given, with ascending stations and columns. */
   static VersionBatch batch(List<Version> versions) {
-    var stations = new TreeSet<StationKey>();
-    var columns = new TreeSet<Column>();
+    var stations = new HashSet<StationKey>();
+    var columns = new HashSet<Column>();
     for (Version version : versions) {
       stations.add(version.key().station());
       columns.addAll(version.cells().keySet());
     }
-    return batch(versions, List.copyOf(stations), List.copyOf(columns));
+    return batch(versions, stations.stream().sorted().toList(), columns.stream().sorted().toList());
   }
 
   /** The versions as a batch whose stations and columns come in the order given. */
@@ -111,18 +112,15 @@ record Version(RowKey key, TreeMap<Column, Object> cells, Origin origin) {
     var builder = new BatchBuilder(0);
     stations.forEach(builder::station);
     columns.forEach(builder::column);
-    var origins = new ArrayList<Origin>();
+    var origins = new LinkedHashMap<Origin, Integer>();
     var origin = new int[versions.size() + 3];
     for (int row = 0; row < versions.size(); row++) {
       Version version = versions.get(row);
       builder.addRow(builder.station(version.key().station()), version.key().timeMicros());
       version.cells().forEach((column, cell) -> set(builder, builder.column(column), cell));
-      if (!origins.contains(version.origin())) {
-        origins.add(version.origin());
-      }
-      origin[row] = origins.indexOf(version.origin());
+      origin[row] = origins.computeIfAbsent(version.origin(), added -> origins.size());
     }
-    return new VersionBatch(builder.build(), origins, origin);
+    return new VersionBatch(builder.build(), List.copyOf(origins.keySet()), origin);
   }
 
   private static void set(BatchBuilder builder, int column, Object cell) {

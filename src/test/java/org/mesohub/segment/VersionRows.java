@@ -1,6 +1,7 @@
 package org.mesohub.segment;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
@@ -102,18 +103,15 @@ public final class VersionRows {
     var keys = new TreeSet<StationKey>();
     rows.forEach(row -> keys.add(row.key.station()));
     keys.forEach(builder::station);
-    var origins = new ArrayList<Origin>();
+    var origins = new LinkedHashMap<Origin, Integer>();
     var origin = new int[rows.size() + 2];
     for (int i = 0; i < rows.size(); i++) {
       Row row = rows.get(i);
       builder.addRow(builder.station(row.key.station()), row.key.timeMicros());
       row.cells.forEach((column, cell) -> set(builder, builder.column(column), column, cell));
-      if (!origins.contains(row.origin)) {
-        origins.add(row.origin);
-      }
-      origin[i] = origins.indexOf(row.origin);
+      origin[i] = origins.computeIfAbsent(row.origin, added -> origins.size());
     }
-    return new VersionBatch(builder.build(), origins, origin);
+    return new VersionBatch(builder.build(), List.copyOf(origins.keySet()), origin);
   }
 
   private static void set(BatchBuilder builder, int at, Column column, String cell) {

@@ -22,6 +22,7 @@ class PrecipitationTest {
   private static final String LOCAL = "precipitation_since_local_midnight[mm]";
   private static final int DAY = 1_440;
   private static final int DAYS = 12;
+  private static final long START = Observations.micros("2020-01-01");
 
   private final Observations data = new Observations();
 
@@ -47,7 +48,7 @@ class PrecipitationTest {
   private void report(String label, int minute, int since) {
     data.add(
         Observations.STATION,
-        Observations.micros("2020-01-01") + minute * 60_000_000L,
+        START + minute * 60_000_000L,
         label,
         "" + (fallen[minute] - fallen[Math.max(0, since)]) / 10.0);
   }

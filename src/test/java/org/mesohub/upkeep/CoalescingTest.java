@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -137,9 +138,8 @@ class CoalescingTest {
         assertSettles();
       }
       long cursor = random.nextInt(value + 1);
-      assertThat(versionsAfter(cursor))
-          .containsExactlyInAnyOrderElementsOf(
-              oracle.stream().filter(version -> version.commit > cursor).toList());
+      assertThat(versionsAfter(cursor).stream().sorted(Comparator.comparingLong(Version::commit)))
+          .isEqualTo(oracle.stream().filter(version -> version.commit > cursor).toList());
     }
     compact();
     assertThat(versionsAfter(0)).containsExactlyInAnyOrderElementsOf(oracle);

@@ -77,7 +77,7 @@ class CollectionSimulationTest {
     }
     for (int step = 0; step < STEPS; step++) {
       actors.get(random.nextInt(actors.size())).step(random);
-      assertThat(store).as("seed " + seed + ", step " + step).containsAll(referred(state));
+      assertThat(lost(state)).as("seed %d, step %d", seed, step).isEmpty();
     }
   }
 
@@ -91,6 +91,13 @@ class CollectionSimulationTest {
   private static Set<ChunkId> referred(CatalogueState at) {
     Set<ChunkId> ids = new HashSet<>();
     at.days().values().forEach(day -> day.runs().forEach(run -> ids.add(manifest(run))));
+    return ids;
+  }
+
+  /** What a state refers to and the store lacks. */
+  private Set<ChunkId> lost(CatalogueState at) {
+    Set<ChunkId> ids = referred(at);
+    ids.removeAll(store);
     return ids;
   }
 
@@ -177,7 +184,7 @@ class CollectionSimulationTest {
 
     @Override
     public void step(Random random) {
-      assertThat(store).as("chunks of a pinned state").containsAll(referred(pinned.state()));
+      assertThat(lost(pinned.state())).as("chunks of a pinned state").isEmpty();
       if (random.nextInt(6) == 0) {
         pinned.pin().close();
         pinned = pins.pin(() -> state);

@@ -35,6 +35,7 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.zip.Zip64Mode;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.format.BadInputTest;
@@ -339,17 +340,33 @@ class ContainersTest {
   }
 
   @Test
-  void nesting_and_entries_are_limited() {
+  void nesting_is_limited() {
     byte[] input = table("A");
     for (int i = 0; i < Layer.DEPTH_MAX; i++) {
       input = i % 2 == 0 ? gzip(input) : zip(files("x", input));
     }
     assertThat(Collected.of(input).rows()).isEqualTo(rows("A"));
     refused(gzip(input), "nested more than");
+  }
 
+  @Test
+  void entries_count_towards_the_limit_of_their_input() {
+    var sink = new Collected();
+    Layer layer =
+        Layer.outermost(ReaderOptions.DEFAULTS, sink, inner -> FormatReaders.detect(sink));
+    layer.countEntries(Layer.ENTRIES_MAX - 3);
+    assertEntriesLeft(new TarReader(layer), 3);
+  }
+
+  @Test
+  @Tag("long")
+  void an_archive_has_at_most_a_million_entries() {
+    assertEntriesLeft(FormatReaders.detect(new Collected()), Layer.ENTRIES_MAX);
+  }
+
+  private static void assertEntriesLeft(FormatReader reader, int entries) {
     byte[] header = tar(files("folder/", ""));
-    FormatReader reader = FormatReaders.detect(new Collected());
-    for (int i = 0; i < Layer.ENTRIES_MAX; i++) {
+    for (int i = 0; i < entries; i++) {
       reader.feed(header, 0, TarReader.BLOCK_BYTES);
     }
     assertThatThrownBy(() -> reader.feed(header, 0, TarReader.BLOCK_BYTES))

@@ -29,8 +29,12 @@ class ParallelChunkEncoderTest {
   private static VersionBatch rows(int count) {
     var builder = new BatchBuilder(count);
     int column = builder.column(COLUMN);
+    int station = 0;
     for (int row = 0; row < count; row++) {
-      builder.addRow(builder.station(new StationKey("1", "S%06d".formatted(row / 5))), row % 5);
+      if (row % 5 == 0) {
+        station = builder.station(new StationKey("1", "S" + (1_000_000 + row / 5)));
+      }
+      builder.addRow(station, row % 5);
       builder.decimal(column, row, 0);
     }
     ObservationBatch batch = builder.build();

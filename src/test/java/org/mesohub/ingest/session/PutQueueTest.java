@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -215,11 +216,11 @@ class PutQueueTest {
           for (int others = random.nextInt(3); others > 0; others--) {
             commit(world, rows(random, random.nextInt(3)));
           }
-          assertThat(draft(world, again))
-              .as("seed %d, round %d", seed, round)
-              .usingRecursiveComparison()
-              .comparingOnlyFields("body", "tallies")
-              .isEqualTo(draft(world, sorted(rows)));
+          PreparedCommit repeated = draft(world, again);
+          PreparedCommit first = draft(world, sorted(rows));
+          String where = "seed " + seed + ", round " + round;
+          assertThat(body(repeated)).as(where).isEqualTo(body(first));
+          assertThat(repeated.tallies()).as(where).isEqualTo(first.tallies());
         }
       }
     }
@@ -334,11 +335,11 @@ class PutQueueTest {
           PreparedCommit fresh = draft(world, sorted(rows));
           PreparedCommit current = world.drafter.rebased(kept, world.state(), Long.MAX_VALUE);
           if (current == null) {
-            assertThat(fresh.body()).usingRecursiveComparison().isNotEqualTo(kept.body());
+            assertThat(body(fresh)).isNotEqualTo(body(kept));
             outdated++;
           } else {
             String where = "seed " + seed + ", round " + round;
-            assertThat(current.body()).as(where).usingRecursiveComparison().isEqualTo(fresh.body());
+            assertThat(body(current)).as(where).isEqualTo(body(fresh));
             assertThat(current.tallies()).as(where).isEqualTo(fresh.tallies());
             assertThat(current.days()).as(where).isEqualTo(fresh.days());
             recounted += current.tallies().equals(kept.tallies()) ? 0 : 1;
@@ -435,6 +436,11 @@ class PutQueueTest {
           .failsWithin(60, TimeUnit.SECONDS);
       assertThat(world.leases.held()).isEmpty();
     }
+  }
+
+  /** As in a log entry, so that equality covers the bytes of an inline chunk. */
+  private static Optional<?> body(PreparedCommit draft) {
+    return Optional.ofNullable(draft.body()).map(RunBodies::toProto);
   }
 
   private static PutRows sorted(Row... rows) {

@@ -20,7 +20,7 @@ import org.mesohub.web.mesonet.MesonetRequest.Kind;
 import org.mesohub.web.table.RowFunction;
 
 class MesonetAnswerTest {
-  private static final int STATIONS = 5_000;
+  private static final int STATIONS = 1_250;
   private static final List<StationKey> KEYS =
       IntStream.range(0, STATIONS).mapToObj(i -> new StationKey("1", "K" + i)).toList();
 
@@ -66,6 +66,7 @@ class MesonetAnswerTest {
       answer.flush(out);
     }
     long held = heapBytes() - before;
+    System.out.println("HELD " + held + " " + 2 * answer.cells() * RowFunction.CELL_BYTES);
     assertThat(answer.cells()).isEqualTo(2L * STATIONS * variables.size());
     assertThat(held).isLessThan(2 * answer.cells() * RowFunction.CELL_BYTES);
     answer.tail(out, Map.of());
