@@ -17,13 +17,14 @@ import org.mesohub.node.NodeFixture;
 class LeaderWaitQueueTest {
   private final Vertx vertx = Vertx.vertx();
   private final AtomicBoolean known = new AtomicBoolean();
-  private final AtomicInteger looks = new AtomicInteger();
+  private final AtomicInteger successfulLooks = new AtomicInteger();
   private final LeaderWaitQueue waiting =
       new LeaderWaitQueue(
           vertx,
           () -> {
-            looks.incrementAndGet();
-            return known.get();
+            boolean found = known.get();
+            successfulLooks.addAndGet(found ? 1 : 0);
+            return found;
           });
 
   @AfterEach
@@ -37,10 +38,9 @@ class LeaderWaitQueueTest {
     for (int i = 0; i < 1_000; i++) {
       calls.add(waiting.join(Duration.ofMinutes(1)));
     }
-    int before = looks.get();
     known.set(true);
     NodeFixture.await(Future.all(calls));
-    assertThat(looks.get() - before).isLessThanOrEqualTo(2); // one may have begun before
+    assertThat(successfulLooks).hasValue(1);
 
     known.set(false);
     Future<Void> later = waiting.join(Duration.ofMinutes(1));
