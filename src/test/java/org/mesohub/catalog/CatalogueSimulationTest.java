@@ -9,13 +9,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.Applied.ResultCase;
 import org.mesohub.proto.internal.v1.Snapshot;
 
 /** Random commands against a dumb model, and across snapshots. */
 class CatalogueSimulationTest {
-  private static final int SEEDS = 30;
+  private static final int SEEDS = Seeds.count(10, 30);
   private static final int STEPS = 250;
   private static final long HOUR = 3_600_000_000L;
 

@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.catalog.StoredObjects.Change;
 import org.mesohub.observation.Day;
 import org.mesohub.segment.ChunkId;
@@ -52,7 +53,7 @@ class ObjectIndexTest {
 
   @Test
   void it_holds_what_a_sorted_map_holds_whatever_comes_and_goes() {
-    for (long seed = 0; seed < 2; seed++) {
+    for (long seed = 0; seed < Seeds.count(1, 2); seed++) {
       var random = new Random(seed);
       var oracle = new TreeMap<String, StoredObject>();
       ChunkId root = null;

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.proto.internal.v1.PutOutcome;
 import org.mesohub.proto.internal.v1.Snapshot;
 import org.mesohub.proto.internal.v1.Token;
@@ -18,7 +19,7 @@ import org.mesohub.proto.internal.v1.TokenRecord;
 
 class TokenWindowTest {
   private static final long HOUR = 3_600_000_000L;
-  private static final int SEEDS = 20;
+  private static final int SEEDS = Seeds.count(8, 20);
   private static final int STEPS = 1_500;
 
   private static TokenRecord record(String client, long sequence, String content, long time) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Day;
 
 public class BadInputTest {
@@ -150,7 +151,7 @@ public class BadInputTest {
   @Test
   void mutated_input_gives_rows_rejects_or_a_format_exception() {
     byte[][] seeds = {FILE, gzip(FILE), csv(), catalog()};
-    for (long seed = 1; seed <= 1500; seed++) {
+    for (long seed = 1; seed <= Seeds.count(500, 1_500); seed++) {
       var random = new Random(seed);
       byte[] base = seeds[random.nextInt(seeds.length)];
       byte[] input = Arrays.copyOf(base, Math.min(base.length, 200 + random.nextInt(4000)));

@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
@@ -50,7 +51,7 @@ class MesoWestReaderTest {
 
   @Test
   void invented_files_are_read_like_the_oracle_does() {
-    for (long seed = 1; seed <= 3; seed++) {
+    for (long seed = 1; seed <= Seeds.count(1, 3); seed++) {
       var plan = new MesoWestGenerator.Plan(seed, 500, 40, new Day(17_606), 0);
       MesoWestGenerator.File file = new MesoWestGenerator(plan).nextDay();
       Collected all = Collected.of(file.bytes());

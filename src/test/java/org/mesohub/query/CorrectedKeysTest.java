@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
@@ -38,7 +39,7 @@ class CorrectedKeysTest {
 
   @Test
   void correctionsAmidDeletionsAndCompactions() {
-    checkCatalogues(0, 8);
+    checkCatalogues(0, Seeds.count(4, 8));
   }
 
   @Test
@@ -58,6 +59,7 @@ class CorrectedKeysTest {
   }
 
   @Test
+  @Tag("long")
   void versionsOfAKeyInSeveralBlocksAndRuns() {
     World world = World.deep(1, 7, 1_300);
     check(1, world, 10);

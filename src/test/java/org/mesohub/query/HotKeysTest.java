@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
@@ -34,7 +35,7 @@ class HotKeysTest {
   void rows_are_the_oracles_whatever_is_put_deleted_and_compacted_between() {
     long askedKeys = 0;
     var coldKeys = new long[1];
-    for (int seed = 0; seed < 40; seed++) {
+    for (int seed = 0; seed < Seeds.count(15, 40); seed++) {
       var world = new World(seed, 0, 0, Day.MICROS);
       Set<String> owned = seed % 2 == 0 ? OWNED : Set.of();
       var engine = new QueryEngine(world, new VersionRank(owned), ListedStations.NONE, null, 0);

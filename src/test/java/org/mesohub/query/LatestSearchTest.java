@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
@@ -25,7 +26,7 @@ class LatestSearchTest {
 
   @Test
   void rowsAndColumnsAreThoseOfAPlanOfAllDays() {
-    for (long seed = 0; seed < 60; seed++) {
+    for (long seed = 0; seed < Seeds.count(20, 60); seed++) {
       var world = new World(seed, 1 + (int) (seed % 17), 1 + (int) (seed % 5) * 9, World.MINUTE);
       var engine = new QueryEngine(world);
       for (int i = 0; i < 30; i++) {

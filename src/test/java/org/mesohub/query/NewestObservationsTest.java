@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.segment.RowKey;
@@ -21,7 +22,7 @@ class NewestObservationsTest {
 
   @Test
   void agreesWithAFullScanWhileDataAndClockChange() {
-    for (int seed = 0; seed < 30; seed++) {
+    for (int seed = 0; seed < Seeds.count(10, 30); seed++) {
       var random = new World(seed, 5, 40, World.MINUTE);
       var search = new NewestObservations(random, 100);
       long now = 0;

@@ -18,6 +18,7 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
@@ -135,7 +136,7 @@ class PartialSumsTest {
 
   private void compareWithSingleRows(LongFunction<World> worlds) throws IOException {
     int reduced = 0;
-    for (long seed = 0; seed < 16; seed++) {
+    for (long seed = 0; seed < Seeds.count(8, 16); seed++) {
       World world = worlds.apply(seed);
       world.nowMicros = 20_000 * Day.MICROS;
       tiles.files.clear();

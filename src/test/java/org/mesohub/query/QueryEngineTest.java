@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -45,12 +46,14 @@ public class QueryEngineTest {
   @Test
   void smallCatalogues() {
     for (long seed = 0; seed < 20; seed++) {
-      check(seed, new World(seed, 1 + (int) (seed % 17), 60, 60 * World.MINUTE), 40);
+      check(
+          seed, new World(seed, 1 + (int) (seed % 17), 60, 60 * World.MINUTE), Seeds.count(14, 40));
     }
   }
 
   /** Many blocks per chunk. */
   @Test
+  @Tag("long")
   void largeCatalogues() {
     check(0, new World(1_000_000, 4, 20_000, World.MINUTE), 12);
   }
@@ -61,7 +64,7 @@ public class QueryEngineTest {
     for (long seed = 0; seed < 12; seed++) {
       var world = new World(2_000_000 + seed, 1 + (int) (seed % 17), 60, 60 * World.MINUTE);
       world.keepsDecoded = true;
-      check(2_000_000 + seed, world, 20);
+      check(2_000_000 + seed, world, Seeds.count(10, 20));
     }
     var large = new World(2_500_000, 3, 9_000, World.MINUTE);
     large.keepsDecoded = true;

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
@@ -29,7 +30,7 @@ class RowsQueryTest {
   @Test
   void queriesGiveWhatTheyGiveOfStoredRows() {
     int found = 0;
-    for (long seed = 0; seed < 300; seed++) {
+    for (long seed = 0; seed < Seeds.count(100, 300); seed++) {
       var world = new World(seed, 1 + (int) (seed % 7), 60, 60 * World.MINUTE);
       var oracle = new Oracle(world, Set.of(), (box, station) -> false);
       ObservationBatch rows = shuffled(world, seed);

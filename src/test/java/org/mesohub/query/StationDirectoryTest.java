@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
@@ -59,7 +60,7 @@ class StationDirectoryTest {
   @Test
   void rows_count_that_are_in_a_day_and_not_deleted() {
     int stations = 0;
-    for (long seed = 0; seed < 300; seed++) {
+    for (long seed = 0; seed < Seeds.count(100, 300); seed++) {
       var world = new World(seed, 12, 40, 60 * World.MINUTE);
       var expected = new TreeMap<StationKey, Seen>();
       world.days.forEach(

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
@@ -90,7 +91,7 @@ class StoredStationsTest {
     var station =
         new Selection(
             TimeRange.ALL, List.of(new StationSelector("", "A")), Set.of(), null, List.of());
-    for (long seed = 0; seed < 20; seed++) {
+    for (long seed = 0; seed < Seeds.count(7, 20); seed++) {
       var world = new World(seed, 10, 40, World.MINUTE);
       var stored = new StoredStations(world, new ConcurrentHashMap<>(), ForkJoinPool.commonPool());
       for (int step = 0; step < 40; step++) {

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
@@ -103,7 +104,7 @@ class TiledQueriesTest {
 
   @Test
   void rowsOrderAndSourcesSurviveCorrectionsDeletionsAndCompaction() throws IOException {
-    for (long seed = 0; seed < 40; seed++) {
+    for (long seed = 0; seed < Seeds.count(17, 40); seed++) {
       var world = new World(seed, 1 + (int) (seed % 17), 150, 60 * World.MINUTE);
       QueryEngine engine = tiled(world);
       for (int i = 0; i < 20; i++) {
@@ -134,7 +135,7 @@ class TiledQueriesTest {
 
   @Test
   void filesThatAreDamagedDuringAQueryChangeNoResult() throws IOException {
-    for (long seed = 100; seed < 120; seed++) {
+    for (long seed = 100; seed < 100 + Seeds.count(10, 20); seed++) {
       var world = new World(seed, 5, 150, 60 * World.MINUTE);
       QueryEngine engine = tiled(world);
       for (int i = 0; i < 15; i++) {
@@ -202,7 +203,7 @@ class TiledQueriesTest {
   void theExtremeHintDropsRowsButNeverAWinner() throws IOException {
     long all = 0;
     long passed = 0;
-    for (long seed = 0; seed < 30; seed++) {
+    for (long seed = 0; seed < Seeds.count(10, 30); seed++) {
       World world = temperatures(seed);
       QueryEngine engine = tiled(world);
       for (int sign : List.of(-1, 1)) {

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
@@ -34,7 +36,7 @@ class ChunkRoundTripTest {
 
   @Test
   void summarisesWhatTheRowsHold() {
-    for (int seed = 1000; seed < 1030; seed++) {
+    for (int seed = 1000; seed < 1000 + Seeds.count(10, 30); seed++) {
       var random = new Random(seed);
       var rows = VersionRows.random(random, 1 + random.nextInt(6000));
       for (EncodedChunk encoded : VersionRows.encode(rows, random)) {
@@ -154,6 +156,7 @@ class ChunkRoundTripTest {
   }
 
   @Test
+  @Tag("long")
   void keepsFourThousandSparseColumns() {
     var random = new Random(12);
     var rows = new ArrayList<VersionRows.Row>();

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
@@ -97,7 +98,7 @@ class FoldTest {
   @Test
   void foldsLikeLayingVersionsOverOneAnother() {
     int folded = 0;
-    for (long seed = 0; seed < 6_000; seed++) {
+    for (long seed = 0; seed < Seeds.count(2_000, 6_000); seed++) {
       var random = new Random(seed);
       var source = new RandomVersions(random);
       List<Version> versions = source.run(random.nextInt(30));
@@ -149,7 +150,7 @@ class FoldTest {
 
   @Test
   void foldOfAMergeOfPartsIsTheFoldOfTheWhole() {
-    for (long seed = 0; seed < 2_000; seed++) {
+    for (long seed = 0; seed < Seeds.count(700, 2_000); seed++) {
       var random = new Random(seed);
       var source = new RandomVersions(random);
       List<Version> whole = source.run(random.nextInt(60));
@@ -259,7 +260,7 @@ class FoldTest {
   @Test
   void runsWithoutTheirHiddenVersionsFoldToTheSameAndTellTheSameSources() {
     int hidden = 0;
-    for (long seed = 0; seed < 3_000; seed++) {
+    for (long seed = 0; seed < Seeds.count(1_200, 3_000); seed++) {
       var random = new Random(seed);
       var source = new RandomVersions(random);
       Fold fold = Reading.random(random, source).fold();

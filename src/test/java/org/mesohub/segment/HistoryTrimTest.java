@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
@@ -23,7 +24,7 @@ class HistoryTrimTest {
   @Test
   void everyStateFromTheFloorOnIsAsBefore() {
     int dropped = 0;
-    for (long seed = 0; seed < 4_000; seed++) {
+    for (long seed = 0; seed < Seeds.count(1_400, 4_000); seed++) {
       var random = new Random(seed);
       var source = new RandomVersions(random);
       VersionBatch versions = Version.batch(source.run(random.nextInt(30)));

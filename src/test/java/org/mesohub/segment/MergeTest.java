@@ -11,13 +11,14 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.StationKey;
 import org.mesohub.segment.merge.MergeStations;
 
 class MergeTest {
   @Test
   void mergesLikeAStableSortOfAllVersions() {
-    for (long seed = 0; seed < 2_500; seed++) {
+    for (long seed = 0; seed < Seeds.count(850, 2_500); seed++) {
       var random = new Random(seed);
       var source = new RandomVersions(random);
       var expected = new ArrayList<Version>();
@@ -39,7 +40,7 @@ class MergeTest {
 
   @Test
   void mergesLongRunsOfManyStationsWhoseDictionariesChange() {
-    for (long seed = 0; seed < 12; seed++) {
+    for (long seed = 0; seed < Seeds.count(4, 12); seed++) {
       var random = new Random(seed);
       var expected = new ArrayList<Version>();
       var inputs = new ArrayList<VersionCursor>();

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
@@ -111,7 +112,7 @@ class PutDiffTest {
 
   @Test
   void writesAndCountsWhatLayingRowsOverTheStoredOnesChanges() {
-    for (long seed = 0; seed < 4_000; seed++) {
+    for (long seed = 0; seed < Seeds.count(1_400, 4_000); seed++) {
       var c = new Case(seed);
 
       PutDiff.Result result = c.diff();
@@ -143,7 +144,7 @@ class PutDiffTest {
 
   @Test
   void changesFoldedOverTheStoredRowsGiveTheIncomingOnesAndASecondDiffChangesNothing() {
-    for (long s = 0; s < 2_000; s++) {
+    for (long s = 0; s < Seeds.count(700, 2_000); s++) {
       final long seed = s;
       var c = new Case(seed);
       var versions = new ArrayList<Version>();
@@ -260,7 +261,7 @@ class PutDiffTest {
   /** A key that lies in two places is read again, merged; what was compared of it is forgotten. */
   @Test
   void keysThatComeTwiceAreComparedAsMerged() {
-    for (long seed = 0; seed < 2_000; seed++) {
+    for (long seed = 0; seed < Seeds.count(700, 2_000); seed++) {
       var c = new Case(seed);
       var random = new Random(seed);
       var left = new java.util.ArrayDeque<FoldedBatch>();

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
@@ -21,7 +22,7 @@ class SorterTest {
 
   @Test
   void sortsLikeAStableSortOfObjects() {
-    for (long seed = 0; seed < 3_000; seed++) {
+    for (long seed = 0; seed < Seeds.count(1_000, 3_000); seed++) {
       var random = new Random(seed);
       var versions = new RandomVersions(random).run(random.nextInt(60));
       if (random.nextInt(5) > 0) {

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Column;
 
 /**
@@ -123,7 +124,7 @@ class VersionDiffTest {
   @Test
   void all_clusters_end_with_the_same_rows_whatever_comes_when() {
     long unchanged = 0;
-    for (int seed = 0; seed < 1_500; seed++) {
+    for (int seed = 0; seed < Seeds.count(500, 1_500); seed++) {
       var random = new Random(seed);
       var source = new RandomVersions(random);
       List<Cluster> clusters = NAMES.stream().map(Cluster::new).toList();

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.mesohub.Seeds;
 
 /** Each kind of report is simulated from known rain, which the totals must recover. */
 class PrecipitationTest {
@@ -30,7 +31,7 @@ class PrecipitationTest {
   private final int[] fallen = new int[DAYS * DAY + 1];
 
   static IntStream seeds() {
-    return IntStream.range(0, 25);
+    return IntStream.range(0, Seeds.count(9, 25));
   }
 
   private Random rain(int seed) {

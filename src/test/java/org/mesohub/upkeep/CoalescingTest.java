@@ -16,7 +16,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.Seeds;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.IngestWorld.Row;
@@ -124,8 +126,12 @@ class CoalescingTest {
     assertThat(world.stored).as("the chunk and its manifest").hasSize(2);
   }
 
+  static IntStream seeds() {
+    return IntStream.rangeClosed(1, Seeds.count(2, 4));
+  }
+
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(ints = {1, 2, 3, 4})
+  @MethodSource("seeds")
   void every_version_keeps_its_commit(int seed) throws Exception {
     var random = new Random(seed);
     List<Version> oracle = new ArrayList<>();

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.Seeds;
 import org.mesohub.format.Collected;
 import org.mesohub.format.SourceHints;
 
@@ -267,7 +268,7 @@ class FollowerTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void randomWritesRotationsAndCrashesLoseNothing(boolean named) throws IOException {
-    for (int seed = 0; seed < 40; seed++) {
+    for (int seed = 0; seed < Seeds.count(14, 40); seed++) {
       stop();
       prepare();
       var random = new Random(seed);

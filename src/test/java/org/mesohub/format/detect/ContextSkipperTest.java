@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.format.Collected;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReadSettings;
@@ -50,7 +51,7 @@ class ContextSkipperTest {
 
   @Test
   void anySplitYieldsWhatTheNewLinesYieldUnderTheHeading() {
-    for (int seed = 0; seed < 200; seed++) {
+    for (int seed = 0; seed < Seeds.count(70, 200); seed++) {
       var random = new Random(seed);
       var lines = new ArrayList<String>(List.of(row("A", 0, "1.5")));
       for (int i = random.nextInt(40); i >= 0; i--) {

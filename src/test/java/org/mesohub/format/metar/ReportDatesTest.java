@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.Seeds;
 import org.mesohub.format.Collected;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
@@ -85,7 +86,7 @@ class ReportDatesTest {
 
   @Test
   void months_of_several_stations_are_dated_in_any_usual_order() {
-    for (int seed = 0; seed < 300; seed++) {
+    for (int seed = 0; seed < Seeds.count(100, 300); seed++) {
       var random = new Random(seed);
       YearMonth first = YearMonth.of(2019, 1).plusMonths(random.nextInt(24));
       boolean byName = random.nextBoolean();

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.Seeds;
 import org.mesohub.format.Collected;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
@@ -109,7 +110,7 @@ class ParquetReaderTest {
       byte[] file =
           duckDb(
               MANY.replace("ROWS", "60"), ", compression uncompressed, parquet_version " + version);
-      for (long seed = 1; seed <= 1_000; seed++) {
+      for (long seed = 1; seed <= Seeds.count(400, 1_000); seed++) {
         var random = new Random(seed);
         byte[] damaged = file.clone();
         int at = random.nextInt(file.length - 4);

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.format.Collected;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
@@ -30,7 +31,7 @@ import org.mesohub.observation.Timestamps;
 
 /** Random tables, written as people and spreadsheets save them, must give the values they hold. */
 class TableRewriteTest {
-  private static final int SEEDS = 1_000;
+  private static final int SEEDS = Seeds.count(350, 1_000);
   private static final ZoneOffset ZONE = ZoneOffset.ofHours(-7);
   private static final List<String> VARIABLES =
       List.of(

@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.HeardDigests;
 import org.mesohub.grpc.wire.DigestBacklog.Subject;
@@ -86,7 +87,7 @@ class DigestBacklogTest {
   /** Whoever is not late holds what is right; at the end nobody is late. */
   @Test
   void what_is_heard_is_what_was_told_however_it_changes_meanwhile() {
-    for (long seed = 0; seed < 30; seed++) {
+    for (long seed = 0; seed < Seeds.count(10, 30); seed++) {
       var random = new Random(seed);
       var clusters = List.of(new Cluster("hub"), new Cluster("utah"), new Cluster("idaho"));
       var heard = new HeardDigests("hub");

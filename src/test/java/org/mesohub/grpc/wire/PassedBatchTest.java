@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.api.ApiException;
 import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
@@ -47,7 +48,7 @@ class PassedBatchTest {
   void what_is_handed_on_is_what_came_and_what_is_wrong_is_refused_before() {
     int refused = 0;
     int taken = 0;
-    for (long seed = 0; seed < 400; seed++) {
+    for (long seed = 0; seed < Seeds.count(140, 400); seed++) {
       var random = new Random(seed);
       List<Column> columns = RandomBatches.columns(random);
       byte[] message =

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.IngestWorld.Row;
@@ -22,7 +23,7 @@ import org.mesohub.segment.Sorter;
 /** Small puts are compared by what is known of their days, and count as if everything was read. */
 class KnownKeysTest {
   private static final Origin ORIGIN = Origin.local("s", "");
-  private static final int SEEDS = 60;
+  private static final int SEEDS = Seeds.count(20, 60);
   private static final int DAY_MINUTES = 1_440;
 
   @Test

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.Seeds;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
@@ -59,7 +60,7 @@ import org.mesohub.segment.Withdrawals;
 /** Puts that are compared beside the committing thread count as if each had been alone. */
 class PutQueueTest {
   private static final Origin ORIGIN = Origin.local("s", "");
-  private static final int SEEDS = 20;
+  private static final int SEEDS = Seeds.count(8, 20);
   private static final int PUTS = 40;
 
   private record Sent(Row[] rows, CompletableFuture<PutOutcome> outcome) {}

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Commits;
 import org.mesohub.api.PutOutcome;
@@ -32,7 +33,7 @@ class RevertSimulationTest {
 
   @Test
   void a_cluster_and_its_copy_read_as_if_reverted_commits_never_happened() {
-    simulate(0, 25);
+    simulate(0, Seeds.count(9, 25));
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -32,7 +33,7 @@ class ResultFingerprintTest {
   @Test
   void answersWithOneNameHaveTheSameRows() {
     int same = 0;
-    for (long seed = 0; seed < 60; seed++) {
+    for (long seed = 0; seed < Seeds.count(27, 60); seed++) {
       int commits = 2 + (int) (seed % 9);
       var before = new World(seed, commits - 1, 60, HOUR);
       var after = new World(seed, commits, 60, HOUR);

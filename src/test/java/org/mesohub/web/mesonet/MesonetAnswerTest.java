@@ -66,7 +66,6 @@ class MesonetAnswerTest {
       answer.flush(out);
     }
     long held = heapBytes() - before;
-    System.out.println("HELD " + held + " " + 2 * answer.cells() * RowFunction.CELL_BYTES);
     assertThat(answer.cells()).isEqualTo(2L * STATIONS * variables.size());
     assertThat(held).isLessThan(2 * answer.cells() * RowFunction.CELL_BYTES);
     answer.tail(out, Map.of());

@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 
 /** Each engine, and the choice between them, against {@link Pattern}. */
 class PatternOracleTest {
@@ -100,7 +101,7 @@ class PatternOracleTest {
 
   @Test
   void arbitraryTokensAreRejectedOrMatchAsInJava() {
-    compare(0, 30_000, PatternOracleTest::tokens);
+    compare(0, Seeds.count(15_000, 30_000), PatternOracleTest::tokens);
     assertThat(matches).as("texts that matched").isGreaterThan(5_000);
   }
 

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Day;
 
 /** Functions that spill, against the same functions in memory. */
@@ -74,7 +75,8 @@ class SpillingFunctionTest {
       })
   void rowsAndCreditsAreThoseOfTheFunctionInMemory(String name) {
     var space = new MemorySpace();
-    for (long seed = 0; seed < 300; seed++) {
+    int seeds = Seeds.count(100, 300);
+    for (long seed = 0; seed < seeds; seed++) {
       var random = new Random(31 * seed * seed);
       List<String> arguments = arguments(name, random);
       var columns = new ArrayList<>(COLUMNS);
@@ -111,7 +113,7 @@ class SpillingFunctionTest {
       assertThat(actual).as("seed %d: %s", seed, arguments).isEqualTo(lines(plain.finish()));
       assertThat(space.open).as("seed %d", seed).isEmpty();
     }
-    assertThat(space.created).isGreaterThan(100);
+    assertThat(space.created).isGreaterThan(seeds / 3);
   }
 
   @Test
