@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The slow suite: real kills, huge inputs, five minutes of faults in a test cluster, members that
+# The slow suite: real kills, huge inputs, the unit tests with all their seeds, five minutes of faults in a test cluster, members that
 # come and go, five clusters that ask each other in every topology, and every fuzz target for 15 s. An hour and a half;
 # CI does not run it.
 set -euo pipefail
@@ -14,6 +14,7 @@ install_forged spark bin/python MESOHUB_SPARK_PYTHON python=3.12 pyspark
 install_forged jdk21 bin/java '' openjdk=21
 install_breakers
 mvn -B -ntp verify -Pslow "$@"
+mvn -B -ntp test -Pall -Dmesohub.thorough=true "$@"
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/chaos.sh --minutes 5
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/members.sh
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/federation.sh

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.EmptyVectors;
@@ -196,7 +197,7 @@ class AnswerMergeTest {
 
   @Test
   void keys_come_once_in_order_and_the_best_row_of_each() {
-    for (long seed = 0; seed < 600; seed++) {
+    for (long seed = 0; seed < Seeds.count(200, 600); seed++) {
       var random = new Random(seed);
       Order order = seed % 3 == 0 ? Order.STATIONS : Order.KEYS;
       List<Told> told = new ArrayList<>();
@@ -241,7 +242,7 @@ class AnswerMergeTest {
   @Test
   void conditions_are_as_if_judged_when_all_rows_are_together() {
     int hidden = 0;
-    for (long seed = 0; seed < 600; seed++) {
+    for (long seed = 0; seed < Seeds.count(200, 600); seed++) {
       var random = new Random(seed);
       List<Told> all = new ArrayList<>();
       List<Told> matching = new ArrayList<>();

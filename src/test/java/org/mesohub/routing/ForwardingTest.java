@@ -50,7 +50,6 @@ class ForwardingTest {
     return plan.shares().stream().filter(s -> s.peer().equals(peer)).findFirst().orElse(null);
   }
 
-  /** Whether a peer that gets its share of a query would tell rows of a network's day. */
   /** Called about a million times, so the message is built only on a mismatch. */
   private static void assertAsked(
       boolean asked, boolean expected, long seed, int peer, String network, int day) {
@@ -61,6 +60,7 @@ class ForwardingTest {
     }
   }
 
+  /** Whether a peer that gets its share of a query would tell rows of a network's day. */
   private static boolean asks(
       Forwarding plan, Wanted wanted, String peer, int day, String network) {
     Share share = share(plan, peer);

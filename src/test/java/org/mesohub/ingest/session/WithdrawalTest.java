@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.Seeds;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
@@ -250,7 +251,7 @@ class WithdrawalTest {
   @Test
   void a_replaced_source_leaves_what_other_sources_and_the_new_input_have() throws Exception {
     List<Column> columns = List.of(SAMPLE, MEAN, WIND, AS_TEXT);
-    for (int seed = 0; seed < 40; seed++) {
+    for (int seed = 0; seed < Seeds.count(14, 40); seed++) {
       restart();
       var random = new Random(seed);
       Map<String, Map<Column, String>> expected = new TreeMap<>();
