@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.util.zip.GZIPInputStream;
+import org.mesohub.SharedData;
 
 /**
  * Real files that are not part of the repository; tests that need them are skipped where they are
