@@ -847,7 +847,8 @@
           <includes>
             <include>**/*IT.java</include>
           </includes>
-          <forkCount>2</forkCount>
+          <!-- One more than two cores, because these tests often wait. -->
+          <forkCount>3</forkCount>
           <reuseForks>true</reuseForks>
           <argLine>-Xmx${it.jvm.heap.max} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# The checks of CI that deploy/test.sh leaves out: the tests tagged `long` (browsers, third-party clients, a real MongoDB, long
-# scenarios), the packages, deploy/lint.sh, and the compilation of fuzz targets and benchmarks. Installs what is missing: h2load, nginx,
-# Chromium, Prometheus, the JavaScript clients and the linters; with micromamba also MongoDB, the Python clients and grpcurl.
-# Arguments go to Maven.
+# The checks of CI that deploy/test.sh leaves out: Error Prone and NullAway, deploy/lint.sh, the packages, the compilation of fuzz
+# targets and benchmarks, and the tests tagged `long` (browsers, third-party clients, a real MongoDB, long scenarios).
+# Installs what is missing: h2load, nginx, Chromium, Prometheus, the JavaScript clients and the linters; with micromamba also MongoDB,
+# the Python clients and grpcurl. Arguments go to Maven.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . deploy/phases.sh
@@ -29,7 +29,9 @@ compile_fuzz_targets_and_benchmarks() {
 
 phase "installation" install_test_tools
 start install_and_lint
-phase "build of the packages" maven package -Prelease -DskipTests "$@"
+# Error Prone sees only what is recompiled.
+rm -rf target/{classes,test-classes,maven-status}
+phase "Error Prone, NullAway and the packages" maven package -Prelease -DskipTests -Dspotless.check.skip "$@"
 phase "fuzz targets and benchmarks" compile_fuzz_targets_and_benchmarks
 phase "clients and lint, after the build" finish
 phase "package test" deploy/test-package.sh
