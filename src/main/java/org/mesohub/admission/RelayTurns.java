@@ -25,7 +25,7 @@ public final class RelayTurns {
       turns[i] =
           i == 0
               ? new Turns(places, what)
-              : new Turns(Math.max(PLACES_MIN, places >> i), what, WAIT_SECONDS);
+              : new Turns(Math.max(PLACES_MIN, places >> i), what, WAIT_SECONDS, System::nanoTime);
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
@@ -70,6 +71,7 @@ public final class Turns {
   private final int waitSeconds;
   private final long waitNanos;
   private final int waitingMax;
+  private final LongSupplier clockNanos;
 
   /** Positions in the queue, or one caller could fill it. */
   private final Shares waiting;
@@ -86,25 +88,27 @@ public final class Turns {
   private long paceNanos;
 
   /** When the last such turn began. */
-  private long turnNanos = System.nanoTime();
+  private long turnNanos;
 
   /**
    * @param what takes the places, as in "16 queries are in progress"
    */
   public Turns(int places, String what) {
-    this(places, what, WAIT_SECONDS);
+    this(places, what, WAIT_SECONDS, System::nanoTime);
   }
 
   /**
    * @param waitSeconds longest wait for a place, to a second
    */
-  Turns(int places, String what, int waitSeconds) {
+  Turns(int places, String what, int waitSeconds, LongSupplier clockNanos) {
     this.places = places;
     this.what = what;
     this.waitSeconds = waitSeconds;
     this.waitNanos = TimeUnit.SECONDS.toNanos(waitSeconds);
     this.waitingMax = places * WAITING_PER_PLACE;
     this.waiting = new Shares(waitingMax);
+    this.clockNanos = clockNanos;
+    this.turnNanos = clockNanos.getAsLong();
   }
 
   /** Places taken now. */
@@ -159,7 +163,7 @@ public final class Turns {
     }
     Promise<Void> turn =
         Vertx.currentContext() instanceof ContextInternal own ? own.promise() : Promise.promise();
-    long now = System.nanoTime();
+    long now = clockNanos.getAsLong();
     long patience =
         caller.deadlineNanos() == Long.MAX_VALUE
             ? waitNanos
@@ -194,7 +198,7 @@ public final class Turns {
     synchronized (this) {
       taken -= weight;
       running.computeIfPresent(caller.name(), (name, count) -> count == 1 ? null : count - 1);
-      long now = System.nanoTime();
+      long now = clockNanos.getAsLong();
       while (admitted.size() < weight) {
         Waiter next = next(now, gone);
         if (next == null) {
@@ -252,7 +256,7 @@ public final class Turns {
 
   /** Turns away who has waited too long. */
   private void look() {
-    turnAway(System.nanoTime());
+    turnAway(clockNanos.getAsLong());
   }
 
   void turnAway(long nowNanos) {

@@ -54,7 +54,8 @@ public final class BusEndpoint {
   private final String clusterId;
   private final String selfId;
   private final long boot = new SecureRandom().nextLong();
-  private final long originNanos = System.nanoTime();
+  private final LongSupplier clockNanos;
+  private final long originNanos;
   private final AtomicLong requestIds = new AtomicLong();
   private final Map<String, BusPeerState> peers = new ConcurrentHashMap<>();
   private final InboundExecutors lanes;
@@ -66,6 +67,17 @@ public final class BusEndpoint {
    * @param peerIds the other nodes of the cluster; more can be met later
    */
   public BusEndpoint(Vertx vertx, String clusterId, String selfId, Collection<String> peerIds) {
+    this(vertx, clusterId, selfId, peerIds, System::nanoTime);
+  }
+
+  BusEndpoint(
+      Vertx vertx,
+      String clusterId,
+      String selfId,
+      Collection<String> peerIds,
+      LongSupplier clockNanos) {
+    this.clockNanos = clockNanos;
+    this.originNanos = clockNanos.getAsLong();
     this.vertx = vertx;
     this.bus = vertx.eventBus();
     this.clusterId = clusterId;
@@ -379,6 +391,6 @@ public final class BusEndpoint {
 
   /** The monotonic clock of this process, microseconds. */
   private long nowMicros() {
-    return (System.nanoTime() - originNanos) / 1_000;
+    return (clockNanos.getAsLong() - originNanos) / 1_000;
   }
 }

@@ -121,6 +121,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
             "raft-commit-" + config.nodeId(),
             config.queue(),
             config.submitTimeout(),
+            System::nanoTime,
             this::propose);
     try {
       this.server = start(joins);

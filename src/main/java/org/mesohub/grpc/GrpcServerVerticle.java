@@ -112,6 +112,9 @@ public final class GrpcServerVerticle extends VerticleBase {
   private volatile @Nullable HttpServer server;
   private @Nullable LoadShedder loopDelay;
 
+  /** How long a gRPC call seeks a leader; read at deployment. */
+  long patienceMillis = LeaderProxy.PATIENCE_MS;
+
   /**
    * @param guard shared by all instances of the port
    * @param plain takes what is not gRPC
@@ -158,7 +161,14 @@ public final class GrpcServerVerticle extends VerticleBase {
     Handler<HttpServerRequest> calls = local;
     if (relaying != null) {
       var made =
-          new LeaderProxy(vertx, relaying, services.principals(), services.metrics(), guard, local);
+          new LeaderProxy(
+              vertx,
+              relaying,
+              services.principals(),
+              services.metrics(),
+              guard,
+              local,
+              patienceMillis);
       relay = made;
       plainRelay = new HttpLeaderProxy(vertx.getOrCreateContext(), relaying, made.client(), guard);
       calls = made::handle;

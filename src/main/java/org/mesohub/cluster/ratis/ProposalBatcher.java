@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cluster.LogException;
 import org.mesohub.cluster.LogException.Reason;
@@ -67,6 +68,7 @@ public final class ProposalBatcher implements AutoCloseable {
   private final Proposer proposer;
   private final RaftConfig.Queue limits;
   private final Duration timeout;
+  private final LongSupplier clockNanos;
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition changed = lock.newCondition();
 
@@ -81,9 +83,14 @@ public final class ProposalBatcher implements AutoCloseable {
   private boolean watching;
 
   public ProposalBatcher(
-      String name, RaftConfig.Queue limits, Duration timeout, Proposer proposer) {
+      String name,
+      RaftConfig.Queue limits,
+      Duration timeout,
+      LongSupplier clockNanos,
+      Proposer proposer) {
     this.limits = limits;
     this.timeout = timeout;
+    this.clockNanos = clockNanos;
     this.proposer = proposer;
     Threads.daemon(name, this::run).start();
   }
@@ -100,7 +107,7 @@ public final class ProposalBatcher implements AutoCloseable {
 
   private CompletableFuture<byte[]> enqueue(byte @Nullable [] entry) {
     Waiter waiter =
-        new Waiter(entry, System.nanoTime() + timeout.toNanos(), new CompletableFuture<>());
+        new Waiter(entry, clockNanos.getAsLong() + timeout.toNanos(), new CompletableFuture<>());
     lock.lock();
     try {
       if (closedWhy != null) {
@@ -129,7 +136,7 @@ public final class ProposalBatcher implements AutoCloseable {
     lock.lock();
     try {
       long nanos =
-          inFlight.isEmpty() ? 0 : System.nanoTime() - inFlightSinceNanos - timeout.toNanos();
+          inFlight.isEmpty() ? 0 : clockNanos.getAsLong() - inFlightSinceNanos - timeout.toNanos();
       return Duration.ofNanos(Math.max(0, nanos));
     } finally {
       lock.unlock();
@@ -212,7 +219,7 @@ public final class ProposalBatcher implements AutoCloseable {
       }
       queuedBytes -= bytes;
       inFlight = batch;
-      inFlightSinceNanos = System.nanoTime();
+      inFlightSinceNanos = clockNanos.getAsLong();
       return batch;
     } finally {
       lock.unlock();
@@ -270,7 +277,7 @@ public final class ProposalBatcher implements AutoCloseable {
     List<Waiter> flying;
     lock.lock();
     try {
-      long now = System.nanoTime();
+      long now = clockNanos.getAsLong();
       flying = inFlight.stream().filter(w -> w.expired(now)).toList();
       for (Waiter w = queue.peek(); w != null && w.expired(now); w = queue.peek()) {
         late.add(queue.remove());

@@ -29,7 +29,7 @@ import org.mesohub.http.StallWatch;
  */
 public final class LeaderProxy {
   /** Longest wait for a leader that can be reached, in milliseconds. */
-  static final long PATIENCE_MS = 3_000;
+  public static final long PATIENCE_MS = 3_000;
 
   /** Most calls that wait for one at once. */
   static final int WAITING_MAX = 1_000;
@@ -41,10 +41,12 @@ public final class LeaderProxy {
   private final PortGuard guard;
   private final Handler<HttpServerRequest> local;
   private final LeaderProxyClient client;
+  private final long patienceMillis;
   private int waiting;
 
   /**
    * @param local answers calls here
+   * @param patienceMillis see {@link #PATIENCE_MS}
    */
   public LeaderProxy(
       Vertx vertx,
@@ -52,13 +54,15 @@ public final class LeaderProxy {
       Authenticator admission,
       GrpcMetrics metrics,
       PortGuard guard,
-      Handler<HttpServerRequest> local) {
+      Handler<HttpServerRequest> local,
+      long patienceMillis) {
     this.vertx = vertx;
     this.options = options;
     this.admission = admission;
     this.metrics = metrics;
     this.guard = guard;
     this.local = local;
+    this.patienceMillis = patienceMillis;
     this.client = new LeaderProxyClient(vertx, options, guard);
   }
 
@@ -143,6 +147,10 @@ public final class LeaderProxy {
 
   Handler<HttpServerRequest> local() {
     return local;
+  }
+
+  long patienceMillis() {
+    return patienceMillis;
   }
 
   void waits() {

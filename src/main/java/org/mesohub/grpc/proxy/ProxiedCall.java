@@ -148,7 +148,7 @@ final class ProxiedCall {
     Optional<Member> known = leadership.leader();
     if (known.isEmpty()) {
       leadership
-          .awaitKnown(Duration.ofMillis(LeaderProxy.PATIENCE_MS))
+          .awaitKnown(Duration.ofMillis(relay.patienceMillis()))
           .onSuccess(found -> context.runOnContext(turn -> seek()));
     } else if ("true".equals(request.getHeader(ProxyHeaders.REDIRECT))) {
       redirect(known.get());
@@ -280,7 +280,7 @@ final class ProxiedCall {
    */
   private boolean again() {
     HttpClientRequest before = out;
-    boolean late = System.nanoTime() - startedNanos > LeaderProxy.PATIENCE_MS * 1_000_000L;
+    boolean late = System.nanoTime() - startedNanos > relay.patienceMillis() * 1_000_000L;
     if (late || kept.bytes() == null || before == null) {
       return false;
     }
@@ -459,7 +459,7 @@ final class ProxiedCall {
   private void startWaiting() {
     waiting = true;
     relay.waits();
-    patienceTimer = relay.vertx().setTimer(LeaderProxy.PATIENCE_MS, late -> noLeader());
+    patienceTimer = relay.vertx().setTimer(relay.patienceMillis(), late -> noLeader());
   }
 
   private void stopWaiting() {
