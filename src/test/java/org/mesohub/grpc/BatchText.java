@@ -26,10 +26,12 @@ public final class BatchText {
 
   public static List<String> of(ObservationBatch batch) {
     var lines = new ArrayList<String>();
+    List<String> labels =
+        batch.columns().stream().map(vector -> " " + vector.column() + "=").toList();
     for (int row = 0; row < batch.rows(); row++) {
       var line = new StringBuilder(batch.stationAt(row) + "@" + batch.timeMicros()[row]);
-      for (ColumnVector vector : batch.columns()) {
-        line.append(' ').append(vector.column()).append('=').append(cell(vector, row));
+      for (int column = 0; column < labels.size(); column++) {
+        line.append(labels.get(column)).append(cell(batch.columns().get(column), row));
       }
       lines.add(line.toString());
     }

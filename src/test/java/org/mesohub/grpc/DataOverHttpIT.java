@@ -154,7 +154,9 @@ class DataOverHttpIT {
     assertThat(get(LATEST).statusCode()).isEqualTo(500);
     port.node.failAfter = 1; // in the middle of the first station
     assertThat(get(LATEST).statusCode()).isEqualTo(500);
-    assertThat(port.node.streams).allMatch(stream -> stream.closed);
+    PublicPort.eventually(
+        "all answers are closed",
+        () -> port.node.streams.stream().allMatch(stream -> stream.closed));
   }
 
   @Test

@@ -12,11 +12,17 @@ public final class FakeLeadership implements Leadership {
   private @Nullable Member leader;
   private boolean self;
   private int waiting;
+  private int asked;
   private Promise<Void> known = Promise.promise();
 
   /** How many have waited for a leader. */
   public synchronized int waiting() {
     return waiting;
+  }
+
+  /** How often {@link #leader} was called. */
+  public synchronized int asked() {
+    return asked;
   }
 
   /** Of a node that leads. */
@@ -55,6 +61,7 @@ public final class FakeLeadership implements Leadership {
 
   @Override
   public synchronized Optional<Member> leader() {
+    asked++;
     return Optional.ofNullable(leader);
   }
 

@@ -15,7 +15,7 @@ import org.mesohub.placement.Member;
 import org.mesohub.tls.PeerTls;
 
 /** The internal port of a node on loopback. Ends with its Vert.x, or before. */
-public record InternalPort(Vertx vertx, String deployment, Member member) {
+public record InternalPort(Vertx vertx, String deployment, Member member, PortGuard guard) {
   /** Of a node that leads and serves ClusterService. */
   public static InternalPort open(
       Vertx vertx, FakeNode node, ClusterApi cluster, @Nullable PeerTls tls) throws Exception {
@@ -60,7 +60,7 @@ public record InternalPort(Vertx vertx, String deployment, Member member) {
             tls,
             http);
     String deployment = PublicPort.await(vertx.deployVerticle(server));
-    return new InternalPort(vertx, deployment, FakeLeadership.member("n1", server.port()));
+    return new InternalPort(vertx, deployment, FakeLeadership.member("n1", server.port()), guard);
   }
 
   void close() throws Exception {

@@ -22,7 +22,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +31,6 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 
 /** What clients together may take of the public port, with small limits. */
-@Tag("long")
 class PortLimitsIT {
   private static final String PUT = "/mesohub.v1.ObservationService/Put";
   private static final String TABLE = "/erddap/tabledap/observations.csv";
@@ -45,15 +43,30 @@ class PortLimitsIT {
   private static final int CONNECTIONS = 40;
   private static final int CALLS = 50;
   private static final int UNFINISHED = 2 << 20;
-  private static final PortLimits LIMITS =
-      new PortLimits(CONNECTIONS, CALLS, 5_000, 2_000, 60_000, UNFINISHED, 1_500);
+
+  /** A time limit that no test reaches, in milliseconds. */
+  private static final long NEVER = 600_000;
+
+  /** A time limit that a test waits for, and that nothing has to beat, in milliseconds. */
+  private static final long SOON = 400;
 
   private PublicPort port;
   private HttpClient client;
 
-  @BeforeEach
-  void open() throws Exception {
-    port = new PublicPort(Principals.of(List.of()), 2, 0, LIMITS);
+  private static PortLimits limits(
+      long firstRequestMillis, long nextRequestMillis, long stalledMillis) {
+    return new PortLimits(
+        CONNECTIONS,
+        CALLS,
+        firstRequestMillis,
+        nextRequestMillis,
+        NEVER,
+        UNFINISHED,
+        stalledMillis);
+  }
+
+  private void open(PortLimits limits) throws Exception {
+    port = new PublicPort(Principals.of(List.of()), 2, 0, limits);
     connectClient();
   }
 
@@ -72,6 +85,7 @@ class PortLimitsIT {
 
   @Test
   void connections_that_send_no_request_in_time_are_closed() throws Exception {
+    open(limits(SOON, NEVER, NEVER));
     List<String> openings =
         List.of(
             "",
@@ -90,6 +104,7 @@ class PortLimitsIT {
 
   @Test
   void a_connection_that_sends_its_headers_bit_by_bit_is_closed() throws Exception {
+    open(limits(SOON, NEVER, NEVER));
     try (Socket socket = connect("GET /health/live HTTP/1.1\r\nHost: x\r\n")) {
       boolean refused = false;
       for (int i = 0; i < 100 && !refused; i++) {
@@ -106,7 +121,9 @@ class PortLimitsIT {
   }
 
   @Test
+  @Tag("long")
   void a_connection_that_has_sent_a_request_may_be_idle() throws Exception {
+    open(limits(5_000, SOON, SOON));
     assertThat(status(send(EMPTY))).isEqualTo("3");
     PublicPort.eventually("one is open", () -> port.guard.connections().size() == 1);
     Thread.sleep(6_000);
@@ -117,6 +134,7 @@ class PortLimitsIT {
 
   @Test
   void connections_beyond_a_hosts_share_are_closed_and_others_served() throws Exception {
+    open(limits(NEVER, NEVER, NEVER));
     assertThat(status(send(EMPTY))).isEqualTo("3");
     List<Socket> sockets = new ArrayList<>();
     for (int i = 0; i < 2 * CONNECTIONS; i++) {
@@ -129,15 +147,29 @@ class PortLimitsIT {
       other.getOutputStream().write(ASK);
       assertThat(other.getInputStream().read()).isEqualTo('H');
     }
+    long beyond = sockets.size() + 1 - CONNECTIONS * 4 / 5;
+    PublicPort.eventually(
+        "the others are closed",
+        () -> sockets.stream().filter(PortLimitsIT::ended).count() == beyond);
     for (Socket socket : sockets) {
-      readToEnd(socket, "each is closed in the end");
+      socket.close();
     }
     PublicPort.eventually("all are gone", () -> port.guard.connections().size() == 1);
+  }
+
+  @Test
+  void a_connection_by_http1_that_sends_no_further_request_is_closed() throws Exception {
+    open(limits(NEVER, SOON, NEVER));
+    Socket socket = connect(new String(ASK, StandardCharsets.ISO_8859_1));
+    assertThat(socket.getInputStream().read()).isEqualTo('H');
+    readToEnd(socket, "connection that was answered");
+    PublicPort.eventually("it is gone", () -> port.guard.connections().size() == 0);
   }
 
   /** Vert.x alone would wait for ever until they have been read. */
   @Test
   void a_connection_whose_answers_nobody_reads_is_closed() throws Exception {
+    open(limits(NEVER, SOON, SOON));
     String ask = "GET /pages/outlines.json HTTP/1.1\r\nHost: x\r\n\r\n";
     try (Socket idle = connect(ask.repeat(100))) { // more than sockets take by themselves
       assertThat(idle.getInputStream().read()).isEqualTo('H');
@@ -155,7 +187,9 @@ class PortLimitsIT {
   }
 
   @Test
+  @Tag("long")
   void answers_that_nobody_takes_keep_their_places_until_they_are_cut() throws Exception {
+    open(limits(NEVER, NEVER, 1_500));
     HttpClient stingy = stingy();
     var page = new RequestOptions().setHost("127.0.0.1").setPort(port.port).setURI("/");
     RequestOptions ping = options().setURI("/grpcComm.CommunicationService/ping");
@@ -181,6 +215,7 @@ class PortLimitsIT {
 
   @Test
   void unfinished_messages_of_all_calls_together_are_bounded() throws Exception {
+    open(limits(NEVER, NEVER, NEVER));
     byte[] begun = new byte[512 << 10];
     begun[1] = 0;
     begun[2] = 0x20; // of 2 MiB
@@ -204,16 +239,15 @@ class PortLimitsIT {
     assertThat(status(send(EMPTY))).isEqualTo("3");
   }
 
-  /** A node that does not lead, in place of the other one. */
-  private void relay() throws Exception {
-    port.close();
+  /** Opens the port of a node that does not lead. */
+  private void relay(PortLimits limits) throws Exception {
     var leadership = new FakeLeadership();
     port =
         new PublicPort(
             Principals.of(List.of()),
             2,
             0,
-            LIMITS,
+            limits,
             new RelayOptions("n2", leadership, age -> false, null));
     leadership.leads(
         InternalPort.open(port.vertx, port.node, FakeLeadership.self(), null).member());
@@ -225,8 +259,11 @@ class PortLimitsIT {
   @ValueSource(booleans = {false, true})
   void calls_beyond_a_clients_share_are_refused_and_those_of_others_are_not(boolean relayed)
       throws Exception {
+    PortLimits limits = limits(NEVER, NEVER, NEVER);
     if (relayed) {
-      relay();
+      relay(limits);
+    } else {
+      open(limits);
     }
     List<HttpClientRequest> requests = new ArrayList<>();
     List<Future<String>> statuses = new ArrayList<>();
@@ -252,6 +289,7 @@ class PortLimitsIT {
 
   @Test
   void readers_that_stop_reading_hold_a_few_batches_and_are_cut_after_a_while() throws Exception {
+    open(limits(NEVER, NEVER, SOON));
     port.node.columns = VariableDictionary.mesowest();
     port.node.batches = Collections.nCopies(500, RandomBatches.mesowest(new Random(1), 8_192, 0));
     for (int i = 0; i < 30; i++) {
@@ -268,7 +306,7 @@ class PortLimitsIT {
   /** The leader has sent its whole answer, and forgotten the call. */
   @Test
   void what_a_client_leaves_unread_of_a_leaders_answer_is_let_go_after_a_while() throws Exception {
-    relay();
+    relay(limits(NEVER, NEVER, SOON));
     port.node.columns = VariableDictionary.mesowest();
     port.node.batches = List.of(RandomBatches.mesowest(new Random(1), 2_000, 0));
     for (int i = 0; i < 30; i++) {
@@ -284,7 +322,7 @@ class PortLimitsIT {
 
   @Test
   void a_table_of_a_leader_that_nobody_takes_is_let_go_after_a_while() throws Exception {
-    relay();
+    relay(limits(NEVER, NEVER, SOON));
     port.node.columns = VariableDictionary.mesowest();
     port.node.batches = List.of(RandomBatches.mesowest(new Random(1), 2_000, 0));
     var table = new RequestOptions().setHost("127.0.0.1").setPort(port.port).setURI(TABLE);
@@ -302,7 +340,7 @@ class PortLimitsIT {
             + "content-type: application/grpc-web+proto\r\n\r\n\0\0\0\0\0"
       })
   void a_connection_that_leaves_a_leaders_answer_unread_is_closed(String ask) throws Exception {
-    relay();
+    relay(limits(NEVER, NEVER, SOON));
     port.node.columns = VariableDictionary.mesowest();
     port.node.batches = Collections.nCopies(500, RandomBatches.mesowest(new Random(1), 8_192, 0));
     try (Socket idle = connect(ask)) {
@@ -352,12 +390,16 @@ class PortLimitsIT {
     return socket;
   }
 
-  private static boolean ended(Socket socket) throws IOException {
-    socket.setSoTimeout(1);
+  /** Reads what has arrived; true if the node has closed the connection. */
+  private static boolean ended(Socket socket) {
     try {
-      return socket.getInputStream().read() < 0;
+      socket.setSoTimeout(1);
+      socket.getInputStream().readAllBytes();
+      return true;
     } catch (java.net.SocketTimeoutException e) {
       return false;
+    } catch (IOException reset) {
+      return true;
     }
   }
 

@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.VertxTimers;
 import org.mesohub.admission.RelayTurns;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.cache.ResultCache;
@@ -34,7 +36,18 @@ import org.mesohub.http.Web;
 public final class PublicPort implements AutoCloseable {
   private static final int CLIENT_MESSAGE_BYTES_MAX = 64 * 1024 * 1024;
 
+  /** Closing does not wait for the calls that a test leaves open. */
+  private static final long DRAIN_MS = 0;
+
+  private static final long QUIET_MS = 200;
+
+  /** How long a call seeks a leader unless a test says otherwise: no busy machine takes so long. */
+  public static final long PATIENCE_MS = 25_000;
+
   public final Vertx vertx = Vertx.vertx();
+
+  /** The timers of the port. */
+  public final VertxTimers timers = new VertxTimers(vertx);
 
   /** The node that answers: with a relay the leader, which this port hands calls to. */
   public final FakeNode node = new FakeNode(vertx);
@@ -52,13 +65,14 @@ public final class PublicPort implements AutoCloseable {
   final List<GrpcServerVerticle> instances = new CopyOnWriteArrayList<>();
   public final PortGuard guard;
   private final String deployment;
+  private PortGuard leaderGuard;
 
   /** What a call gave. */
   public record Outcome<T>(
       GrpcStatus status, String message, List<T> responses, io.vertx.core.MultiMap trailers) {}
 
   public PublicPort(Principals principals) throws Exception {
-    this(principals, 2, GrpcOptions.DRAIN_MS);
+    this(principals, 2, DRAIN_MS);
   }
 
   PublicPort(Principals principals, int count, long drainMillis) throws Exception {
@@ -80,7 +94,7 @@ public final class PublicPort implements AutoCloseable {
       PortLimits limits,
       @Nullable RelayOptions relaying)
       throws Exception {
-    this(principals, count, drainMillis, limits, relaying, null);
+    this(principals, count, drainMillis, limits, relaying, null, PATIENCE_MS);
   }
 
   private PublicPort(
@@ -89,9 +103,11 @@ public final class PublicPort implements AutoCloseable {
       long drainMillis,
       PortLimits limits,
       @Nullable RelayOptions relaying,
-      @Nullable ClusterApi cluster)
+      @Nullable ClusterApi cluster,
+      long patienceMillis)
       throws Exception {
     guard = new PortGuard(limits);
+    leaderGuard = guard;
     here = relaying == null ? node : new FakeNode(vertx);
     var http = new HttpVerticle(readiness, registry, new Web(here, principals::demand, () -> 0));
     await(vertx.deployVerticle(http));
@@ -111,8 +127,9 @@ public final class PublicPort implements AutoCloseable {
             vertx.deployVerticle(
                 () -> {
                   var instance = new GrpcServerVerticle(options, services, guard, http, relaying);
+                  instance.patienceMillis = patienceMillis;
                   instances.add(instance);
-                  return instance;
+                  return timers.hosting(instance);
                 },
                 new DeploymentOptions().setInstances(count)));
     port = instances.get(0).port();
@@ -137,10 +154,24 @@ public final class PublicPort implements AutoCloseable {
     return new PublicPort(
         Principals.of(List.of()),
         1,
-        GrpcOptions.DRAIN_MS,
+        DRAIN_MS,
         PortLimits.of(Runtime.getRuntime().maxMemory()),
         relaying,
-        cluster);
+        cluster,
+        PATIENCE_MS);
+  }
+
+  /** A port with one event loop whose calls seek a leader for so long. */
+  public static PublicPort proxying(
+      Principals principals, RelayOptions relaying, long patienceMillis) throws Exception {
+    return new PublicPort(
+        principals,
+        1,
+        DRAIN_MS,
+        PortLimits.of(Runtime.getRuntime().maxMemory()),
+        relaying,
+        null,
+        patienceMillis);
   }
 
   /** A port of a node that does not lead, before one that does. */
@@ -151,12 +182,18 @@ public final class PublicPort implements AutoCloseable {
         new PublicPort(
             principals,
             2,
-            GrpcOptions.DRAIN_MS,
+            DRAIN_MS,
             limits,
             new RelayOptions("n2", leadership, age -> false, null));
-    leadership.leads(
-        InternalPort.open(port.vertx, port.node, FakeLeadership.self(), null).member());
+    InternalPort leader = InternalPort.open(port.vertx, port.node, FakeLeadership.self(), null);
+    leadership.leads(leader.member());
+    port.leaderGuard = leader.guard();
     return port;
+  }
+
+  /** Calls in progress at the port that answers: this one, or the leader's of {@link #relayed}. */
+  public long leaderCalls() {
+    return leaderGuard.calls().taken();
   }
 
   public static <T> T await(Future<T> future) throws Exception {
@@ -172,6 +209,21 @@ public final class PublicPort implements AutoCloseable {
       }
       Thread.sleep(5);
     }
+  }
+
+  /**
+   * The value at which a growing count is held up by back-pressure. For upper bounds only: a
+   * producer that is merely slow can look the same.
+   */
+  public long plateau(LongSupplier count) throws Exception {
+    eventually("a first step", () -> count.getAsLong() > 0);
+    long before;
+    do {
+      before = count.getAsLong();
+      Thread.sleep(QUIET_MS);
+      timers.drainEventLoops();
+    } while (count.getAsLong() != before);
+    return before;
   }
 
   Future<Void> undeploy() {

@@ -238,7 +238,7 @@ class PublicPortIT {
 
   @Test
   void lettingGoOfThePortLetsRunningCallsFinish() throws Exception {
-    try (var port = PublicPort.open()) {
+    try (var port = new PublicPort(Principals.of(List.of()), 2, 60_000)) {
       Promise<Void> gate = Promise.promise();
       port.node.answerGate = gate.future();
       var request = port.request(ObservationServiceGrpcClient.Compact);
@@ -246,6 +246,8 @@ class PublicPortIT {
       request.end(CompactRequest.getDefaultInstance());
       eventually("call runs", () -> port.registry.scrape().contains("mesohub_grpc_in_flight 1.0"));
       var undeployed = port.undeploy();
+      eventually("the port stops", port.readiness::isStopping);
+      port.timers.drainEventLoops();
       Thread.sleep(200);
       assertThat(undeployed.isComplete()).isFalse();
       gate.complete();

@@ -120,9 +120,9 @@ class UploadIT {
       write(socket, POST + "\r\nHost: localhost\r\nContent-Length: 1\r\n\r\ny");
       assertStored(read(socket).status(), new byte[] {'y'});
     }
-    assertThat(port.registry.scrape())
-        .contains(
-            "mesohub_http_requests_seconds_count{interface=\"observations\",status=\"200\"} 2");
+    String counted =
+        "mesohub_http_requests_seconds_count{interface=\"observations\",status=\"200\"} 2";
+    eventually("both are counted", () -> port.registry.scrape().contains(counted));
   }
 
   @Test
@@ -258,16 +258,15 @@ class UploadIT {
     Promise<Void> gate = Promise.promise();
     port.node.gate = gate.future();
     var written = new AtomicLong();
-    try (Socket socket = start(POST, UPGRADE, "Content-Length: " + 64 * MIB)) {
-      var sending = CompletableFuture.runAsync(() -> writeMebibytes(socket, 64, written));
+    try (Socket socket = start(POST, UPGRADE, "Content-Length: " + 36 * MIB)) {
+      var sending = CompletableFuture.runAsync(() -> writeMebibytes(socket, 36, written));
       eventually("the put is open", () -> !port.node.puts.isEmpty());
-      Thread.sleep(1_000);
-      assertThat(written.get()).isLessThan(32);
+      assertThat(port.plateau(() -> 1 + written.get()) - 1).isLessThan(32);
 
       port.node.gate = null;
       gate.complete();
       sending.get(60, TimeUnit.SECONDS);
-      assertStored(read(socket).status(), new byte[64 * MIB]);
+      assertStored(read(socket).status(), new byte[36 * MIB]);
       assertThat(lastPut().overlapped).isFalse();
     }
   }

@@ -14,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +26,7 @@ class HttpVerticleIT {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final AtomicInteger probes = new AtomicInteger();
+  private final Semaphore handled = new Semaphore(0);
   private volatile Future<Void> ready = Future.succeededFuture();
   private final HttpClient client = HttpClient.newHttpClient();
   private HttpVerticle verticle;
@@ -41,7 +43,16 @@ class HttpVerticleIT {
             });
     verticle = new HttpVerticle(readiness, registry);
     await(vertx.deployVerticle(verticle));
-    server = await(vertx.createHttpServer().requestHandler(verticle).listen(0, "127.0.0.1"));
+    server =
+        await(
+            vertx
+                .createHttpServer()
+                .requestHandler(
+                    request -> {
+                      verticle.handle(request);
+                      handled.release();
+                    })
+                .listen(0, "127.0.0.1"));
   }
 
   @AfterEach
@@ -112,12 +123,12 @@ class HttpVerticleIT {
       answers.add(
           client.sendAsync(request("/health/ready").build(), HttpResponse.BodyHandlers.ofString()));
     }
-    Thread.sleep(200);
+    assertThat(handled.tryAcquire(20, 30, TimeUnit.SECONDS)).isTrue();
     promise.complete();
     for (var answer : answers) {
       assertThat(answer.get(30, TimeUnit.SECONDS).statusCode()).isEqualTo(200);
     }
-    assertThat(probes.get()).isLessThan(20);
+    assertThat(probes.get()).isOne();
   }
 
   @Test

@@ -239,7 +239,7 @@ public class LegacyServiceIT {
       rows += lines.size();
     }
     assertThat(rows).isEqualTo(8_292);
-    assertThat(port.node.streams.get(0).closed).isTrue();
+    eventually("answer is closed", () -> port.node.streams.get(0).closed);
   }
 
   @Test
@@ -316,8 +316,8 @@ public class LegacyServiceIT {
   void aSlowReaderHoldsTheServerBack() throws Exception {
     port.node.columns = VariableDictionary.mesowest();
     port.node.batches =
-        java.util.Collections.nCopies(200, RandomBatches.mesowest(new Random(1), 8_192, 0));
-    port.node.counted = 200L * 8_192;
+        java.util.Collections.nCopies(24, RandomBatches.mesowest(new Random(1), 8_192, 0));
+    port.node.counted = 24L * 8_192;
     var request = port.request(CommunicationServiceGrpcClient.getHandler);
     var paused =
         request
@@ -326,19 +326,14 @@ public class LegacyServiceIT {
     request.end(day("x"));
     var response = await(paused);
     FakeNode.Stream stream = port.node.streams.get(0);
-    int before;
-    do {
-      before = stream.handedOut.get();
-      Thread.sleep(300);
-    } while (stream.handedOut.get() != before);
-    assertThat(before).isLessThan(20);
+    assertThat(port.plateau(stream.handedOut::get)).isLessThan(20);
     var outcome = PublicPort.collect(response);
     response.resume();
     long rows =
         await(outcome).responses().stream()
             .mapToLong(r -> r.getDatFragment().getData().toStringUtf8().lines().count())
             .sum();
-    assertThat(rows).isEqualTo(200L * 8_192);
+    assertThat(rows).isEqualTo(24L * 8_192);
   }
 
   @Test

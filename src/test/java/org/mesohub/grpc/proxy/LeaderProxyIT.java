@@ -6,9 +6,11 @@ import static org.mesohub.grpc.PublicPort.eventually;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
@@ -16,6 +18,7 @@ import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertx.grpc.common.GrpcErrorException;
 import io.vertx.grpc.common.GrpcStatus;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,22 +26,24 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.mesohub.FreePorts;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.FakeLeadership;
 import org.mesohub.grpc.FakeNode;
-import org.mesohub.grpc.GrpcOptions;
 import org.mesohub.grpc.InternalPort;
-import org.mesohub.grpc.PortLimits;
 import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.PublicPort;
 import org.mesohub.grpc.RandomBatches;
 import org.mesohub.grpc.RelayOptions;
+import org.mesohub.grpc.call.KeepAlive;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.wire.GrpcTimeout;
@@ -70,23 +75,45 @@ class LeaderProxyIT {
   private volatile long stateAgeMillis = 5_000;
   private PublicPort port;
 
+  /** Runs the leaders that block their event loop, so that nothing else stops with them. */
+  private Vertx blocking;
+
+  private final CountDownLatch testEnded = new CountDownLatch(1);
+
   @BeforeEach
   void open() throws Exception {
     port = open(Principals.of(List.of()));
   }
 
   private PublicPort open(Principals principals) throws Exception {
-    return new PublicPort(
+    return open(principals, PublicPort.PATIENCE_MS);
+  }
+
+  private PublicPort open(Principals principals, long patienceMillis) throws Exception {
+    return PublicPort.proxying(
         principals,
-        1,
-        GrpcOptions.DRAIN_MS,
-        PortLimits.of(Runtime.getRuntime().maxMemory()),
-        new RelayOptions("n2", leadership, age -> age.toMillis() >= stateAgeMillis, null));
+        new RelayOptions("n2", leadership, age -> age.toMillis() >= stateAgeMillis, null),
+        patienceMillis);
+  }
+
+  /** Replaces the port by one that soon gives up seeking a leader. */
+  private void impatient() throws Exception {
+    port.close();
+    port = open(Principals.of(List.of()), 400);
+  }
+
+  /** The leader's heartbeats arrive, so it is waited for however slowly it accepts a connection. */
+  private void heartbeatsArrive() {
+    stateAgeMillis = 2_000;
   }
 
   @AfterEach
   void close() throws Exception {
+    testEnded.countDown();
     port.close();
+    if (blocking != null) {
+      await(blocking.close());
+    }
   }
 
   private InternalPort leader() throws Exception {
@@ -97,13 +124,47 @@ class LeaderProxyIT {
 
   /** A leader that does whatever the handler does. */
   private void leader(Handler<HttpServerRequest> handler) throws Exception {
+    leader(port.vertx, handler);
+  }
+
+  /** A leader whose handler may call {@link #block}. */
+  private void blockingLeader(Handler<HttpServerRequest> handler) throws Exception {
+    blocking = Vertx.vertx();
+    leader(blocking, handler);
+  }
+
+  /** Holds the calling thread for so long, or until the test has ended. */
+  private void block(long millis) {
+    try {
+      testEnded.await(millis, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void leader(Vertx vertx, Handler<HttpServerRequest> handler) throws Exception {
     var server =
         await(
-            port.vertx
+            vertx
                 .createHttpServer(new HttpServerOptions())
                 .requestHandler(handler)
                 .listen(0, "127.0.0.1"));
     leadership.leads(FakeLeadership.member("n1", server.actualPort()));
+  }
+
+  private Future<PublicPort.Outcome<PutResponse>> beginPut(int bytes) throws Exception {
+    GrpcClientRequest<PutRequest, PutResponse> request =
+        port.request(ObservationServiceGrpcClient.Put);
+    var outcome = PublicPort.outcome(request);
+    request.write(header());
+    request.end(data(bytes));
+    return outcome;
+  }
+
+  private void awaitNoCalls() throws Exception {
+    eventually(
+        "no call is in flight",
+        () -> port.registry.scrape().contains("mesohub_grpc_in_flight 0.0"));
   }
 
   private static PutRequest header() {
@@ -227,11 +288,14 @@ class LeaderProxyIT {
 
   @Test
   void aShortCallFollowsALeaderThatMovesWhileItIsOnItsWay() throws Exception {
-    InternalPort old = InternalPort.open(port.vertx, port.node, leadership, null);
     InternalPort next = InternalPort.open(port.vertx, port.node, FakeLeadership.self(), null);
+    var deposed = new FakeLeadership();
+    deposed.leads(next.member());
+    InternalPort old = InternalPort.open(port.vertx, port.node, deposed, null);
     for (boolean isWhole : new boolean[] {true, false}) {
       port.node.puts.clear();
       leadership.leads(old.member());
+      int refusals = deposed.asked();
       GrpcClientRequest<PutRequest, PutResponse> request =
           port.request(ObservationServiceGrpcClient.Put);
       var outcome = PublicPort.outcome(request);
@@ -239,16 +303,17 @@ class LeaderProxyIT {
       if (isWhole) {
         request.end(data(10));
       }
-      port.vertx.setTimer(300, turn -> leadership.leads(next.member()));
+      eventually("the old leader refuses", () -> deposed.asked() > refusals);
+      leadership.leads(next.member());
       if (!isWhole) {
-        port.vertx.setTimer(600, turn -> request.end(data(10)));
+        // Either order is correct; the pause makes it likely that the refusal is first.
+        port.vertx.setTimer(100, turn -> request.end(data(10)));
       }
       assertThat(await(outcome).status()).isEqualTo(GrpcStatus.OK);
       assertThat(port.node.puts).as("puts that reached a leader").hasSize(1);
       assertThat(port.node.puts.get(0).bytes.get(0)).hasSize(10);
     }
-    eventually(
-        "all are counted", () -> port.registry.scrape().contains("mesohub_grpc_in_flight 0.0"));
+    awaitNoCalls();
   }
 
   @Test
@@ -277,6 +342,10 @@ class LeaderProxyIT {
     left.write(header());
     eventually("the first is kept", () -> there.waiting() == 1);
     left.cancel();
+    // The proxy resets its stream in a later task. Once that has run, the reset precedes the next
+    // call on their connection.
+    awaitNoCalls();
+    port.timers.drainEventLoops();
     GrpcClientRequest<PutRequest, PutResponse> lasting =
         port.request(ObservationServiceGrpcClient.Put);
     var outcome = PublicPort.outcome(lasting);
@@ -291,6 +360,8 @@ class LeaderProxyIT {
 
   @Test
   void nodesThatNeverAgreeOnALeaderHoldNoCallForEver() throws Exception {
+    impatient();
+    heartbeatsArrive();
     leadership.leads(InternalPort.open(port.vertx, port.node, leadership, null).member());
     var outcome = port.call(ObservationServiceGrpcClient.Put, header(), data(10));
     assertThat(outcome.status()).isEqualTo(GrpcStatus.UNAVAILABLE);
@@ -354,20 +425,27 @@ class LeaderProxyIT {
 
   @Test
   void waitsForALeaderAndThenSaysWhatToDo() throws Exception {
+    impatient();
     var late = compact();
     assertThat(late.status()).isEqualTo(GrpcStatus.UNAVAILABLE);
     assertThat(late.message()).contains("no leader is known").contains("try again");
-    InternalPort internal = leader();
-    leadership.nobodyLeads();
-    port.vertx.setTimer(200, turn -> leadership.leads(internal.member()));
-    assertThat(compact().status()).isEqualTo(GrpcStatus.OK);
+  }
+
+  @Test
+  void goesToALeaderThatIsElectedWhileTheCallWaits() throws Exception {
+    var outcome = beginPut(1);
+    eventually("the call waits", () -> leadership.waiting() == 1);
+    leader();
+    assertThat(await(outcome).status()).isEqualTo(GrpcStatus.OK);
+    assertThat(port.node.puts).hasSize(1);
   }
 
   @Test
   void answersHereWhenItCameToLead() throws Exception {
-    port.vertx.setTimer(200, turn -> leadership.leadsSelf());
-    var outcome = port.call(ObservationServiceGrpcClient.Put, header(), data(100_000));
-    assertThat(outcome.status()).isEqualTo(GrpcStatus.OK);
+    var outcome = beginPut(100_000);
+    eventually("the call waits", () -> leadership.waiting() == 1);
+    leadership.leadsSelf();
+    assertThat(await(outcome).status()).isEqualTo(GrpcStatus.OK);
     assertThat(port.here.puts.get(0).finished).isTrue();
     assertThat(port.here.puts.get(0).bytes.get(0)).hasSize(100_000);
   }
@@ -375,13 +453,17 @@ class LeaderProxyIT {
   @Test
   void goesToTheNewLeaderWhenTheOldOneCannotBeReached() throws Exception {
     InternalPort internal = leader();
-    var gone = await(port.vertx.createNetServer().connectHandler(s -> {}).listen(0, "127.0.0.1"));
-    await(gone.close());
-    leadership.leads(FakeLeadership.member("n3", gone.actualPort()));
-    port.vertx.setTimer(200, turn -> leadership.leads(internal.member()));
-    assertThat(port.call(ObservationServiceGrpcClient.Put, header(), data(1)).status())
-        .isEqualTo(GrpcStatus.OK);
-    leadership.leads(FakeLeadership.member("n3", gone.actualPort()));
+    leadership.leads(FakeLeadership.member("n3", FreePorts.one()));
+    var outcome = beginPut(1);
+    eventually("a connection fails", () -> leadership.asked() > 1);
+    leadership.leads(internal.member());
+    assertThat(await(outcome).status()).isEqualTo(GrpcStatus.OK);
+  }
+
+  @Test
+  void namesALeaderThatCannotBeReached() throws Exception {
+    impatient();
+    leadership.leads(FakeLeadership.member("n3", FreePorts.one()));
     var outcome = compact();
     assertThat(outcome.status()).isEqualTo(GrpcStatus.UNAVAILABLE);
     assertThat(outcome.message()).contains("n3 cannot be reached").contains("nothing was stored");
@@ -389,6 +471,8 @@ class LeaderProxyIT {
 
   @Test
   void aPutWhoseLeaderDiesMayHaveHappenedAndAReadIsAskedAgain() throws Exception {
+    impatient();
+    heartbeatsArrive();
     leader(
         request -> {
           if (request.path().endsWith("Put")) {
@@ -452,8 +536,7 @@ class LeaderProxyIT {
     request.cancel();
     eventually("put is cancelled", () -> port.node.puts.get(0).cancelled);
     assertThat(port.node.puts.get(0).finished).isFalse();
-    eventually(
-        "it is counted", () -> port.registry.scrape().contains("mesohub_grpc_in_flight 0.0"));
+    awaitNoCalls();
   }
 
   @Test
@@ -477,37 +560,34 @@ class LeaderProxyIT {
     leader(request -> timeouts.add(request.getHeader("grpc-timeout")));
     GrpcClientRequest<CompactRequest, CompactResponse> request =
         port.request(ObservationServiceGrpcClient.Compact);
-    request.headers().set("grpc-timeout", "400m");
-    var outcome = PublicPort.call(request, List.of(CompactRequest.getDefaultInstance()));
-    assertThat(outcome.status()).isEqualTo(GrpcStatus.DEADLINE_EXCEEDED);
-    assertThat(outcome.message()).contains("same token");
-    assertThat(GrpcTimeout.nanos(timeouts.get(0))).isBetween(1L, 400_000_000L);
+    request.headers().set("grpc-timeout", "3600S");
+    var outcome = PublicPort.outcome(request);
+    request.end(CompactRequest.getDefaultInstance());
+    eventually("the leader has the call", () -> !timeouts.isEmpty());
+    port.timers.fire(Duration.ofHours(1));
+    assertThat(await(outcome).status()).isEqualTo(GrpcStatus.DEADLINE_EXCEEDED);
+    assertThat(await(outcome).message()).contains("same token");
+    assertThat(Duration.ofNanos(GrpcTimeout.nanos(timeouts.get(0))))
+        .isBetween(Duration.ofMinutes(59), Duration.ofHours(1));
   }
 
   @Test
+  @Tag("long")
   void aLeaderThatStopsIsGivenUp() throws Exception {
-    leader(
-        request -> {
-          try {
-            Thread.sleep(5_000);
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    port.close();
+    port = open(Principals.of(List.of()), LeaderProxy.PATIENCE_MS);
+    blockingLeader(request -> block(Long.MAX_VALUE));
     var outcome = port.call(ObservationServiceGrpcClient.Query, QueryRequest.getDefaultInstance());
     assertThat(outcome.status()).isEqualTo(GrpcStatus.UNAVAILABLE);
   }
 
   @Test
+  @Tag("long")
   void aBusyLeaderIsAwaitedWhileItsHeartbeatsArrive() throws Exception {
-    stateAgeMillis = 2_000;
-    leader(
+    heartbeatsArrive();
+    blockingLeader(
         request -> {
-          try {
-            Thread.sleep(5_000);
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
+          block(KeepAlive.SILENCE_MS + 1_000);
           RawStatus.end(request, GrpcStatus.NOT_FOUND, "from the leader", Map.of());
         });
     assertThat(compact().status()).isEqualTo(GrpcStatus.NOT_FOUND);
@@ -516,14 +596,10 @@ class LeaderProxyIT {
   @Test
   void aReadGoesOnToTheNewLeaderWhenTheOldOneHangsOrEnds() throws Exception {
     int next = leader().member().internalPort();
-    leader(
+    blockingLeader(
         request -> {
           leadership.leads(FakeLeadership.member("n3", next));
-          try {
-            Thread.sleep(5_000);
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
+          block(Long.MAX_VALUE);
         });
     var hung = port.call(ObservationServiceGrpcClient.Query, QueryRequest.getDefaultInstance());
     assertThat(hung.status()).isEqualTo(GrpcStatus.OK);
@@ -553,11 +629,7 @@ class LeaderProxyIT {
     }
     request.end();
     eventually("put begins", () -> port.node.puts.size() == 1);
-    long before;
-    do {
-      before = written.get();
-      Thread.sleep(500);
-    } while (written.get() != before);
+    long before = port.plateau(written::get);
     // The windows of both streams, what the sockets hold, and a few frames between.
     assertThat(before).isLessThan(16 << 20);
     gate.complete();
@@ -579,12 +651,7 @@ class LeaderProxyIT {
     request.end(QueryRequest.getDefaultInstance());
     await(paused);
     FakeNode.Stream stream = port.node.streams.get(0);
-    int before;
-    do {
-      before = stream.handedOut.get();
-      Thread.sleep(300);
-    } while (stream.handedOut.get() != before);
-    assertThat(before).isLessThan(100);
+    assertThat(port.plateau(stream.handedOut::get)).isLessThan(100);
     // Another client: the window of this one's connection is full of what it does not read.
     var other =
         await(
@@ -623,14 +690,14 @@ class LeaderProxyIT {
           connections.add(request.connection());
           request.endHandler(end -> request.response().putHeader("grpc-status", "0").end());
         });
-    var outcomes = new java.util.ArrayList<io.vertx.core.Future<?>>();
+    var outcomes = new java.util.ArrayList<Future<?>>();
     for (int i = 0; i < 900; i++) {
       GrpcClientRequest<CompactRequest, CompactResponse> request =
           port.request(ObservationServiceGrpcClient.Compact);
       outcomes.add(PublicPort.outcome(request));
       request.end(CompactRequest.getDefaultInstance());
     }
-    await(io.vertx.core.Future.all(outcomes));
+    await(Future.all(outcomes));
     assertThat(connections).hasSize(1);
   }
 
@@ -652,10 +719,9 @@ class LeaderProxyIT {
       assertThat(outcome.responses()).hasSize(2);
     }
     assertThat(port.here.queries).hasSize(2);
-    assertThat(port.here.allowed)
-        .containsExactly(java.time.Duration.ofSeconds(5), java.time.Duration.ofSeconds(60));
+    assertThat(port.here.allowed).containsExactly(Duration.ofSeconds(5), Duration.ofSeconds(60));
     assertThat(port.node.queries).hasSize(2);
-    assertThat(port.node.allowed).containsExactly(java.time.Duration.ofMillis(4_999));
+    assertThat(port.node.allowed).containsExactly(Duration.ofMillis(4_999));
   }
 
   @Test

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.ApiException;
@@ -312,6 +313,7 @@ class ClusterServiceIT {
   }
 
   @Test
+  @Tag("long")
   void afterACutANodeIsAskedOverANewConnection() throws Exception {
     InternalPort internal = internal(new FakePeer(), null);
     try (var way = new AddressTranslator(internal.member().internalPort());

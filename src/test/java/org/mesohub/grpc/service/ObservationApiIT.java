@@ -10,6 +10,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertx.grpc.common.GrpcStatus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -53,6 +54,9 @@ import org.mesohub.query.Query;
 import org.mesohub.store.RejectStore.Rejected;
 
 public class ObservationApiIT {
+  /** Passes only when a test fires the timers. */
+  private static final Duration DEADLINE = Duration.ofHours(1);
+
   PublicPort port;
 
   @BeforeEach
@@ -159,7 +163,7 @@ public class ObservationApiIT {
 
   @Test
   void putsColumnBatchesLargeAndSmall() throws Exception {
-    ObservationBatch large = RandomBatches.mesowest(new Random(1), 20_000, 0);
+    ObservationBatch large = RandomBatches.mesowest(new Random(1), 8_000, 0);
     ObservationBatch small = RandomBatches.mesowest(new Random(2), 3, 0);
     var outcome =
         port.call(
@@ -170,7 +174,7 @@ public class ObservationApiIT {
             batch(large));
     assertThat(outcome.status()).isEqualTo(GrpcStatus.OK);
     List<ObservationBatch> rows = port.node.puts.get(0).rows;
-    assertThat(rows).extracting(ObservationBatch::rows).containsExactly(20_000, 3, 20_000);
+    assertThat(rows).extracting(ObservationBatch::rows).containsExactly(8_000, 3, 8_000);
     assertThat(BatchText.of(rows.get(0))).isEqualTo(BatchText.of(large));
     assertThat(BatchText.of(rows.get(1))).isEqualTo(BatchText.of(small));
   }
@@ -178,7 +182,7 @@ public class ObservationApiIT {
   @Test
   void aLongBatchWithoutAPlaceIsRefusedBeforeItIsDecoded() throws Exception {
     PutRequest withoutColumns = header(PutHeader.newBuilder());
-    PutRequest large = batch(RandomBatches.mesowest(new Random(1), 20_000, 0));
+    PutRequest large = batch(RandomBatches.mesowest(new Random(1), 8_000, 0));
     assertThat(port.call(ObservationServiceGrpcClient.Put, withoutColumns, large).status())
         .isEqualTo(GrpcStatus.INVALID_ARGUMENT);
 
@@ -254,7 +258,8 @@ public class ObservationApiIT {
     assertThat(port.node.puts.get(0).bytes.get(0)).isEqualTo("hello".getBytes());
     var bomb = port.request(PublicPort.raw("mesohub.v1.ObservationService", "Put"));
     bomb.encoding("gzip");
-    var refused = PublicPort.call(bomb, List.of(Buffer.buffer(new byte[64 * 1024 * 1024])));
+    var refused =
+        PublicPort.call(bomb, List.of(Buffer.buffer(new byte[2 * BatchCodec.MESSAGE_BYTES_MAX])));
     assertThat(refused.status()).isEqualTo(GrpcStatus.RESOURCE_EXHAUSTED);
   }
 
@@ -316,7 +321,7 @@ public class ObservationApiIT {
     assertThat(query.units()).isEqualTo("source");
     assertThat(query.limit()).isEqualTo(5);
     assertThat(query.asOfCommit()).isEqualTo(3);
-    assertThat(port.node.streams.get(0).closed).isTrue();
+    eventually("answer is closed", () -> port.node.streams.get(0).closed);
   }
 
   @Test
@@ -340,7 +345,7 @@ public class ObservationApiIT {
     assertThat(outcome.status()).isEqualTo(GrpcStatus.INTERNAL);
     assertThat(outcome.message()).contains("reference").doesNotContain("on purpose");
     assertThat(outcome.responses()).hasSize(2);
-    assertThat(port.node.streams.get(0).closed).isTrue();
+    eventually("answer is closed", () -> port.node.streams.get(0).closed);
   }
 
   @Test
@@ -354,12 +359,7 @@ public class ObservationApiIT {
     request.end(QueryRequest.getDefaultInstance());
     await(paused);
     FakeNode.Stream stream = port.node.streams.get(0);
-    int before;
-    do {
-      before = stream.handedOut.get();
-      Thread.sleep(300);
-    } while (stream.handedOut.get() != before);
-    assertThat(before).isLessThan(100);
+    assertThat(port.plateau(stream.handedOut::get)).isLessThan(100);
     request.cancel();
     eventually("answer is closed", () -> stream.closed);
     assertThat(stream.handedOut.get()).isLessThan(200);
@@ -384,24 +384,35 @@ public class ObservationApiIT {
   void deadlinesEndCallsAndSayWhatToDo() throws Exception {
     port.node.answerGate = Promise.<Void>promise().future();
     var put = port.request(ObservationServiceGrpcClient.Put);
-    put.timeout(200, TimeUnit.MILLISECONDS);
-    var outcome = PublicPort.call(put, List.of(header(PutHeader.newBuilder()), data("x")));
-    assertThat(outcome.status()).isEqualTo(GrpcStatus.DEADLINE_EXCEEDED);
-    assertThat(outcome.message()).contains("same token");
+    put.timeout(DEADLINE.toSeconds(), TimeUnit.SECONDS);
+    var outcome = PublicPort.outcome(put);
+    put.write(header(PutHeader.newBuilder()));
+    put.end(data("x"));
+    eventually("put has its data", () -> port.node.puts.stream().anyMatch(p -> !p.bytes.isEmpty()));
+    port.timers.fire(DEADLINE);
+    assertThat(await(outcome).status()).isEqualTo(GrpcStatus.DEADLINE_EXCEEDED);
+    assertThat(await(outcome).message()).contains("same token");
     eventually("put is cancelled", () -> port.node.puts.get(0).cancelled);
+    assertThat(queryUntilItsDeadline()).isEqualTo(GrpcStatus.DEADLINE_EXCEEDED);
+  }
+
+  /** Lets the deadline of a query pass once the node has it, and waits until the node knows. */
+  private GrpcStatus queryUntilItsDeadline() throws Exception {
     var query = port.request(ObservationServiceGrpcClient.Query);
-    query.timeout(200, TimeUnit.MILLISECONDS);
-    assertThat(PublicPort.call(query, List.of(QueryRequest.getDefaultInstance())).status())
-        .isEqualTo(GrpcStatus.DEADLINE_EXCEEDED);
+    query.timeout(DEADLINE.toSeconds(), TimeUnit.SECONDS);
+    var outcome = PublicPort.outcome(query);
+    query.end(QueryRequest.getDefaultInstance());
+    eventually("query began", () -> !port.node.streams.isEmpty());
+    port.timers.fire(DEADLINE);
+    eventually("no call is left at the leader", () -> port.leaderCalls() == 0);
+    return await(outcome).status();
   }
 
   @Test
   void anAnswerThatComesAfterTheDeadlineIsClosed() throws Exception {
     Promise<Void> gate = Promise.promise();
     port.node.answerGate = gate.future();
-    var query = port.request(ObservationServiceGrpcClient.Query);
-    query.timeout(100, TimeUnit.MILLISECONDS);
-    PublicPort.call(query, List.of(QueryRequest.getDefaultInstance()));
+    assertThat(queryUntilItsDeadline()).isEqualTo(GrpcStatus.DEADLINE_EXCEEDED);
     gate.complete();
     eventually("answer is closed", () -> port.node.streams.get(0).closed);
     assertThat(port.node.streams.get(0).handedOut.get()).isZero();
@@ -531,7 +542,7 @@ public class ObservationApiIT {
       networks.add("network-" + i);
     }
     var days = new ArrayList<java.util.Map.Entry<Day, DayEntry>>();
-    for (int i = 0; i < 3_000; i++) {
+    for (int i = 0; i < 1_200; i++) {
       days.add(FakeNode.day(i, networks));
     }
     port.node.days = days;

@@ -14,6 +14,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
@@ -26,7 +27,6 @@ import org.mesohub.api.Right;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.FakeLeadership;
 import org.mesohub.grpc.FakeNode;
-import org.mesohub.grpc.GrpcOptions;
 import org.mesohub.grpc.InternalPort;
 import org.mesohub.grpc.PortLimits;
 import org.mesohub.grpc.Principals;
@@ -174,7 +174,7 @@ class CallTranscoderIT {
         new PublicPort(
             ALL,
             1,
-            GrpcOptions.DRAIN_MS,
+            0,
             PortLimits.of(Runtime.getRuntime().maxMemory()),
             new RelayOptions("n2", leadership, age -> false, null))) {
       InternalPort internal = InternalPort.open(port.vertx, port.node, FakeLeadership.self(), null);
@@ -268,12 +268,7 @@ class CallTranscoderIT {
       post(socket, "Query", "content-length: 2\r\n", "{}");
       assertThat(socket.getInputStream().read()).isEqualTo('H');
       FakeNode.Stream stream = port.node.streams.get(0);
-      int before;
-      do {
-        before = stream.handedOut.get();
-        Thread.sleep(300);
-      } while (stream.handedOut.get() != before);
-      assertThat(before).isLessThan(100);
+      assertThat(port.plateau(stream.handedOut::get)).isLessThan(100);
       socket.close();
       PublicPort.eventually("the answer is closed", () -> stream.closed);
     }
@@ -284,9 +279,11 @@ class CallTranscoderIT {
     try (var port = new PublicPort(ALL);
         var socket = new Socket("127.0.0.1", port.port)) {
       endless(port);
-      post(socket, "Query", "grpc-timeout: 5S\r\ncontent-length: 2\r\n", "{}");
+      post(socket, "Query", "grpc-timeout: 3600S\r\ncontent-length: 2\r\n", "{}");
       assertThat(socket.getInputStream().read()).isEqualTo('H');
+      port.plateau(port.node.streams.get(0).handedOut::get);
       assertThat(port.guard.calls().taken()).isEqualTo(1);
+      port.timers.fire(Duration.ofHours(1));
       PublicPort.eventually("the place is free", () -> port.guard.calls().taken() == 0);
       PublicPort.eventually("the connection is closed", () -> port.guard.connections().size() == 0);
     }
@@ -304,12 +301,12 @@ class CallTranscoderIT {
             usual.idleMillis(),
             usual.unfinishedBytesMax(),
             usual.stalledMillis());
-    try (var port = new PublicPort(ALL, 1, GrpcOptions.DRAIN_MS, limits);
+    try (var port = new PublicPort(ALL, 1, 0, limits);
         var socket = new Socket("127.0.0.1", port.port)) {
       post(socket, "Query", "content-length: 500\r\n", "{");
       PublicPort.eventually("it has a place", () -> port.guard.calls().taken() == 1);
       assertThat(socket.getInputStream().read()).isEqualTo(-1);
-      assertThat(port.guard.calls().taken()).isZero();
+      PublicPort.eventually("the place is free", () -> port.guard.calls().taken() == 0);
     }
   }
 

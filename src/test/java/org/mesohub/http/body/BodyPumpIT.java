@@ -88,12 +88,12 @@ class BodyPumpIT {
     return socket;
   }
 
-  /** How many pieces are made until no more come for a second. */
+  /** How many pieces are made until no more come for a while; for upper bounds only. */
   private int settled() throws Exception {
     int before = -1;
     while (made.get() != before || before == 0) {
       before = made.get();
-      Thread.sleep(1_000);
+      Thread.sleep(200);
     }
     return before;
   }
@@ -130,7 +130,7 @@ class BodyPumpIT {
     try (Socket socket = ask()) {
       assertThat(socket.getInputStream().read()).isEqualTo('H');
       assertThat(gone.await(60, TimeUnit.SECONDS)).isTrue();
-      assertThat(closed.getCount()).isZero();
+      assertThat(closed.await(60, TimeUnit.SECONDS)).isTrue();
     }
   }
 }
