@@ -6,15 +6,22 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.Caller;
 
 class TurnsTest {
   private static final long LONG_AFTER_NANOS = TimeUnit.HOURS.toNanos(1);
 
+  private final AtomicLong clockNanos = new AtomicLong();
+
+  private Turns turns(int places) {
+    return new Turns(places, "answers are made", 10, clockNanos::get);
+  }
+
   @Test
   void who_finds_no_place_waits_and_gets_one_in_the_order_of_coming() {
-    var turns = new Turns(2, "answers are made");
+    var turns = turns(2);
     Future<Void> first = turns.enter(Caller.ANYBODY, () -> true);
     Future<Void> second = turns.enter(Caller.ANYBODY, () -> true);
     Future<Void> third = turns.enter(Caller.ANYBODY, () -> true);
@@ -36,7 +43,7 @@ class TurnsTest {
 
   @Test
   void a_full_queue_and_places_that_stay_taken_turn_away() {
-    var turns = new Turns(1, "answers are made");
+    var turns = turns(1);
     assertThat(turns.enter(Caller.ANYBODY, () -> true).succeeded()).isTrue();
     List<Future<Void>> waiting = new ArrayList<>();
     Future<Void> last = turns.enter(Caller.ANYBODY, () -> true);
@@ -47,9 +54,9 @@ class TurnsTest {
     assertThat(waiting.size()).isEqualTo(turns.waiting()).isGreaterThan(10);
     assertThat(last.cause()).hasMessageContaining("1 answers are made and ");
 
-    turns.turnAway(System.nanoTime());
+    turns.turnAway(clockNanos.get());
     assertThat(waiting).noneMatch(Future::isComplete);
-    turns.turnAway(System.nanoTime() + LONG_AFTER_NANOS);
+    turns.turnAway(clockNanos.get() + LONG_AFTER_NANOS);
     assertThat(waiting).allMatch(Future::failed);
     assertThat(turns.waiting()).isZero();
 
@@ -59,7 +66,7 @@ class TurnsTest {
 
   @Test
   void callers_take_turns_however_many_each_has_waiting() {
-    var turns = new Turns(1, "answers are made");
+    var turns = turns(1);
     var many = new Caller("many", Long.MAX_VALUE);
     var few = new Caller("few", Long.MAX_VALUE);
     turns.enter(many, () -> true);
@@ -77,7 +84,7 @@ class TurnsTest {
 
   @Test
   void some_places_are_for_those_who_have_none() {
-    var turns = new Turns(16, "answers are made");
+    var turns = turns(16);
     var greedy = new Caller("greedy", Long.MAX_VALUE);
     List<Future<Void>> all = new ArrayList<>();
     for (int i = 0; i < 16; i++) {
@@ -90,13 +97,13 @@ class TurnsTest {
   }
 
   @Test
-  void the_last_to_come_is_first_when_the_others_have_waited_too_long() throws Exception {
-    var turns = new Turns(1, "answers are made");
+  void the_last_to_come_is_first_when_the_others_have_waited_too_long() {
+    var turns = turns(1);
     turns.enter(Caller.ANYBODY, () -> true);
-    var hasty = new Caller("hasty", System.nanoTime() + 1_000_000);
+    var hasty = new Caller("hasty", clockNanos.get() + 1_000_000);
     Future<Void> early = turns.enter(hasty, () -> true);
     Future<Void> late = turns.enter(hasty, () -> true);
-    Thread.sleep(2);
+    clockNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(2));
     turns.leave(Caller.ANYBODY);
     assertThat(late.succeeded()).isTrue();
     assertThat(early.isComplete()).isFalse();
@@ -104,7 +111,7 @@ class TurnsTest {
 
   @Test
   void who_has_gone_gets_no_place() {
-    var turns = new Turns(1, "answers are made");
+    var turns = turns(1);
     turns.enter(Caller.ANYBODY, () -> true);
     Future<Void> gone = turns.enter(Caller.ANYBODY, () -> false);
     Future<Void> there = turns.enter(Caller.ANYBODY, () -> true);
@@ -116,7 +123,7 @@ class TurnsTest {
 
   @Test
   void one_caller_cannot_fill_the_queue() {
-    var turns = new Turns(1, "answers are made");
+    var turns = turns(1);
     var greedy = new Caller("greedy", Long.MAX_VALUE);
     turns.enter(greedy, () -> true);
     Future<Void> last = turns.enter(greedy, () -> true);
@@ -131,16 +138,16 @@ class TurnsTest {
   }
 
   @Test
-  void the_next_wait_is_told_by_the_last_turns() throws Exception {
+  void the_next_wait_is_told_by_the_last_turns() {
     long one = TimeUnit.MILLISECONDS.toNanos(1);
-    var turns = new Turns(1, "answers are made");
+    var turns = turns(1);
     var many = new Caller("many", Long.MAX_VALUE);
     assertThat(turns.expectedNanos("many")).isZero();
     for (int i = 0; i < 41; i++) {
       turns.enter(many, () -> true);
     }
     for (int i = 0; i < 20; i++) {
-      Thread.sleep(2);
+      clockNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(2));
       turns.leave(many);
     }
     long alone = turns.expectedNanos("many");
@@ -159,12 +166,12 @@ class TurnsTest {
   }
 
   @Test
-  void what_was_slow_once_is_forgotten() throws Exception {
-    var turns = new Turns(1, "answers are made");
+  void what_was_slow_once_is_forgotten() {
+    var turns = turns(1);
     for (int i = 0; i < 30; i++) {
       turns.enter(Caller.ANYBODY, () -> true);
     }
-    Thread.sleep(300);
+    clockNanos.addAndGet(TimeUnit.MILLISECONDS.toNanos(300));
     turns.leave(Caller.ANYBODY);
     turns.enter(Caller.ANYBODY, () -> true);
     long slow = turns.expectedNanos(Caller.ANYBODY.name());

@@ -7,21 +7,57 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryContext;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.VertxWrapper;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class BusEndpointTest {
   private final Vertx vertx = Vertx.vertx();
-  private final BusEndpoint a = new BusEndpoint(vertx, "uni", "a", List.of("b"));
-  private final BusEndpoint b = new BusEndpoint(vertx, "uni", "b", List.of("a"));
+  private final AtomicLong clockNanos = new AtomicLong();
+  private final BusEndpoint a = endpoint("a", "b");
+  private final BusEndpoint b = endpoint("b", "a");
+
+  /** Whether requests time out as their kind says; otherwise only after a minute. */
+  private volatile boolean timingOut;
+
+  private BusEndpoint endpoint(String id, String peer) {
+    var bus =
+        (EventBus)
+            Proxy.newProxyInstance(
+                EventBus.class.getClassLoader(),
+                new Class<?>[] {EventBus.class},
+                (self, method, arguments) -> {
+                  if (method.getName().equals("request") && !timingOut) {
+                    ((DeliveryOptions) arguments[2]).setSendTimeout(60_000);
+                  }
+                  try {
+                    return method.invoke(vertx.eventBus(), arguments);
+                  } catch (InvocationTargetException e) {
+                    throw e.getCause();
+                  }
+                });
+    Vertx patient =
+        new VertxWrapper((VertxInternal) vertx) {
+          @Override
+          public EventBus eventBus() {
+            return bus;
+          }
+        };
+    return new BusEndpoint(patient, "uni", id, List.of(peer), clockNanos::get);
+  }
 
   @BeforeEach
   void start() throws Exception {
@@ -43,21 +79,9 @@ class BusEndpointTest {
         new int[] {0, 1, Frame.PAYLOAD_BYTES_MAX, Frame.PAYLOAD_BYTES_MAX + 1, 1 << 20}) {
       byte[] message = new byte[bytes];
       new Random(bytes).nextBytes(message);
-      assertThat(answer(message)).as("%d bytes", bytes).isEqualTo(sum(message));
-    }
-  }
-
-  /** Asked again while it takes longer than an append may, as on a busy machine. */
-  private byte[] answer(byte[] message) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (true) {
-      try {
-        return a.ask("b", FrameKind.APPEND, 1, message).get(60, TimeUnit.SECONDS);
-      } catch (ExecutionException e) {
-        if (System.nanoTime() > deadline) {
-          throw e;
-        }
-      }
+      assertThat(a.ask("b", FrameKind.APPEND, 1, message).get(60, TimeUnit.SECONDS))
+          .as("%d bytes", bytes)
+          .isEqualTo(sum(message));
     }
   }
 
@@ -93,7 +117,7 @@ class BusEndpointTest {
 
   @Test
   void aStrangerIsNotAnswered() throws Exception {
-    BusEndpoint stranger = new BusEndpoint(vertx, "uni", "c", List.of("b"));
+    BusEndpoint stranger = endpoint("c", "b");
     await(stranger.start());
     b.serve((kind, message) -> CompletableFuture.completedFuture(message));
     assertThatThrownBy(
@@ -108,15 +132,25 @@ class BusEndpointTest {
     Handler<DeliveryContext<Object>> swallow = context -> {};
     vertx.eventBus().addOutboundInterceptor(swallow);
     List<CompletableFuture<byte[]>> sent = new ArrayList<>();
-    for (int i = 0; i < 3; i++) {
-      sent.add(a.ask("b", FrameKind.APPEND, 1, new byte[4 << 20]));
-    }
+    timingOut = true;
+    // In one task of the event loop on which the timeouts fire, so that none comes between.
+    await(
+        Future.future(
+            done ->
+                vertx.runOnContext(
+                    turn -> {
+                      for (int i = 0; i < 3; i++) {
+                        sent.add(a.ask("b", FrameKind.APPEND, 1, new byte[4 << 20]));
+                      }
+                      done.complete();
+                    })));
     assertThat(sent.get(2)).isCompletedExceptionally();
     assertThatThrownBy(() -> sent.get(2).get()).hasMessageContaining("the send window");
     for (CompletableFuture<byte[]> each : sent) {
       each.handle((answer, failure) -> "done").get(60, TimeUnit.SECONDS);
     }
     vertx.eventBus().removeOutboundInterceptor(swallow);
+    timingOut = false;
     assertThat(a.ask("b", FrameKind.APPEND, 1, new byte[4 << 20])).isNotCompletedExceptionally();
   }
 
@@ -143,9 +177,11 @@ class BusEndpointTest {
                 context.next();
               }
             });
+    timingOut = true;
     CompletableFuture<byte[]> vote = a.ask("b", FrameKind.VOTE, 1, new byte[2]);
     assertThatThrownBy(() -> vote.get(60, TimeUnit.SECONDS)).hasMessageContaining("Timed out");
-    Thread.sleep(1_200); // beyond the ttl even by the most lenient estimate
+    timingOut = false;
+    clockNanos.addAndGet(FrameKind.VOTE.timeout().plusMillis(10).toNanos());
     held.forEach(DeliveryContext::next);
     a.ask("b", FrameKind.HEARTBEAT, 1, new byte[3]).get(60, TimeUnit.SECONDS);
     assertThat(b.lateFrames("a")).isEqualTo(1);

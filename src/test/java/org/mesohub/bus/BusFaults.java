@@ -2,6 +2,7 @@ package org.mesohub.bus;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryContext;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +15,7 @@ public final class BusFaults {
   private final Vertx vertx;
   private final Random random;
   private final Set<String> cut = ConcurrentHashMap.newKeySet();
+  private final Map<String, Integer> sent = new ConcurrentHashMap<>();
   private volatile String starved = "";
   private volatile double lost;
   private volatile double repeated;
@@ -56,11 +58,22 @@ public final class BusFaults {
     delayMillisMax = delayMillis;
   }
 
+  /** Requests of the join handshake that a node has sent, to all peers together. */
+  public int greetings(String node) {
+    return sent.getOrDefault(node + " " + FrameKind.GREETING, 0);
+  }
+
+  /** Requests for votes and pre-votes that a node has sent, to all peers together. */
+  public int voteRequests(String node) {
+    return sent.getOrDefault(node + " " + FrameKind.VOTE, 0);
+  }
+
   private void pass(DeliveryContext<Object> context) {
     if (!(context.body() instanceof Frame frame)) {
       context.next();
       return;
     }
+    sent.merge(frame.sender() + " " + frame.kind(), 1, Integer::sum);
     String address = context.message().address();
     String to = address.startsWith("raft.") ? address.substring(address.lastIndexOf('.') + 1) : "";
     // An answer's address does not name the node; its way is cut where the question came from.

@@ -3,10 +3,13 @@ package org.mesohub.bus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
@@ -16,6 +19,7 @@ class BusWatchdogTest {
   private static final long PATIENCE_SECONDS = 60;
 
   @Test
+  @Tag("long")
   void whoAnswersAfterSilenceIsTold() throws Exception {
     Vertx vertx = Vertx.vertx();
     var self = new BusEndpoint(vertx, "utah", "n1", List.of("n2"));
@@ -27,17 +31,26 @@ class BusWatchdogTest {
                 new Member("n1", 1, "127.0.0.1", 1, 2, 3, "", true),
                 new Member("n2", 2, "127.0.0.1", 4, 5, 6, "", true)));
     BlockingQueue<String> back = new LinkedBlockingQueue<>();
+    var probed = new CountDownLatch(1);
+    vertx
+        .eventBus()
+        .addOutboundInterceptor(
+            delivery -> {
+              if (delivery.body() instanceof JsonObject) {
+                probed.countDown();
+              }
+              delivery.next();
+            });
     self.start().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
     try (var watchdog = new BusWatchdog(self, new Membership(members))) {
       watchdog.onReturn(back::add);
-      String told = null;
-      for (int tries = 0; told == null && tries < 10; tries++) {
-        told = back.poll(5, TimeUnit.SECONDS); // silent, but for what is told late
-        peer.start().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
-        told = told == null ? back.poll(5, TimeUnit.SECONDS) : told;
-        peer.close().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
-      }
-      assertThat(told).isEqualTo("n2");
+      assertThat(probed.await(PATIENCE_SECONDS, TimeUnit.SECONDS))
+          .as("the identity probe of a silent peer")
+          .isTrue();
+      assertThat(back).isEmpty();
+      peer.start().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      assertThat(back.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo("n2");
+      peer.close().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
     } finally {
       vertx.close().await(PATIENCE_SECONDS, TimeUnit.SECONDS);
     }

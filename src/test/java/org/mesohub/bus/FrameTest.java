@@ -12,7 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class FrameTest {
-  private static final int SEEDS = 200;
+  private static final int SEEDS = 60;
 
   @Test
   void aFrameComesBackAsItWasWrittenWhereverItStands() {

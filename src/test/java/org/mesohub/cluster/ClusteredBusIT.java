@@ -6,6 +6,7 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,10 +54,28 @@ class ClusteredBusIT {
       Trio.Node leader = trio.awaitLeader();
       long term = leader.log.status().term();
       trio.submit("a");
+      for (Trio.Node follower : trio.running()) {
+        if (follower != leader) {
+          trio.await(
+              "a lifeline to the known leader",
+              () ->
+                  follower.log.status().leaderId().equals(leader.id)
+                      && hasLifeline(follower, leader.id));
+        }
+      }
       leader.crash();
       Trio.Node next = trio.awaitLeaderOtherThan(leader.id);
       assertThat(next.log.status().term()).isEqualTo(term + 1);
       assertThat(next.machine.entries()).containsExactly("a");
+    }
+  }
+
+  private static boolean hasLifeline(Trio.Node node, String id) {
+    synchronized (node.lifelines) {
+      return assertThat(node.lifelines)
+          .extracting("open", InstanceOfAssertFactories.MAP)
+          .actual()
+          .containsKey(id);
     }
   }
 

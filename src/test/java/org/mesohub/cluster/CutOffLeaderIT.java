@@ -29,7 +29,7 @@ class CutOffLeaderIT {
   @Test
   void acknowledgesPutsThatEqualWhatItHasOnlyWhileOthersConfirmIt() throws Exception {
     try (Trio trio =
-            Trio.local(folder, 1, config -> config.withSubmitTimeout(Duration.ofSeconds(5)));
+            Trio.steady(folder, config -> config.withSubmitTimeout(Duration.ofSeconds(2)));
         var world = new IngestWorld()) {
       Trio.Node leader = trio.awaitLeader();
       world.put(FIFTY);

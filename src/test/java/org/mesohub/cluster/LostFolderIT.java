@@ -20,16 +20,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cluster.RaftConfig.Voter;
 
 /** Nodes that come back without their log, and those that have none yet. */
-@Tag("long")
 class LostFolderIT {
-  /** Many rounds of greetings. */
-  private static final long WHILE_MS = 3_000;
 
   @TempDir Path folder;
 
   @Test
+  @Tag("long")
   void a_follower_that_lost_its_folder_is_taken_in_anew_and_votes() throws Exception {
-    try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
+    try (Trio trio = Trio.steady(folder)) {
       for (int round = 0; round < 2; round++) {
         trio.submit("before-" + round);
         Trio.Node leader = trio.awaitLeader();
@@ -50,6 +48,7 @@ class LostFolderIT {
   }
 
   @Test
+  @Tag("long")
   void a_leader_that_lost_its_folder_is_taken_in_anew() throws Exception {
     try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
       trio.submit("before");
@@ -62,8 +61,9 @@ class LostFolderIT {
   }
 
   @Test
+  @Tag("long")
   void a_node_without_its_log_helps_nobody_who_missed_what_it_acknowledged() throws Exception {
-    try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
+    try (Trio trio = Trio.steady(folder)) {
       trio.submit("early");
       trio.awaitEqualStates();
       Trio.Node leader = trio.awaitLeader();
@@ -77,9 +77,12 @@ class LostFolderIT {
 
       stale.start();
       lost.begin();
-      Thread.sleep(WHILE_MS);
+      int requests = trio.faults.voteRequests(stale.id);
+      trio.await(
+          "two elections that the stale node has begun",
+          () -> lost.isOpen() || trio.faults.voteRequests(stale.id) > requests + 2);
+      trio.assertStayClosed(List.of(lost));
       assertThat(stale.log.status().leaderId()).as("leader of a stale and an empty node").isEmpty();
-      assertThat(lost.isOpen()).as("log of the empty node open").isFalse();
 
       leader.start();
       lost.finish();
@@ -93,7 +96,7 @@ class LostFolderIT {
   @Test
   @Tag("slow")
   void an_old_copy_of_the_folder_takes_no_part() throws Exception {
-    try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
+    try (Trio trio = Trio.steady(folder)) {
       trio.submit("before");
       Trio.Node node = other(trio, trio.awaitLeader());
       node.crash();
@@ -115,7 +118,7 @@ class LostFolderIT {
   @Test
   @Tag("slow")
   void a_node_that_ends_while_it_joins_begins_anew_with_or_without_its_folder() throws Exception {
-    try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
+    try (Trio trio = Trio.steady(folder)) {
       trio.submit("before");
       Trio.Node leader = trio.awaitLeader();
       Trio.Node lost = other(trio, leader);
@@ -144,9 +147,7 @@ class LostFolderIT {
       List<Trio.Node> nodes = List.copyOf(trio.nodes.values());
       nodes.get(0).begin();
       nodes.get(1).begin();
-      Thread.sleep(WHILE_MS);
-      assertThat(nodes.get(0).isOpen()).isFalse();
-      assertThat(nodes.get(1).isOpen()).isFalse();
+      trio.assertStayClosed(nodes.subList(0, 2));
       nodes.get(2).begin();
       for (Trio.Node node : nodes) {
         node.finish();
@@ -166,8 +167,7 @@ class LostFolderIT {
       for (Trio.Node node : nodes.subList(0, 4)) {
         node.begin();
       }
-      Thread.sleep(WHILE_MS);
-      assertThat(nodes.subList(0, 4)).noneMatch(Trio.Node::isOpen);
+      trio.assertStayClosed(nodes.subList(0, 4));
       nodes.get(4).begin();
       for (Trio.Node node : nodes) {
         node.finish();
@@ -188,7 +188,7 @@ class LostFolderIT {
   @Test
   @Tag("slow")
   void a_node_that_lost_its_vote_to_a_full_disk_is_taken_in_anew() throws Exception {
-    try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
+    try (Trio trio = Trio.steady(folder)) {
       trio.submit("before");
       Trio.Node lost = other(trio, trio.awaitLeader());
       String before = incarnation(lost);
@@ -205,8 +205,9 @@ class LostFolderIT {
 
   /** Both wait for a leader, which the third one cannot be without them. */
   @Test
+  @Tag("long")
   void two_that_lost_their_votes_to_full_disks_go_on_with_their_logs() throws Exception {
-    try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
+    try (Trio trio = Trio.steady(folder)) {
       trio.submit("before");
       trio.awaitEqualStates();
       Map<String, String> incarnations = new HashMap<>();
@@ -229,8 +230,9 @@ class LostFolderIT {
   }
 
   @Test
+  @Tag("long")
   void a_node_whose_log_is_damaged_is_taken_in_anew() throws Exception {
-    try (Trio trio = Trio.local(folder, 1, LostFolderIT::keepsItsLog)) {
+    try (Trio trio = Trio.steady(folder, LostFolderIT::keepsItsLog)) {
       trio.submit("before");
       trio.awaitEqualStates();
       Trio.Node lost = other(trio, trio.awaitLeader());
@@ -248,7 +250,7 @@ class LostFolderIT {
 
   @Test
   void nodes_whose_logs_are_all_damaged_begin_nothing_and_keep_them() throws Exception {
-    try (Trio trio = Trio.local(folder, 1, LostFolderIT::keepsItsLog)) {
+    try (Trio trio = Trio.steady(folder, LostFolderIT::keepsItsLog)) {
       trio.submit("kept");
       trio.awaitEqualStates();
       for (Trio.Node node : trio.running()) {
@@ -259,15 +261,14 @@ class LostFolderIT {
       for (Trio.Node node : trio.nodes.values()) {
         node.begin();
       }
-      Thread.sleep(WHILE_MS);
-      assertThat(trio.nodes.values()).noneMatch(Trio.Node::isOpen);
+      trio.assertStayClosed(trio.nodes.values());
       assertThat(logFile(trio.nodes.get("n1"))).hasBinaryContent(damaged);
     }
   }
 
   @Test
   void a_power_cut_that_tears_the_last_entry_of_all_logs_loses_nothing() throws Exception {
-    try (Trio trio = Trio.local(folder, 1, LostFolderIT::keepsItsLog)) {
+    try (Trio trio = Trio.steady(folder, LostFolderIT::keepsItsLog)) {
       trio.submit("kept");
       trio.awaitEqualStates();
       for (Trio.Node node : trio.running()) {
@@ -327,8 +328,7 @@ class LostFolderIT {
       for (Trio.Node node : nodes) {
         node.begin();
       }
-      Thread.sleep(WHILE_MS);
-      assertThat(nodes).noneMatch(Trio.Node::isOpen);
+      trio.assertStayClosed(nodes);
     }
   }
 
@@ -340,8 +340,7 @@ class LostFolderIT {
       for (Trio.Node node : nodes) {
         node.begin();
       }
-      Thread.sleep(WHILE_MS);
-      assertThat(nodes).noneMatch(Trio.Node::isOpen);
+      trio.assertStayClosed(nodes);
     }
   }
 
@@ -363,7 +362,8 @@ class LostFolderIT {
             return false;
           }
         });
-    assertThat(node.log.admin().hasVoter(node.id)).isTrue();
+    // The change is committed by a majority, which need not include the node itself.
+    trio.await("a voter in its own log", () -> node.log.admin().hasVoter(node.id));
   }
 
   private String incarnation(Trio.Node node) throws Exception {

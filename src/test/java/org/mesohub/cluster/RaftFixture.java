@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.mesohub.VertxTimers;
 
 /** A log with its state machine in this JVM, on real files. */
 public final class RaftFixture implements AutoCloseable {
@@ -16,6 +17,7 @@ public final class RaftFixture implements AutoCloseable {
   final AtomicLong clockMicros = new AtomicLong(1_700_000_000_000_000L);
   final RaftVerticle verticle;
   private final Vertx vertx = Vertx.vertx();
+  final VertxTimers timers = new VertxTimers(vertx);
 
   private RaftFixture(RaftConfig config) {
     verticle = new RaftVerticle(config, machine, clockMicros::incrementAndGet);
@@ -24,7 +26,7 @@ public final class RaftFixture implements AutoCloseable {
   public static RaftFixture start(RaftConfig config) throws Exception {
     RaftFixture fixture = new RaftFixture(config);
     try {
-      await(fixture.vertx.deployVerticle(fixture.verticle));
+      await(fixture.vertx.deployVerticle(fixture.timers.hosting(fixture.verticle)));
       return fixture;
     } catch (Exception e) {
       fixture.close();

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -22,9 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cluster.LedgerMachine.Line;
 import org.mesohub.cluster.LogException.Reason;
-import org.mesohub.node.NodeFixture;
 
 class RatisLogIT {
+  /** After so long without entries a log is idle. */
+  private static final Duration IDLE_PERIOD = Duration.ofSeconds(5);
+
   @TempDir Path folder;
 
   @Test
@@ -73,7 +76,7 @@ class RatisLogIT {
       assertThat(done.await(5, TimeUnit.MINUTES)).as("all answered").isTrue();
 
       assertThat(told).hasSize(total);
-      assertThat(node.machine.entries()).containsExactlyElementsOf(told.values());
+      assertThat(node.machine.entries()).isEqualTo(List.copyOf(told.values()));
       assertThat(told.lastKey()).isEqualTo(total);
       assertThat(node.log().status().commitIndex())
           .as("Raft entries of %d entries", total)
@@ -163,6 +166,8 @@ class RatisLogIT {
       for (int i = 0; i < 60; i++) {
         node.submit(large);
       }
+      // The snapshot and the purge after it run in the background.
+      await("a purge", () -> logBytes(config) <= 20L << 20);
     }
     // 30 MiB went through segments of 4 MiB; those before the last snapshot are gone.
     assertThat(logBytes(config)).isBetween(1L, 20L << 20);
@@ -181,9 +186,12 @@ class RatisLogIT {
       for (int i = 0; i < 20; i++) {
         node.submit("x".repeat(512 << 10));
       }
-      NodeFixture.eventually(
+      await(
           "the purge of all closed segments",
-          () -> assertThat(segments.list()).noneMatch(name -> name.matches("log_\\d+-\\d+")));
+          () -> {
+            node.timers.fire(IDLE_PERIOD);
+            return Arrays.stream(segments.list()).noneMatch(name -> name.matches("log_\\d+-\\d+"));
+          });
       node.submit("after");
     }
     try (RaftFixture node = RaftFixture.start(config)) {
@@ -445,10 +453,10 @@ class RatisLogIT {
   private static Throwable startFailure(RaftConfig config) throws InterruptedException {
     for (int tries = 1; ; tries++) {
       Throwable failure = catchThrowable(() -> RaftFixture.start(config).close());
-      if (tries == 60 || !String.valueOf(failure).contains("in use by another node")) {
+      if (tries == 1_200 || !String.valueOf(failure).contains("in use by another node")) {
         return failure;
       }
-      Thread.sleep(1_000);
+      Thread.sleep(50);
     }
   }
 
@@ -475,10 +483,14 @@ class RatisLogIT {
     assertThat(node.machine.stalled.await(60, TimeUnit.SECONDS)).isTrue();
   }
 
-  private static void awaitHealth(RaftFixture node, boolean healthy) throws InterruptedException {
+  private static void awaitHealth(RaftFixture node, boolean healthy) throws Exception {
+    await("healthy " + healthy, () -> node.log().trouble().isEmpty() == healthy);
+  }
+
+  private static void await(String what, Callable<Boolean> condition) throws Exception {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (node.log().trouble().isEmpty() != healthy) {
-      assertThat(System.nanoTime()).as("healthy %b in time", healthy).isLessThan(deadline);
+    while (!condition.call()) {
+      assertThat(System.nanoTime()).as("%s in time", what).isLessThan(deadline);
       Thread.sleep(10);
     }
   }
@@ -506,12 +518,10 @@ class RatisLogIT {
     }
   }
 
-  private static long logBytes(RaftConfig config) throws Exception {
-    try (var files = Files.walk(config.raftFolder())) {
-      return files
-          .filter(f -> f.getFileName().toString().startsWith("log_"))
-          .mapToLong(f -> f.toFile().length())
-          .sum();
-    }
+  private static long logBytes(RaftConfig config) {
+    File segments = config.groupFolder().resolve("current").toFile();
+    return Arrays.stream(segments.listFiles((parent, name) -> name.startsWith("log_")))
+        .mapToLong(File::length)
+        .sum();
   }
 }

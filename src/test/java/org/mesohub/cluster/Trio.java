@@ -9,8 +9,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
 import org.mesohub.FreePorts;
+import org.mesohub.VertxTimers;
 import org.mesohub.bus.BusEndpoint;
 import org.mesohub.bus.BusFaults;
 import org.mesohub.bus.BusWatchdog;
@@ -39,6 +43,17 @@ import org.mesohub.tls.PeerTls;
 /** Three nodes with a replicated log each in this JVM, on one local bus or on a clustered one. */
 public final class Trio implements AutoCloseable {
   private static final long PATIENCE_SECONDS = 180;
+
+  /** Shortens the pauses between rounds of the join handshake on the local bus. */
+  private static final int HANDSHAKE_SPEED = 5;
+
+  /**
+   * Ratis derives the heartbeat interval from the minimum, lets a leader step down after the
+   * maximum, and draws a follower's timeout from between them. A node that has known no leader
+   * since its start uses the default timeouts.
+   */
+  private static final RaftConfig.Election STEADY =
+      new RaftConfig.Election(Duration.ofMillis(100), Duration.ofSeconds(60));
 
   /** One node; {@link #log} is null while it is down. */
   public final class Node {
@@ -85,7 +100,9 @@ public final class Trio implements AutoCloseable {
       watchdog = new BusWatchdog(endpoint, membership);
       lifelines = new Lifelines(vertx, membership, tls);
       verticle = new RaftVerticle(config(id), machine, clockMicros::incrementAndGet);
-      deploying = vertx.deployVerticle(verticle);
+      deploying =
+          vertx.deployVerticle(
+              new VertxTimers(vertx, local == null ? 1 : HANDSHAKE_SPEED).hosting(verticle));
     }
 
     void finish() throws Exception {
@@ -167,6 +184,18 @@ public final class Trio implements AutoCloseable {
   public static Trio local(Path folder, long seed, UnaryOperator<RaftConfig> settings)
       throws Exception {
     return start(new Trio(folder, contacts(), false, seed, settings));
+  }
+
+  /**
+   * A group whose leader outlasts a pause of the machine; not for tests that wait for a leader's
+   * silence.
+   */
+  public static Trio steady(Path folder, UnaryOperator<RaftConfig> settings) throws Exception {
+    return local(folder, 1, config -> settings.apply(config.withElection(STEADY)));
+  }
+
+  public static Trio steady(Path folder) throws Exception {
+    return steady(folder, UnaryOperator.identity());
   }
 
   static Trio local(Path folder, List<Voter> voters) throws Exception {
@@ -288,6 +317,31 @@ public final class Trio implements AutoCloseable {
     throw new AssertionError("not acknowledged: " + entry + ": " + states());
   }
 
+  /**
+   * Asserts that nodes that have begun keep their logs closed through whole rounds of the
+   * handshake.
+   */
+  void assertStayClosed(Collection<Node> begun) throws Exception {
+    // After its first greeting a node answers those of the others. A round has up to two
+    // broadcasts.
+    for (int broadcasts : new int[] {1, 6}) {
+      Map<Node, Integer> wanted = new HashMap<>();
+      begun.forEach(
+          node -> wanted.put(node, faults.greetings(node.id) + broadcasts * (ids.size() - 1)));
+      await(
+          "rounds of the handshake",
+          () ->
+              begun.stream()
+                  .allMatch(
+                      node -> node.isOpen() || faults.greetings(node.id) >= wanted.get(node)));
+    }
+    assertThat(begun)
+        .filteredOn(Node::isOpen)
+        .extracting(node -> node.id)
+        .as("open logs")
+        .isEmpty();
+  }
+
   void awaitEqualStates() throws Exception {
     await(
         "equal states",
@@ -297,7 +351,7 @@ public final class Trio implements AutoCloseable {
   void await(String what, BooleanSupplier condition) throws Exception {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
     while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("%s in time: %s", what, states()).isLessThan(deadline);
+      assertThat(System.nanoTime()).as(() -> what + " in time: " + states()).isLessThan(deadline);
       Thread.sleep(10);
     }
   }

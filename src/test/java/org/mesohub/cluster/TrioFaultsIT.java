@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -79,6 +80,7 @@ class TrioFaultsIT {
       }
       trio.faults.heal();
       trio.faults.misbehave(0, 0, 0, 1);
+      trio.await("a write and a read", () -> !acknowledged.isEmpty() && reads.get() > 0);
       stop.set(true);
       for (Thread writer : writers) {
         writer.join();
@@ -86,11 +88,10 @@ class TrioFaultsIT {
       trio.submit("last");
       trio.awaitEqualStates();
       assertThat(wrong).as("seed %d", seed).isEmpty();
-      assertThat(acknowledged).as("seed %d", seed).isNotEmpty();
-      assertThat(reads).as("seed %d", seed).hasPositiveValue();
-      assertThat(trio.awaitLeader().machine.entries())
-          .as("seed %d", seed)
-          .containsAll(acknowledged);
+
+      var lost = new HashSet<>(acknowledged);
+      trio.awaitLeader().machine.entries().forEach(lost::remove);
+      assertThat(lost).as("acknowledged and lost, seed %d", seed).isEmpty();
     }
   }
 

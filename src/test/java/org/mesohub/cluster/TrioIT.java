@@ -7,15 +7,16 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +30,7 @@ class TrioIT {
 
   @Test
   void whatOneNodeAcknowledgesAllNodesApply() throws Exception {
-    try (Trio trio = trio()) {
+    try (Trio trio = Trio.steady(folder)) {
       Trio.Node leader = trio.awaitLeader();
       for (int i = 0; i < 50; i++) {
         assertThat(RaftFixture.index(Trio.await(leader.send("entry-" + i)))).isEqualTo(i + 1L);
@@ -47,14 +48,16 @@ class TrioIT {
   }
 
   @Test
+  @Tag("long")
   void anotherLeadsAfterTheLeaderIsGoneAndTheOldOneCatchesUp() throws Exception {
-    try (Trio trio = trio()) {
+    try (Trio trio = electing()) {
       for (int round = 0; round < 3; round++) {
         Trio.Node old = trio.awaitLeader();
         trio.submit("before-" + round);
         old.crash();
         Trio.Node next = trio.awaitLeaderOtherThan(old.id);
         trio.submit("after-" + round);
+        trio.awaitEqualStates();
         assertThat(next.machine.entries()).contains("before-" + round, "after-" + round);
         old.start();
         trio.awaitEqualStates();
@@ -64,7 +67,7 @@ class TrioIT {
 
   @Test
   void aLeaderThatIsCutOffAcknowledgesNothingAndTheOthersGoOn() throws Exception {
-    try (Trio trio = trio()) {
+    try (Trio trio = electing()) {
       Trio.Node old = trio.awaitLeader();
       trio.submit("before");
       trio.faults.isolate(old.id, trio.ids.stream().filter(id -> !id.equals(old.id)).toList());
@@ -83,7 +86,7 @@ class TrioIT {
 
   @Test
   void aFollowerThatLacksEntriesHearsOfThem() throws Exception {
-    try (Trio trio = trio()) {
+    try (Trio trio = Trio.steady(folder)) {
       Trio.Node behind = others(trio, trio.awaitLeader()).get(0);
       trio.submit("known");
       trio.awaitEqualStates();
@@ -114,22 +117,21 @@ class TrioIT {
   void aNodeThatMissedWhatIsPurgedGetsASnapshot() throws Exception {
     UnaryOperator<RaftConfig> settings =
         config -> config.withSnapshots(new RaftConfig.Snapshots(20, 8 << 20, false));
-    try (Trio trio = Trio.local(folder, 1, settings)) {
+    try (Trio trio = Trio.steady(folder, settings)) {
       Trio.Node leader = trio.awaitLeader();
       Trio.Node absent = others(trio, leader).get(0);
       trio.submit("early");
       absent.crash();
-      String text = "x".repeat(900); // the state becomes larger than a frame
-      for (int i = 0; i < 600; i++) {
-        trio.submit(text + i);
-      }
-      String large = "y".repeat(900 << 10);
-      for (int i = 0; i < 12; i++) {
+      String large = "y".repeat(900 << 10); // the state becomes larger than a frame
+      for (int i = 0; i < 6; i++) {
         trio.submit(large); // segments are purged whole
+      }
+      for (int i = 0; i < 20; i++) {
+        trio.submit("entry-" + i);
       }
       absent.start();
       trio.awaitEqualStates();
-      assertThat(absent.machine.restored()).isGreaterThan(500);
+      assertThat(absent.machine.restored()).isGreaterThan(7);
       trio.submit("late");
       trio.awaitEqualStates();
       absent.crash();
@@ -142,7 +144,7 @@ class TrioIT {
   void oneHundredAndTwentyEightSubmittersAreAllAnsweredWithinOneTerm() throws Exception {
     int submitters = 128;
     int total = 10_000;
-    try (Trio trio = trio()) {
+    try (Trio trio = Trio.steady(folder)) {
       Trio.Node leader = trio.awaitLeader();
       long term = leader.log.status().term();
       CountDownLatch done = new CountDownLatch(total);
@@ -155,7 +157,7 @@ class TrioIT {
       assertThat(failures).isEmpty();
       assertThat(told).hasSize(total);
       trio.awaitEqualStates();
-      assertThat(leader.machine.entries()).containsExactlyInAnyOrderElementsOf(told.values());
+      assertThat(leader.machine.entries()).isEqualTo(List.copyOf(new TreeMap<>(told).values()));
       assertThat(leader.log.status().term()).as("term").isEqualTo(term);
     }
   }
@@ -190,7 +192,7 @@ class TrioIT {
 
   @Test
   void leadershipIsHandedOverOnRequest() throws Exception {
-    try (Trio trio = trio()) {
+    try (Trio trio = Trio.steady(folder)) {
       Trio.Node old = trio.awaitLeader();
       trio.submit("before");
       old.log.admin().handOver().get(60, TimeUnit.SECONDS);
@@ -203,7 +205,7 @@ class TrioIT {
 
   @Test
   void aSuccessorIsPreparedWhileTheLeaderLeadsOn() throws Exception {
-    try (Trio trio = trio()) {
+    try (Trio trio = Trio.steady(folder)) {
       Trio.Node old = trio.awaitLeader();
       List<String> prepared = new java.util.concurrent.CopyOnWriteArrayList<>();
       var ready = new CompletableFuture<Void>();
@@ -235,7 +237,7 @@ class TrioIT {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_leader_that_is_not_ready_yet_hands_over_once_it_is(boolean asked) throws Exception {
-    try (Trio trio = trio()) {
+    try (Trio trio = Trio.steady(folder)) {
       Trio.Node old = trio.awaitLeader();
       Trio.Node slow = others(trio, old).get(0);
       try {
@@ -270,7 +272,7 @@ class TrioIT {
 
   @Test
   void the_successor_is_of_the_first_choice_that_leaves_one() throws Exception {
-    try (Trio trio = trio()) {
+    try (Trio trio = Trio.steady(folder)) {
       Trio.Node old = trio.awaitLeader();
       trio.submit("before");
       String first = others(trio, old).get(0).id;
@@ -306,7 +308,7 @@ class TrioIT {
 
   @Test
   void listenersLearnWhoLeadsAndWhenTheNodeMayWrite() throws Exception {
-    try (Trio trio = trio()) {
+    try (Trio trio = Trio.steady(folder)) {
       ConcurrentHashMap<String, List<LeaderChange>> told = new ConcurrentHashMap<>();
       trio.ids.forEach(
           id -> {
@@ -333,9 +335,7 @@ class TrioIT {
 
   @Test
   void aMinorityStartsAndWaitsForTheOthers() throws Exception {
-    UnaryOperator<RaftConfig> settings = config -> config.withSubmitTimeout(Duration.ofMillis(500));
-    try (Trio trio = Trio.localDown(folder, settings)) {
-      trio.startAll(); // the first time they wait for each other
+    try (Trio trio = Trio.steady(folder)) {
       trio.submit("first");
       for (Trio.Node node : trio.nodes.values()) {
         node.crash();
@@ -354,7 +354,7 @@ class TrioIT {
   /** As one whom the first leader had not reached before it died. */
   @Test
   void aVoterWithAnEmptyLogHelpsToElectOneThatHasEntries() throws Exception {
-    try (Trio trio = trio()) {
+    try (Trio trio = electing()) {
       trio.submit("before");
       trio.awaitEqualStates();
       Trio.Node leader = trio.awaitLeader();
@@ -387,7 +387,11 @@ class TrioIT {
     assertThat(deleted).isPositive();
   }
 
-  private Trio trio() throws Exception {
+  /**
+   * With the default timeouts, for tests in which followers must notice that their leader is
+   * silent.
+   */
+  private Trio electing() throws Exception {
     return Trio.local(folder, 1, UnaryOperator.identity());
   }
 

@@ -20,6 +20,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.cluster.PeerCalls;
 
@@ -312,6 +313,7 @@ class FastFailoverTest {
   }
 
   @Test
+  @Tag("long")
   void whateverHappensOnlyTheBestOfAMajorityStandsAndOnlyWhenNobodyReachesTheLeader() {
     int elections = 0;
     int vetoes = 0;

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.AfterEach;
@@ -21,8 +22,7 @@ import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.storage.BatchFrame;
 
 class ProposalBatcherTest {
-  private static final Duration LONG = Duration.ofSeconds(60);
-  private static final Duration SHORT = Duration.ofMillis(100);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final RaftConfig.Queue ROOMY = RaftConfig.Queue.DEFAULT;
 
   /** What was proposed, waiting for the test to answer it. */
@@ -37,6 +37,7 @@ class ProposalBatcherTest {
   }
 
   private final BlockingQueue<Proposal> proposals = new LinkedBlockingQueue<>();
+  private final AtomicLong clockNanos = new AtomicLong();
   private final List<ProposalBatcher> opened = new ArrayList<>();
 
   @AfterEach
@@ -46,7 +47,7 @@ class ProposalBatcherTest {
 
   @Test
   void whoeverArrivesDuringAFlightSharesTheNextOne() throws Exception {
-    ProposalBatcher commits = open(ROOMY, LONG);
+    ProposalBatcher commits = open(ROOMY);
     CompletableFuture<byte[]> first = commits.submit(bytes("a"));
     Proposal flight = next();
     CompletableFuture<byte[]> second = commits.submit(bytes("b"));
@@ -66,7 +67,7 @@ class ProposalBatcherTest {
 
   @Test
   void aBatchNeverExceedsItsPayload() throws Exception {
-    ProposalBatcher commits = open(ROOMY, LONG);
+    ProposalBatcher commits = open(ROOMY);
     commits.submit(bytes("first"));
     Proposal flight = next();
     byte[] half = new byte[BatchFrame.PAYLOAD_BYTES_MAX / 2];
@@ -86,7 +87,7 @@ class ProposalBatcherTest {
 
   @Test
   void barriersShareAProposalThatBeganAfterThem() throws Exception {
-    ProposalBatcher commits = open(ROOMY, LONG);
+    ProposalBatcher commits = open(ROOMY);
     commits.submit(bytes("a"));
     Proposal flight = next();
     CompletableFuture<byte[]> one = commits.barrier();
@@ -102,7 +103,7 @@ class ProposalBatcherTest {
 
   @Test
   void aBarrierBetweenEntriesLeavesTheirAnswersInPlace() throws Exception {
-    ProposalBatcher commits = open(ROOMY, LONG);
+    ProposalBatcher commits = open(ROOMY);
     commits.submit(bytes("first"));
     Proposal flight = next();
     CompletableFuture<byte[]> a = commits.submit(bytes("a"));
@@ -117,7 +118,7 @@ class ProposalBatcherTest {
 
   @Test
   void queueIsBoundedByCount() throws Exception {
-    ProposalBatcher commits = open(new RaftConfig.Queue(2, 1 << 20), LONG);
+    ProposalBatcher commits = open(new RaftConfig.Queue(2, 1 << 20));
     commits.submit(bytes("flying"));
     Proposal flight = next();
     commits.submit(bytes("1"));
@@ -130,7 +131,7 @@ class ProposalBatcherTest {
 
   @Test
   void queueIsBoundedByBytes() throws Exception {
-    ProposalBatcher commits = open(new RaftConfig.Queue(100, 1 << 20), LONG);
+    ProposalBatcher commits = open(new RaftConfig.Queue(100, 1 << 20));
     commits.submit(bytes("flying"));
     next();
     assertThat(commits.submit(new byte[1 << 20])).isNotCompletedExceptionally();
@@ -140,10 +141,11 @@ class ProposalBatcherTest {
 
   @Test
   void pastTheDeadlineInFlightIsIndeterminateAndQueuedWasNotAppended() throws Exception {
-    ProposalBatcher commits = open(ROOMY, SHORT);
+    ProposalBatcher commits = open(ROOMY);
     CompletableFuture<byte[]> flying = commits.submit(bytes("a"));
     Proposal flight = next();
     CompletableFuture<byte[]> queued = commits.submit(bytes("b"));
+    clockNanos.addAndGet(TIMEOUT.toNanos() + 1);
     assertReason(flying, Reason.INDETERMINATE);
     assertReason(queued, Reason.OVERLOADED);
     assertThat(commits.overdue()).isPositive();
@@ -158,7 +160,7 @@ class ProposalBatcherTest {
 
   @Test
   void aFailedProposalFailsItsCallersOnly() throws Exception {
-    ProposalBatcher commits = open(ROOMY, LONG);
+    ProposalBatcher commits = open(ROOMY);
     CompletableFuture<byte[]> refused = commits.submit(bytes("a"));
     Proposal flight = next();
     CompletableFuture<byte[]> fine = commits.submit(bytes("b"));
@@ -170,7 +172,7 @@ class ProposalBatcherTest {
 
   @Test
   void anUnknownFailureAndAWrongNumberOfAnswersAreIndeterminate() throws Exception {
-    ProposalBatcher commits = open(ROOMY, LONG);
+    ProposalBatcher commits = open(ROOMY);
     CompletableFuture<byte[]> broken = commits.submit(bytes("a"));
     next().outcome.completeExceptionally(new IllegalArgumentException("?"));
     assertReason(broken, Reason.INDETERMINATE);
@@ -181,7 +183,7 @@ class ProposalBatcherTest {
 
   @Test
   void closingCompletesEveryFutureWithItsReason() throws Exception {
-    ProposalBatcher commits = open(ROOMY, LONG);
+    ProposalBatcher commits = open(ROOMY);
     CompletableFuture<byte[]> flying = commits.submit(bytes("a"));
     next();
     CompletableFuture<byte[]> queued = commits.submit(bytes("b"));
@@ -195,12 +197,13 @@ class ProposalBatcherTest {
         .hasMessageContaining("the disk is gone");
   }
 
-  private ProposalBatcher open(RaftConfig.Queue limits, Duration timeout) {
+  private ProposalBatcher open(RaftConfig.Queue limits) {
     ProposalBatcher commits =
         new ProposalBatcher(
             "test-commit",
             limits,
-            timeout,
+            TIMEOUT,
+            clockNanos::get,
             entries -> {
               Proposal proposal = new Proposal(entries, new CompletableFuture<>());
               proposals.add(proposal);

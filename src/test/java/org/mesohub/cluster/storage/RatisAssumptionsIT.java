@@ -13,7 +13,6 @@ import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 import jdk.jfr.Event;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
@@ -43,6 +42,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cluster.LogException;
@@ -174,6 +174,7 @@ class RatisAssumptionsIT {
   }
 
   @Test
+  @Tag("long")
   void aFailedLogWriteIsReportedAndNotAcknowledged() throws Exception {
     try (RaftFixture node = RaftFixture.start(config())) {
       node.submit("creates the segment");
@@ -192,6 +193,7 @@ class RatisAssumptionsIT {
   }
 
   @Test
+  @Tag("long")
   void aFailedSegmentRollStopsTheLog() throws Exception {
     try (RaftFixture node = RaftFixture.start(config())) {
       Path current = config().groupFolder().resolve(LogFiles.CURRENT);
@@ -210,7 +212,7 @@ class RatisAssumptionsIT {
 
   @Test
   void matchIndicesAreInTheOrderOfTheFollowers() throws Exception {
-    try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
+    try (Trio trio = Trio.steady(folder)) {
       String first = trio.awaitLeader().id;
       Trio.Node stopped = trio.nodes.get(first.equals("n1") ? "n2" : "n1");
       stopped.crash();
