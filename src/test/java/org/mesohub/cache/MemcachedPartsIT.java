@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 import net.rubyeye.xmemcached.MemcachedClient;
 import net.rubyeye.xmemcached.XMemcachedClient;
 import org.junit.jupiter.api.AfterAll;
@@ -150,11 +152,22 @@ class MemcachedPartsIT extends PartStoreContract {
         kept(store, "shared." + i, new byte[] {(byte) i});
       }
       second.kill();
-      int kept = 0;
-      for (int i = 0; i < 100; i++) {
-        kept += await(store.get("shared." + i)) == null ? 0 : 1;
+      // Counted at the server: through the store, a call that times out looks like a missing key.
+      List<String> keys = IntStream.range(0, 100).mapToObj(i -> "shared." + i).toList();
+      MemcachedClient direct = new XMemcachedClient("127.0.0.1", server.port());
+      Set<String> staying;
+      try {
+        staying = direct.get(keys, 30_000, RawBytesTranscoder.TRANSCODER).keySet();
+      } finally {
+        direct.shutdown();
       }
-      assertThat(kept).as("keys of the server that stays").isBetween(11, 89);
+      assertThat(staying).as("keys of the server that stays").hasSizeBetween(11, 89);
+      for (String key : staying) {
+        for (int i = 0; await(store.get(key)) == null; i++) {
+          assertThat(i).as("reads of %s", key).isLessThan(3_000);
+          Thread.sleep(10);
+        }
+      }
       for (int i = 0; i < 100; i++) {
         assertThat(kept(store, "shared." + i, new byte[] {(byte) i})).containsExactly(i);
       }

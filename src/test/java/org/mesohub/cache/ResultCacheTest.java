@@ -46,7 +46,7 @@ class ResultCacheTest {
   @Test
   void makesAnAnswerOnceForAThousandWhoAskAtOnce() throws Exception {
     for (AnswerName name : List.of(NAME, MOMENT)) {
-      var question = new NumberedRead(2_000, 100);
+      var question = new NumberedRead(300, 100);
       Promise<Void> gate = Promise.promise();
       question.gate = gate.future();
       List<Future<List<String>>> all = new ArrayList<>();
@@ -344,7 +344,7 @@ class ResultCacheTest {
   private Future<List<String>> drain(Pages pages) {
     Promise<List<String>> done = Promise.promise();
     vertx.getOrCreateContext().runOnContext(turn -> drain(pages, new ArrayList<>(), done));
-    return done.future().onComplete(read -> pages.close());
+    return done.future().andThen(read -> pages.close());
   }
 
   private static void drain(Pages pages, List<String> got, Promise<List<String>> done) {

@@ -1,6 +1,7 @@
 package org.mesohub.replication;
 
 import static org.mesohub.store.ChunkStoreContract.await;
+import static org.mesohub.store.ChunkStoreContract.patient;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -24,6 +25,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.FreePorts;
+import org.mesohub.VertxTimers;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
@@ -45,6 +47,10 @@ final class ChunkCluster implements AutoCloseable {
   private static final long EVENTUALLY_MS = 30_000;
 
   final Vertx vertx = Vertx.vertx();
+
+  /** The timers of the members' own chunks and of their calls to peers. */
+  final VertxTimers timers = new VertxTimers(vertx);
+
   final List<Node> nodes = new ArrayList<>();
   private final ReplicationLimits limits;
   private final @Nullable PeerTls tls;
@@ -58,7 +64,7 @@ final class ChunkCluster implements AutoCloseable {
     final AtomicReference<CatalogueState> catalogue =
         new AtomicReference<>(CatalogueState.empty("utah"));
     private final EmbeddedMongo mongo;
-    private final MongoClient raw;
+
     final Membership membership;
 
     /** Members that take no new chunks, as this one knows it. */
@@ -72,7 +78,7 @@ final class ChunkCluster implements AutoCloseable {
       this.member = members.self();
       this.membership = new Membership(members);
       this.mongo = EmbeddedMongo.open(folder, 0);
-      MongoOptions options = MongoOptions.of(mongo.connectionString());
+      MongoOptions options = patient(mongo.connectionString());
       var verticle =
           new MongoVerticle(
               options,
@@ -85,22 +91,17 @@ final class ChunkCluster implements AutoCloseable {
                       },
                       false));
       await(vertx.deployVerticle(verticle));
-      this.raw =
-          MongoClient.create(
-              vertx,
-              new JsonObject()
-                  .put("connection_string", options.connectionString())
-                  .put("db_name", options.database()));
+
       this.database = verticle.chunks();
       this.local =
           new LocalChunks(
-              vertx,
+              timers,
               member,
               database,
               catalogue::get,
               () -> Future.succeededFuture(new ReplicaStat(1_000, -1, 10, true, "")),
               limits);
-      this.peers = new ChunkPeers(vertx, membership, tls, limits);
+      this.peers = new ChunkPeers(timers, membership, tls, limits);
       this.store = new ReplicatedChunkStore(vertx, membership, local, peers, holders(), limits);
     }
 
@@ -160,13 +161,32 @@ final class ChunkCluster implements AutoCloseable {
       }
     }
 
+    /** Waits for the copies that a put leaves under way when it has its quorum. */
+    void awaitCopies() throws Exception {
+      for (Node node : nodes) {
+        eventually(
+            "the end of the puts to " + node.member.id(),
+            () -> store.freeTo(node.member.id()) == limits.inFlightBytes());
+      }
+    }
+
     /** Sets fields of a chunk's document. */
     void damage(ChunkId id, JsonObject fields) throws Exception {
-      await(
-          raw.updateCollection(
-              "chunks",
-              new JsonObject().put("_id", id.hex()),
-              new JsonObject().put("$set", fields)));
+      MongoClient raw =
+          MongoClient.create(
+              vertx,
+              new JsonObject()
+                  .put("connection_string", mongo.connectionString())
+                  .put("db_name", MongoOptions.of(mongo.connectionString()).database()));
+      try {
+        await(
+            raw.updateCollection(
+                "chunks",
+                new JsonObject().put("_id", id.hex()),
+                new JsonObject().put("$set", fields)));
+      } finally {
+        await(raw.close());
+      }
     }
 
     void flipByte(Blob blob) throws Exception {
@@ -284,7 +304,7 @@ final class ChunkCluster implements AutoCloseable {
       if (System.nanoTime() > deadline) {
         throw new AssertionError(what + " did not happen");
       }
-      Thread.sleep(20);
+      Thread.sleep(5);
     }
   }
 

@@ -29,9 +29,9 @@ import org.mesohub.store.ChunkStore.Blob;
 /** What background work brings back. */
 class RepairIT {
   private static final ReplicationLimits TWO_COPIES =
-      new ReplicationLimits(2, 10_000, 15_000, 2_000, 300, 200, 8 << 20);
+      new ReplicationLimits(2, 50_000, 55_000, 30_000, 300, 200, 8 << 20);
   private static final ReplicationLimits THREE_COPIES =
-      new ReplicationLimits(3, 10_000, 15_000, 2_000, 300, 200, 8 << 20);
+      new ReplicationLimits(3, 50_000, 55_000, 30_000, 300, 200, 8 << 20);
   private static final Repair.Settings SETTINGS =
       new Repair.Settings(Duration.ofMinutes(10), 1L << 40);
 
@@ -44,9 +44,7 @@ class RepairIT {
       Node away = cluster.nodes.get(1);
       List<Blob> before = blobs(1, 20, 3_000);
       await(leader.store.put(before));
-      for (Blob blob : before) {
-        eventually("a copy there", () -> away.has(blob.id()));
-      }
+      leader.awaitCopies();
       away.down();
       List<Blob> missed = blobs(2, 30, 3_000);
       await(leader.store.put(missed));
@@ -128,9 +126,9 @@ class RepairIT {
             boolean there = true;
             for (Node node : cluster.nodes) {
               new Surplus(node.store, node.local, Future::succeededFuture).remove();
-              for (Blob blob : blobs) {
-                there &= node.has(blob.id()) == belongsTo(node, blob, 3);
-              }
+              List<ChunkId> own =
+                  ids(blobs.stream().filter(blob -> belongsTo(node, blob, 3)).toList());
+              there &= await(node.database.present(ids(blobs))).equals(Set.copyOf(own));
             }
             return there;
           });
@@ -272,9 +270,7 @@ class RepairIT {
       List<Blob> blobs = new ArrayList<>(blobs(1, 300, 500));
       blobs.addAll(blobs(2, 3, 200_000));
       await(cluster.nodes.get(0).store.put(blobs));
-      for (Blob blob : blobs) {
-        eventually("a copy there", () -> node.has(blob.id()));
-      }
+      cluster.nodes.get(0).awaitCopies();
       Blob onlyHere = blobs(3, 1, 700).get(0);
       await(node.database.put(List.of(onlyHere)));
       node.flipByte(blobs.get(17));

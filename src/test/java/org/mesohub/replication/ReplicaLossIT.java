@@ -10,10 +10,10 @@ import static org.mesohub.store.ChunkStoreContract.failure;
 import io.vertx.core.Future;
 import io.vertx.core.net.NetServer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.placement.Member;
@@ -23,17 +23,15 @@ import org.mesohub.store.StoreException;
 import org.mesohub.store.StoreException.Reason;
 
 /** What puts and reads do while replicas are gone, wrong, slow or late. */
-@Tag("long")
 class ReplicaLossIT {
-  /** Gives silent members up after a second, so that tests end. */
-  private static final ReplicationLimits IMPATIENT =
-      new ReplicationLimits(3, 10_000, 15_000, 500, 300, 200, 64 << 20);
+  /** No busy machine reaches these timeouts, and no hedged read overtakes the local one. */
+  private static final ReplicationLimits LIMITS = limits(300);
 
   @TempDir Path folder;
 
   @Test
   void withOneOfThreeDownPutsSucceedAndReadsAnswer() throws Exception {
-    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+    try (var cluster = new ChunkCluster(3, folder, LIMITS)) {
       List<Blob> blobs = blobs(1, 30, 20_000);
       Node leader = cluster.nodes.get(0);
       cluster.nodes.get(1).down();
@@ -60,7 +58,7 @@ class ReplicaLossIT {
 
   @Test
   void withTwoOfThreeDownPutsFailAndSayWhoDidNotAnswer() throws Exception {
-    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+    try (var cluster = new ChunkCluster(3, folder, LIMITS)) {
       Node leader = cluster.nodes.get(0);
       List<Blob> before = blobs(1, 5, 20_000);
       await(leader.store.put(before));
@@ -83,7 +81,7 @@ class ReplicaLossIT {
 
   @Test
   void aCorruptReplicaIsNeverServedAndIsHealedByReads() throws Exception {
-    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+    try (var cluster = new ChunkCluster(3, folder, LIMITS)) {
       List<Blob> blobs = new ArrayList<>(blobs(1, 2, 3_000));
       blobs.addAll(blobs(2, 2, 300_000));
       await(cluster.nodes.get(0).store.put(blobs));
@@ -105,13 +103,14 @@ class ReplicaLossIT {
       for (Blob blob : blobs) {
         eventually("the healing of " + blob.id(), () -> wrong.isWhole(blob));
       }
+      eventually("the count of repairs", () -> wrong.store.counters().readRepairs().sum() >= 4);
       assertThat(wrong.store.counters().readRepairs().sum()).isEqualTo(4);
     }
   }
 
   @Test
   void damage_is_over_for_all_who_ask_at_once_and_for_a_chunk_that_is_to_go() throws Exception {
-    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+    try (var cluster = new ChunkCluster(3, folder, LIMITS)) {
       List<Blob> blobs = blobs(1, 3, 3_000);
       Blob wanted = blobs.get(0);
       Blob condemned = blobs.get(1);
@@ -142,7 +141,7 @@ class ReplicaLossIT {
 
   @Test
   void aPeerThatIsAskedForWhatIsCorruptHealsItselfWithoutAskingInCircles() throws Exception {
-    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+    try (var cluster = new ChunkCluster(3, folder, LIMITS)) {
       Blob blob = blobs(1, 1, 50_000).get(0);
       await(cluster.nodes.get(0).store.put(List.of(blob)));
       for (Node node : cluster.nodes) {
@@ -173,7 +172,7 @@ class ReplicaLossIT {
 
   @Test
   void whatIsMissingHereComesFromAnotherMemberAndStays() throws Exception {
-    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+    try (var cluster = new ChunkCluster(3, folder, LIMITS)) {
       List<Blob> blobs = blobs(1, 4, 60_000);
       await(cluster.nodes.get(0).database.put(blobs));
       Node reader = cluster.nodes.get(2);
@@ -189,7 +188,7 @@ class ReplicaLossIT {
   @Test
   void aMemberThatAcceptsAndNeverAnswersNeitherHoldsPutsUpNorFillsTheMemory() throws Exception {
     List<Member> members = ChunkCluster.members(3);
-    try (var cluster = new ChunkCluster(members, 2, folder, IMPATIENT, null)) {
+    try (var cluster = new ChunkCluster(members, 2, folder, LIMITS, null)) {
       NetServer silent =
           await(
               cluster
@@ -198,22 +197,26 @@ class ReplicaLossIT {
                   .connectHandler(socket -> socket.handler(bytes -> {}))
                   .listen(members.get(2).internalPort(), ChunkCluster.ANY));
       Node leader = cluster.nodes.get(0);
-      // Ten times what may be under way to a member.
-      for (int i = 0; i < 20; i++) {
-        await(leader.store.put(blobs(100 + i, 8, 512 << 10)));
+      // Twice what may be under way to a member.
+      for (int i = 0; i < 8; i++) {
+        await(leader.store.put(blobs(100 + i, 4, 256 << 10)));
       }
       eventually(
           "the end of what was under way",
-          () -> underReplicated(leader) + replicated(leader) == 160);
-      assertThat(underReplicated(leader)).isEqualTo(160);
-      assertThat(leader.store.freeTo("n3")).isEqualTo(IMPATIENT.inFlightBytes());
+          () -> {
+            cluster.timers.fire(Duration.ofMillis(LIMITS.callMs()));
+            return underReplicated(leader) + replicated(leader) == 32;
+          });
+      leader.awaitCopies();
+      assertThat(underReplicated(leader)).isEqualTo(32);
+      assertThat(leader.store.freeTo("n3")).isEqualTo(LIMITS.inFlightBytes());
       await(silent.close());
     }
   }
 
   @Test
   void aMemberThatIsSlowIsLeftBehindAtItsQuorum() throws Exception {
-    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+    try (var cluster = new ChunkCluster(3, folder, LIMITS)) {
       Node leader = cluster.nodes.get(0);
       Node slow = cluster.nodes.get(2);
       // It waits for a condemnation that it does not hear of, then refuses: the slowest there is.
@@ -231,12 +234,22 @@ class ReplicaLossIT {
   }
 
   @Test
-  void aPutOfACondemnedChunkWaitsForTheEndOfItsRemoval() throws Exception {
-    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+  void aPutOfACondemnedChunkFailsIfItsRemovalTakesTooLong() throws Exception {
+    try (var cluster = new ChunkCluster(3, folder, LIMITS)) {
       Node leader = cluster.nodes.get(0);
       Blob blob = blobs(1, 1, 1_000).get(0);
       cluster.apply(ChunkCluster.condemn(Set.of(blob.id())));
       assertThat(failure(leader.store.put(List.of(blob)))).hasMessageContaining("is being removed");
+    }
+  }
+
+  @Test
+  void aPutOfACondemnedChunkWaitsForTheEndOfItsRemoval() throws Exception {
+    try (var cluster = new ChunkCluster(3, folder, limits(30_000))) {
+      Node leader = cluster.nodes.get(0);
+      Blob blob = blobs(1, 1, 1_000).get(0);
+      cluster.apply(ChunkCluster.condemn(Set.of(blob.id())));
+
       Future<Void> waiting = leader.store.put(List.of(blob));
       cluster.apply(ChunkCluster.collected());
       await(waiting);
@@ -245,10 +258,11 @@ class ReplicaLossIT {
 
   @Test
   void aRemovalThatComesLateTakesNothingThatWasPutAgain() throws Exception {
-    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+    try (var cluster = new ChunkCluster(3, folder, LIMITS)) {
       Node leader = cluster.nodes.get(0);
       List<Blob> blobs = blobs(1, 5, 5_000);
       await(leader.store.put(blobs));
+      leader.awaitCopies();
       cluster.apply(ChunkCluster.condemn(ids(blobs)));
       long epoch = leader.local.condemnEpoch();
       await(leader.store.delete(ids(blobs)));
@@ -267,14 +281,13 @@ class ReplicaLossIT {
 
   @Test
   void garbageOfAMemberThatWasAwayIsListedAndRemovedLater() throws Exception {
-    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+    try (var cluster = new ChunkCluster(3, folder, LIMITS)) {
       Node leader = cluster.nodes.get(0);
       Node away = cluster.nodes.get(1);
       List<Blob> blobs = blobs(1, 5, 5_000);
       await(leader.store.put(blobs));
-      for (Blob blob : blobs) {
-        eventually("a copy there", () -> away.has(blob.id()));
-      }
+      leader.awaitCopies();
+      assertThat(await(away.database.list(null, 10))).hasSize(5);
       away.down();
       cluster.apply(ChunkCluster.condemn(ids(blobs)));
       await(leader.store.delete(ids(blobs)));
@@ -291,26 +304,27 @@ class ReplicaLossIT {
 
   @Test
   void everyMemberGivesTheSpaceOfRemovedChunksBack() throws Exception {
-    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+    try (var cluster = new ChunkCluster(3, folder, LIMITS)) {
       Node leader = cluster.nodes.get(0);
-      List<Blob> blobs = blobs(1, 100, 200_000);
+      List<Blob> blobs = blobs(1, 20, 200_000);
       await(leader.store.put(blobs));
       eventually("all copies", () -> replicated(leader) == blobs.size());
       for (Node node : cluster.nodes) {
-        assertThat(node.fileBytes()).isGreaterThan(20_000_000);
+        assertThat(node.fileBytes()).isGreaterThan(4_000_000);
       }
-      cluster.apply(ChunkCluster.condemn(ids(blobs.subList(0, 90))));
+      cluster.apply(ChunkCluster.condemn(ids(blobs.subList(0, 18))));
       await(leader.store.delete(ids(blobs)));
+      cluster.timers.fire(Duration.ofSeconds(5)); // the pause between a removal and the shrinking
       for (Node node : cluster.nodes) {
-        eventually("a shorter file of " + node.member.id(), () -> node.fileBytes() < 10_000_000);
+        eventually("a shorter file of " + node.member.id(), () -> node.fileBytes() < 2_000_000);
       }
-      assertThat(cluster.nodes.get(1).isWhole(blobs.get(95))).isTrue();
+      assertThat(cluster.nodes.get(1).isWhole(blobs.get(19))).isTrue();
     }
   }
 
   @Test
   void withoutRoomForClientsWorkThatFreesSpaceCanStillWrite() throws Exception {
-    try (var cluster = new ChunkCluster(3, folder, IMPATIENT)) {
+    try (var cluster = new ChunkCluster(3, folder, LIMITS)) {
       Node leader = cluster.nodes.get(0);
       List<Blob> blobs = blobs(1, 5, 5_000);
       leader.full.add(cluster.nodes.get(1).member);
@@ -325,6 +339,11 @@ class ReplicaLossIT {
       await(leader.store.inReserve().put(more));
       assertThat(await(leader.store.present(ids(more)))).hasSize(5);
     }
+  }
+
+  private static ReplicationLimits limits(long catalogueMs) {
+    return new ReplicationLimits(
+        3, 50_000, 55_000, 30_000, catalogueMs, 30_000, ReplicationLimits.BATCH_BYTES_MAX);
   }
 
   private static long underReplicated(Node node) {

@@ -1,5 +1,7 @@
 package org.mesohub.replication;
 
+import static org.assertj.core.api.Assertions.assertThatCode;
+
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -17,12 +19,23 @@ import org.mesohub.store.ChunkStoreContract;
 
 /** The contract over three embedded engines, with gRPC between them. */
 class ReplicatedChunkStoreIT extends ChunkStoreContract {
+  /** The usual ones, with timeouts that no busy machine reaches. */
+  private static final ReplicationLimits LIMITS =
+      new ReplicationLimits(
+          3,
+          50_000,
+          55_000,
+          30_000,
+          30_000,
+          ReplicationLimits.USUAL.hedgeMs(),
+          ReplicationLimits.USUAL.inFlightBytes());
+
   @TempDir Path folder;
   private ChunkCluster cluster;
 
   @BeforeEach
   void start() throws Exception {
-    cluster = new ChunkCluster(3, folder, ReplicationLimits.USUAL);
+    cluster = new ChunkCluster(3, folder, LIMITS);
   }
 
   @AfterEach
@@ -47,8 +60,10 @@ class ReplicatedChunkStoreIT extends ChunkStoreContract {
   private record Collecting(ChunkCluster cluster, ChunkStore store) implements ChunkStore {
     @Override
     public Future<Void> delete(Collection<ChunkId> ids) {
+      // A copy that arrives after the removal stays as garbage until the next collection.
+      assertThatCode(cluster.nodes.get(0)::awaitCopies).doesNotThrowAnyException();
       cluster.apply(ChunkCluster.condemn(ids));
-      return store.delete(ids).onSuccess(done -> cluster.apply(ChunkCluster.collected()));
+      return store.delete(ids).andThen(done -> cluster.apply(ChunkCluster.collected()));
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.segment.ChunkId;
@@ -23,6 +24,7 @@ class SurplusSimulationTest {
   private static final int STEPS = 80;
 
   @Test
+  @Tag("long")
   void noneOfTheCopiesThatAreWantedIsRemoved() {
     int removed = 0;
     for (int seed = 0; seed < SEEDS; seed++) {

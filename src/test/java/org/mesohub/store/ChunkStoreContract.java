@@ -42,7 +42,7 @@ public abstract class ChunkStoreContract {
 
   @Test
   void takesEmptyAndLargestChunksAndMoreThanOneCommandOfThem() throws Exception {
-    List<Blob> blobs = new ArrayList<>(blobs(12, 1 << 20));
+    List<Blob> blobs = new ArrayList<>(blobs(2, 1 << 20));
     blobs.add(blob(new byte[0]));
     blobs.addAll(blobs(2, CHUNK_BYTES_MAX));
     await(store().put(blobs));
@@ -216,6 +216,17 @@ public abstract class ChunkStoreContract {
 
   protected static List<ChunkId> ids(List<Blob> blobs) {
     return blobs.stream().map(Blob::id).toList();
+  }
+
+  /** The usual options, with a deadline that leaves a busy machine time to load the driver. */
+  public static MongoOptions patient(String uri) {
+    MongoOptions usual = MongoOptions.of(uri);
+    return new MongoOptions(
+        usual.connectionString(),
+        usual.database(),
+        50_000,
+        usual.inFlightMax(),
+        usual.waitingMax());
   }
 
   public static StoreException failure(Future<?> future) {

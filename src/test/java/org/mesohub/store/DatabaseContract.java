@@ -30,7 +30,7 @@ abstract class DatabaseContract extends ChunkStoreContract {
   private MongoVerticle verticle;
   private ChunkStore store;
 
-  /** A client of its own, to look at and to damage what is stored. */
+  private MongoOptions options;
   private MongoClient raw;
 
   /** An empty database. */
@@ -47,17 +47,24 @@ abstract class DatabaseContract extends ChunkStoreContract {
 
   @BeforeEach
   void start() throws Exception {
-    MongoOptions options = open();
+    options = open();
     vertx = Vertx.vertx();
     verticle = verticle(vertx, options);
     await(vertx.deployVerticle(verticle));
     store = verticle.chunks();
-    raw =
-        MongoClient.create(
-            vertx,
-            new JsonObject()
-                .put("connection_string", options.connectionString())
-                .put("db_name", options.database()));
+  }
+
+  /** A client of its own, to look at and to damage what is stored; connected at its first use. */
+  private MongoClient raw() {
+    if (raw == null) {
+      raw =
+          MongoClient.create(
+              vertx,
+              new JsonObject()
+                  .put("connection_string", options.connectionString())
+                  .put("db_name", options.database()));
+    }
+    return raw;
   }
 
   @AfterEach
@@ -74,7 +81,7 @@ abstract class DatabaseContract extends ChunkStoreContract {
     // What a removal that began now, and is carried out in the end, asks of the database.
     JsonArray generations = new JsonArray();
     JsonArray names = new JsonArray();
-    for (JsonObject document : await(raw.find(MongoChunkStore.COLLECTION, new JsonObject()))) {
+    for (JsonObject document : await(raw().find(MongoChunkStore.COLLECTION, new JsonObject()))) {
       generations.add(document.getValue(MongoChunkStore.GENERATION));
       names.add(document.getString("_id"));
     }
@@ -86,7 +93,7 @@ abstract class DatabaseContract extends ChunkStoreContract {
     await(store.delete(ids));
     assertThat(await(store.present(ids))).isEmpty();
     await(store.put(blobs));
-    await(raw.removeDocuments(MongoChunkStore.COLLECTION, late));
+    await(raw().removeDocuments(MongoChunkStore.COLLECTION, late));
 
     assertThat(await(store.present(ids))).containsExactlyInAnyOrderElementsOf(ids);
     await(store.delete(ids));
@@ -97,14 +104,17 @@ abstract class DatabaseContract extends ChunkStoreContract {
   void aRemovalThatIsCarriedOutLateDoesNotTakeWhatReplacedTheChunk() throws Exception {
     Blob blob = blobs(1, 2_000).get(0);
     await(store.put(List.of(blob)));
-    JsonObject document = await(raw.find(MongoChunkStore.COLLECTION, new JsonObject())).get(0);
+    JsonObject document = await(raw().find(MongoChunkStore.COLLECTION, new JsonObject())).get(0);
     await(store.replace(blob));
     await(
-        raw.removeDocuments(
-            MongoChunkStore.COLLECTION,
-            new JsonObject()
-                .put("_id", blob.id().hex())
-                .put(MongoChunkStore.GENERATION, document.getValue(MongoChunkStore.GENERATION))));
+        raw()
+            .removeDocuments(
+                MongoChunkStore.COLLECTION,
+                new JsonObject()
+                    .put("_id", blob.id().hex())
+                    .put(
+                        MongoChunkStore.GENERATION,
+                        document.getValue(MongoChunkStore.GENERATION))));
     assertThat(await(store.get(blob.id()))).isEqualTo(blob.bytes());
   }
 
@@ -113,10 +123,12 @@ abstract class DatabaseContract extends ChunkStoreContract {
     Blob blob = blobs(1, 2_000).get(0);
     await(store.put(List.of(blob)));
     await(
-        raw.updateCollection(
-            MongoChunkStore.COLLECTION,
-            new JsonObject().put("_id", blob.id().hex()),
-            new JsonObject().put("$unset", new JsonObject().put(MongoChunkStore.GENERATION, ""))));
+        raw()
+            .updateCollection(
+                MongoChunkStore.COLLECTION,
+                new JsonObject().put("_id", blob.id().hex()),
+                new JsonObject()
+                    .put("$unset", new JsonObject().put(MongoChunkStore.GENERATION, ""))));
     assertThat(await(store.get(blob.id()))).isEqualTo(blob.bytes());
     await(store.delete(List.of(blob.id())));
     assertThat(await(store.list(null, 10))).isEmpty();
@@ -151,7 +163,7 @@ abstract class DatabaseContract extends ChunkStoreContract {
   void dropsTheOldestRejectedRows() throws Exception {
     RejectStore rejects =
         new MongoRejectStore(
-            new MongoCommands(raw, new Bulkhead(vertx, MongoOptions.of("mongodb://x"))), 700);
+            new MongoCommands(raw(), new Bulkhead(vertx, MongoOptions.of("mongodb://x"))), 700);
     for (int put = 0; put < 4; put++) {
       int number = put;
       await(rejects.add(IntStream.range(1, 401).mapToObj(l -> reject(number, l)).toList()));
@@ -209,10 +221,11 @@ abstract class DatabaseContract extends ChunkStoreContract {
   @Override
   protected void damage(ChunkId id, JsonObject fields) throws Exception {
     await(
-        raw.updateCollection(
-            MongoChunkStore.COLLECTION,
-            new JsonObject().put("_id", id.hex()),
-            new JsonObject().put("$set", fields)));
+        raw()
+            .updateCollection(
+                MongoChunkStore.COLLECTION,
+                new JsonObject().put("_id", id.hex()),
+                new JsonObject().put("$set", fields)));
   }
 
   private static String put(int number) {

@@ -14,7 +14,7 @@ class EmbeddedChunkStoreIT extends DatabaseContract {
   @Override
   MongoOptions open() {
     mongo = EmbeddedMongo.open(folder, 0);
-    return MongoOptions.of(mongo.connectionString());
+    return patient(mongo.connectionString());
   }
 
   @Override

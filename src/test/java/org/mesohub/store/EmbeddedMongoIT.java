@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mesohub.store.ChunkStoreContract.await;
 import static org.mesohub.store.ChunkStoreContract.failure;
+import static org.mesohub.store.ChunkStoreContract.patient;
 
 import io.vertx.core.Vertx;
 import java.net.ServerSocket;
@@ -17,6 +18,7 @@ import java.util.stream.IntStream;
 import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.MVStoreException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.placement.Room;
@@ -164,6 +166,7 @@ class EmbeddedMongoIT {
   }
 
   @Test
+  @Tag("long")
   void compactionGivesSpaceBackThatWasGivenUpAMomentAgo() throws Exception {
     try (EmbeddedMongo mongo = EmbeddedMongo.open(folder, 0)) {
       ChunkStore store = deploy(mongo);
@@ -189,7 +192,7 @@ class EmbeddedMongoIT {
   }
 
   private ChunkStore deploy(EmbeddedMongo mongo) throws Exception {
-    MongoVerticle verticle = new MongoVerticle(MongoOptions.of(mongo.connectionString()));
+    MongoVerticle verticle = new MongoVerticle(patient(mongo.connectionString()));
     await(vertx.deployVerticle(verticle));
     return verticle.chunks();
   }

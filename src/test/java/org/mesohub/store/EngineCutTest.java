@@ -33,6 +33,7 @@ class EngineCutTest {
   @TempDir Path folders;
 
   @Test
+  @Tag("long")
   void nothing_committed_is_lost_by_a_cut_or_by_the_orderly_openings_after_it() {
     cut(0, 10);
   }

@@ -26,7 +26,7 @@ class GenuineChunkStoreIT extends DatabaseContract {
 
   @Override
   MongoOptions open() {
-    return MongoOptions.of(server.uri("test-" + UUID.randomUUID()));
+    return patient(server.uri("test-" + UUID.randomUUID()));
   }
 
   @Override

@@ -2,6 +2,7 @@ package org.mesohub.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.store.ChunkStoreContract.await;
+import static org.mesohub.store.ChunkStoreContract.patient;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -51,9 +52,7 @@ class IdleCompactionIT {
               }
               return freeBytes.get();
             });
-    database =
-        new MongoVerticle(
-            MongoOptions.of(mongo.connectionString()), mongo, Future::succeededFuture);
+    database = new MongoVerticle(patient(mongo.connectionString()), mongo, Future::succeededFuture);
     await(vertx.deployVerticle(database));
   }
 

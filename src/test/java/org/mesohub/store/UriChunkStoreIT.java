@@ -12,7 +12,7 @@ class UriChunkStoreIT extends DatabaseContract {
   @Override
   MongoOptions open() {
     engine = EmbeddedMongo.open(folder, 0);
-    return MongoOptions.of(
+    return patient(
         engine
             .connectionString()
             .replace("/?directConnection=true", "/weather?appName=mesohub&retryWrites=true"));

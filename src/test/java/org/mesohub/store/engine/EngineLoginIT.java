@@ -3,6 +3,7 @@ package org.mesohub.store.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mesohub.store.ChunkStoreContract.await;
+import static org.mesohub.store.ChunkStoreContract.patient;
 
 import com.mongodb.ConnectionString;
 import io.vertx.core.Vertx;
@@ -46,7 +47,7 @@ class EngineLoginIT {
   void storeAChunk() throws Exception {
     // Longer than the path of a Unix socket may be.
     engine = EmbeddedMongo.open(folder.resolve("x".repeat(200)), 0);
-    var verticle = new MongoVerticle(MongoOptions.of(engine.connectionString()));
+    var verticle = new MongoVerticle(patient(engine.connectionString()));
     await(vertx.deployVerticle(verticle));
     store = verticle.chunks();
     await(store.put(List.of(new Blob(ChunkId.of(CONTENT), CONTENT))));

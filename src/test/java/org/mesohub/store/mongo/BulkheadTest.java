@@ -8,11 +8,13 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.mesohub.VertxTimers;
 import org.mesohub.store.MongoOptions;
 import org.mesohub.store.StoreException;
 import org.mesohub.store.StoreException.Reason;
@@ -54,12 +56,14 @@ class BulkheadTest {
 
   @Test
   void anOperationWithoutAnswerFailsAndKeepsItsPlaceUntilTheDriverGivesUp() throws Exception {
-    Bulkhead gate = new Bulkhead(vertx, new MongoOptions("mongodb://x", "d", 20, 1, 1));
+    var timers = new VertxTimers(vertx);
+    Bulkhead gate = new Bulkhead(timers, new MongoOptions("mongodb://x", "d", 60_000, 1, 1));
     Promise<String> hanging = Promise.promise();
     Future<String> first = gate.run("a read", hanging::future);
     Future<String> second = gate.run("a write", () -> Future.succeededFuture("ran"));
-    assertThat(failure(first)).hasMessageContaining("a read timed out after 20 ms");
-    assertThat(failure(second)).hasMessageContaining("a write timed out after 20 ms");
+    timers.fire(Duration.ofMinutes(1));
+    assertThat(failure(first)).hasMessageContaining("a read timed out after 60000 ms");
+    assertThat(failure(second)).hasMessageContaining("a write timed out after 60000 ms");
     hanging.fail("gave up");
     assertThat(await(gate.run("it", () -> Future.succeededFuture("ok")))).isEqualTo("ok");
   }

@@ -1,6 +1,7 @@
 package org.mesohub.store.mongo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.store.ChunkStoreContract.patient;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -26,7 +27,6 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.EmbeddedMongo;
-import org.mesohub.store.MongoOptions;
 import org.mesohub.store.MongoVerticle;
 import org.mesohub.store.StoreException;
 
@@ -186,8 +186,7 @@ class EngineDamageIT {
 
   private void with(EmbeddedMongo engine, Consumer<ChunkStore> work) {
     var verticle =
-        new MongoVerticle(
-            MongoOptions.of(engine.connectionString()), engine, Future::succeededFuture);
+        new MongoVerticle(patient(engine.connectionString()), engine, Future::succeededFuture);
     String id = await(vertx.deployVerticle(verticle));
     try {
       work.accept(verticle.chunks());

@@ -2,6 +2,7 @@ package org.mesohub.store.mongo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.store.ChunkStoreContract.await;
+import static org.mesohub.store.ChunkStoreContract.patient;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.ChildJvm;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.EmbeddedMongo;
-import org.mesohub.store.MongoOptions;
 import org.mesohub.store.MongoVerticle;
 
 /**
@@ -84,8 +84,7 @@ class KillIT {
     Vertx vertx = Vertx.vertx();
     try (EmbeddedMongo mongo = EmbeddedMongo.open(folder, 0)) {
       MongoVerticle verticle =
-          new MongoVerticle(
-              MongoOptions.of(mongo.connectionString()), mongo, Future::succeededFuture);
+          new MongoVerticle(patient(mongo.connectionString()), mongo, Future::succeededFuture);
       await(vertx.deployVerticle(verticle));
       List<ChunkId> named = await(verticle.chunks().list(null, MongoChunkStore.LIST_MAX));
       assertThat(named).as("seed %d", seed).extracting(ChunkId::hex).containsAll(expected);
