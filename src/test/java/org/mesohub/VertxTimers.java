@@ -25,6 +25,7 @@ public final class VertxTimers extends VertxWrapper {
 
   private final Map<Long, Pending> pending = new ConcurrentHashMap<>();
   private final int speed;
+  private volatile boolean periodicPaused;
 
   public VertxTimers(Vertx vertx) {
     this(vertx, 1);
@@ -67,7 +68,18 @@ public final class VertxTimers extends VertxWrapper {
 
   @Override
   public synchronized long setPeriodic(long initialDelay, long delay, Handler<Long> handler) {
-    return note(super.setPeriodic(initialDelay, delay, handler), delay, handler);
+    Handler<Long> unlessPaused =
+        id -> {
+          if (!periodicPaused) {
+            handler.handle(id);
+          }
+        };
+    return note(super.setPeriodic(initialDelay, delay, unlessPaused), delay, handler);
+  }
+
+  /** While paused, periodic timers run only by {@link #fire}. */
+  public void pausePeriodic(boolean paused) {
+    periodicPaused = paused;
   }
 
   @Override

@@ -8,6 +8,7 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,7 @@ public final class BusEndpoint {
   private final long boot = new SecureRandom().nextLong();
   private final LongSupplier clockNanos;
   private final long originNanos;
+  private final Function<FrameKind, Duration> timeouts;
   private final AtomicLong requestIds = new AtomicLong();
   private final Map<String, BusPeerState> peers = new ConcurrentHashMap<>();
   private final InboundExecutors lanes;
@@ -67,7 +69,7 @@ public final class BusEndpoint {
    * @param peerIds the other nodes of the cluster; more can be met later
    */
   public BusEndpoint(Vertx vertx, String clusterId, String selfId, Collection<String> peerIds) {
-    this(vertx, clusterId, selfId, peerIds, System::nanoTime);
+    this(vertx, clusterId, selfId, peerIds, System::nanoTime, FrameKind::timeout);
   }
 
   BusEndpoint(
@@ -75,7 +77,9 @@ public final class BusEndpoint {
       String clusterId,
       String selfId,
       Collection<String> peerIds,
-      LongSupplier clockNanos) {
+      LongSupplier clockNanos,
+      Function<FrameKind, Duration> timeouts) {
+    this.timeouts = timeouts;
     this.clockNanos = clockNanos;
     this.originNanos = clockNanos.getAsLong();
     this.vertx = vertx;
@@ -231,7 +235,7 @@ public final class BusEndpoint {
     DeliveryOptions options =
         new DeliveryOptions()
             .setCodecName(FrameCodec.NAME)
-            .setSendTimeout(kind.timeout().toMillis());
+            .setSendTimeout(timeouts.apply(kind).toMillis());
     request(peer.address, frames, options)
         .onComplete(
             outcome -> {

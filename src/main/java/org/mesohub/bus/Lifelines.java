@@ -61,6 +61,10 @@ public final class Lifelines implements AutoCloseable {
    * @param tls as the bus has it; null: plain text
    */
   public Lifelines(Vertx vertx, Membership membership, @Nullable PeerTls tls) {
+    this(vertx, membership, tls, PROBE_TIMEOUT_MS);
+  }
+
+  Lifelines(Vertx vertx, Membership membership, @Nullable PeerTls tls, int probeMillis) {
     this.vertx = vertx;
     this.membership = membership;
     var options =
@@ -69,7 +73,7 @@ public final class Lifelines implements AutoCloseable {
       tls.secure(options.setHostnameVerificationAlgorithm("HTTPS"));
     }
     this.lines = vertx.createNetClient(options);
-    this.probe = vertx.createNetClient(new NetClientOptions().setConnectTimeout(PROBE_TIMEOUT_MS));
+    this.probe = vertx.createNetClient(new NetClientOptions().setConnectTimeout(probeMillis));
     membership.onChange(this::follow);
   }
 

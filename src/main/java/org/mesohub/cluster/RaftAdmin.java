@@ -43,9 +43,6 @@ public final class RaftAdmin {
   /** A requested snapshot that takes longer is only reported late, not cut off. */
   private static final long SNAPSHOT_TIMEOUT_MS = 60_000;
 
-  /** A successor that is not elected by then is not waited for. */
-  private static final long HAND_OVER_MS = 1_000;
-
   /** A leader that was just elected waits so long for its first entry before it hands over. */
   private static final long READY_MS = 2_000;
 
@@ -67,6 +64,9 @@ public final class RaftAdmin {
 
   private volatile Function<String, CompletableFuture<?>> preparing =
       id -> CompletableFuture.completedFuture(null);
+
+  /** A successor that is not elected by then is not waited for. Only tests change it. */
+  volatile long handOverMillis = 1_000;
 
   RaftAdmin(RaftServer server, RaftServer.Division division) {
     this.server = server;
@@ -330,14 +330,14 @@ public final class RaftAdmin {
   private CompletableFuture<Void> request(RaftPeerId to) {
     TransferLeadershipRequest request =
         new TransferLeadershipRequest(
-            clientId, server.getId(), group(), callIds.incrementAndGet(), to, HAND_OVER_MS);
+            clientId, server.getId(), group(), callIds.incrementAndGet(), to, handOverMillis);
     CompletableFuture<Void> done;
     try {
       done = settled(server.transferLeadershipAsync(request));
     } catch (IOException e) {
       done = CompletableFuture.failedFuture(e);
     }
-    return done.orTimeout(2 * HAND_OVER_MS, TimeUnit.MILLISECONDS);
+    return done.orTimeout(2 * handOverMillis, TimeUnit.MILLISECONDS);
   }
 
   /** The contact member that is furthest among those that answer; only the leader knows one. */
@@ -354,7 +354,7 @@ public final class RaftAdmin {
             .collect(Collectors.toSet());
     return Progress.of(division).followers().entrySet().stream()
         .filter(follower -> contacts.contains(follower.getKey()))
-        .filter(follower -> follower.getValue().contactMillis() < HAND_OVER_MS)
+        .filter(follower -> follower.getValue().contactMillis() < handOverMillis)
         .max(Comparator.comparingLong(follower -> follower.getValue().matchIndex()))
         .map(follower -> RaftPeerId.valueOf(follower.getKey()));
   }

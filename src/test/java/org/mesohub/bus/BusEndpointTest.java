@@ -7,12 +7,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryContext;
-import io.vertx.core.eventbus.DeliveryOptions;
-import io.vertx.core.eventbus.EventBus;
-import io.vertx.core.internal.VertxInternal;
-import io.vertx.core.internal.VertxWrapper;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -34,29 +29,13 @@ class BusEndpointTest {
   private volatile boolean timingOut;
 
   private BusEndpoint endpoint(String id, String peer) {
-    var bus =
-        (EventBus)
-            Proxy.newProxyInstance(
-                EventBus.class.getClassLoader(),
-                new Class<?>[] {EventBus.class},
-                (self, method, arguments) -> {
-                  if (method.getName().equals("request") && !timingOut) {
-                    ((DeliveryOptions) arguments[2]).setSendTimeout(60_000);
-                  }
-                  try {
-                    return method.invoke(vertx.eventBus(), arguments);
-                  } catch (InvocationTargetException e) {
-                    throw e.getCause();
-                  }
-                });
-    Vertx patient =
-        new VertxWrapper((VertxInternal) vertx) {
-          @Override
-          public EventBus eventBus() {
-            return bus;
-          }
-        };
-    return new BusEndpoint(patient, "uni", id, List.of(peer), clockNanos::get);
+    return new BusEndpoint(
+        vertx,
+        "uni",
+        id,
+        List.of(peer),
+        clockNanos::get,
+        kind -> timingOut ? kind.timeout() : Duration.ofMinutes(1));
   }
 
   @BeforeEach

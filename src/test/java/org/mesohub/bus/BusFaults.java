@@ -2,6 +2,8 @@ package org.mesohub.bus;
 
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryContext;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -56,6 +58,18 @@ public final class BusFaults {
     repeated = repetition;
     delayed = delay;
     delayMillisMax = delayMillis;
+  }
+
+  /** An endpoint whose elections survive a pause of the machine; no frame expires in transit. */
+  public static BusEndpoint patientEndpoint(
+      Vertx vertx, String clusterId, String selfId, Collection<String> peerIds) {
+    return new BusEndpoint(
+        vertx,
+        clusterId,
+        selfId,
+        peerIds,
+        () -> 0,
+        kind -> kind.lane() == FrameKind.Lane.VOTES ? Duration.ofSeconds(10) : kind.timeout());
   }
 
   /** Requests of the join handshake that a node has sent, to all peers together. */

@@ -24,6 +24,9 @@ import org.mesohub.placement.Membership;
 class LifelinesTest {
   private static final long PATIENCE_SECONDS = 60;
 
+  /** Long enough that a pause of the machine does not turn a refusal into a timeout. */
+  private static final int PROBE_MS = 30_000;
+
   private final Vertx vertx = Vertx.vertx();
   private final BlockingQueue<NetSocket> accepted = new LinkedBlockingQueue<>();
   private final BlockingQueue<String> gone = new LinkedBlockingQueue<>();
@@ -40,7 +43,7 @@ class LifelinesTest {
             List.of(
                 new Member("n1", 1, "127.0.0.1", 1, 2, 3, "", true),
                 new Member("n2", 2, "127.0.0.1", 4, peer.actualPort(), 5, "", true)));
-    lifelines = new Lifelines(vertx, new Membership(members), null);
+    lifelines = new Lifelines(vertx, new Membership(members), null, PROBE_MS);
     lifelines.onGone(gone::add);
   }
 

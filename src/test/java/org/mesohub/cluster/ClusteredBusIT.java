@@ -50,7 +50,7 @@ class ClusteredBusIT {
   @Test
   void aLeaderWhoseProcessEndsHasASuccessorWithoutSilenceBeingWaitedFor() throws Exception {
     var patient = new RaftConfig.Election(Duration.ofMinutes(20), Duration.ofMinutes(40));
-    try (Trio trio = Trio.clustered(folder, config -> config.withElection(patient))) {
+    try (Trio trio = Trio.clustered(folder, patient)) {
       Trio.Node leader = trio.awaitLeader();
       long term = leader.log.status().term();
       trio.submit("a");

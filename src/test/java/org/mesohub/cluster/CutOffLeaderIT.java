@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
-import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.ingest.IngestWorld;
@@ -27,9 +27,9 @@ class CutOffLeaderIT {
   }
 
   @Test
+  @Tag("long")
   void acknowledgesPutsThatEqualWhatItHasOnlyWhileOthersConfirmIt() throws Exception {
-    try (Trio trio =
-            Trio.steady(folder, config -> config.withSubmitTimeout(Duration.ofSeconds(2)));
+    try (Trio trio = Trio.steady(folder);
         var world = new IngestWorld()) {
       Trio.Node leader = trio.awaitLeader();
       world.put(FIFTY);

@@ -21,7 +21,6 @@ import org.mesohub.cluster.RaftConfig.Voter;
 
 /** Nodes that come back without their log, and those that have none yet. */
 class LostFolderIT {
-
   @TempDir Path folder;
 
   @Test

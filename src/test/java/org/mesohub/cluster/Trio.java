@@ -94,8 +94,11 @@ public final class Trio implements AutoCloseable {
           local != null
               ? local
               : await(ClusteredBus.start(options(), "uni", membership, Optional.of(tls)));
+      List<String> peers = ids.stream().filter(p -> !p.equals(id)).toList();
       endpoint =
-          new BusEndpoint(vertx, "uni", id, ids.stream().filter(p -> !p.equals(id)).toList());
+          patient
+              ? BusFaults.patientEndpoint(vertx, "uni", id, peers)
+              : new BusEndpoint(vertx, "uni", id, peers);
       await(endpoint.start());
       watchdog = new BusWatchdog(endpoint, membership);
       lifelines = new Lifelines(vertx, membership, tls);
@@ -108,6 +111,9 @@ public final class Trio implements AutoCloseable {
     void finish() throws Exception {
       deployment = await(deploying);
       log = verticle.log();
+      if (patient) {
+        log.admin().handOverMillis = 25_000;
+      }
       verticle.takePart();
     }
 
@@ -152,6 +158,9 @@ public final class Trio implements AutoCloseable {
   private final List<Member> members = new ArrayList<>();
   private final UnaryOperator<RaftConfig> settings;
 
+  /** Whether votes and leadership transfers have long timeouts; set before the nodes start. */
+  private boolean patient;
+
   private Trio(
       Path folder,
       List<Voter> voters,
@@ -191,7 +200,9 @@ public final class Trio implements AutoCloseable {
    * silence.
    */
   public static Trio steady(Path folder, UnaryOperator<RaftConfig> settings) throws Exception {
-    return local(folder, 1, config -> settings.apply(config.withElection(STEADY)));
+    return startPatient(
+        new Trio(
+            folder, contacts(), false, 1, config -> settings.apply(config.withElection(STEADY))));
   }
 
   public static Trio steady(Path folder) throws Exception {
@@ -213,15 +224,22 @@ public final class Trio implements AutoCloseable {
   }
 
   static Trio clustered(Path folder) throws Exception {
-    return clustered(folder, UnaryOperator.identity());
+    return start(new Trio(folder, contacts(), true, 0, UnaryOperator.identity()));
   }
 
-  static Trio clustered(Path folder, UnaryOperator<RaftConfig> settings) throws Exception {
-    return start(new Trio(folder, contacts(), true, 0, settings));
+  /** With long timeouts for votes too. */
+  static Trio clustered(Path folder, RaftConfig.Election election) throws Exception {
+    return startPatient(
+        new Trio(folder, contacts(), true, 0, config -> config.withElection(election)));
   }
 
   private static List<Voter> contacts() {
     return List.of(new Voter("n1", true), new Voter("n2", true), new Voter("n3", true));
+  }
+
+  private static Trio startPatient(Trio trio) throws Exception {
+    trio.patient = true;
+    return start(trio);
   }
 
   private static Trio start(Trio trio) throws Exception {

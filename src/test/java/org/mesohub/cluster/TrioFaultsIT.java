@@ -88,7 +88,6 @@ class TrioFaultsIT {
       trio.submit("last");
       trio.awaitEqualStates();
       assertThat(wrong).as("seed %d", seed).isEmpty();
-
       var lost = new HashSet<>(acknowledged);
       trio.awaitLeader().machine.entries().forEach(lost::remove);
       assertThat(lost).as("acknowledged and lost, seed %d", seed).isEmpty();

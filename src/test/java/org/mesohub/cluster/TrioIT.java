@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +51,7 @@ class TrioIT {
   @Test
   @Tag("long")
   void anotherLeadsAfterTheLeaderIsGoneAndTheOldOneCatchesUp() throws Exception {
-    try (Trio trio = electing()) {
+    try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
       for (int round = 0; round < 3; round++) {
         Trio.Node old = trio.awaitLeader();
         trio.submit("before-" + round);
@@ -66,6 +67,7 @@ class TrioIT {
   }
 
   @Test
+  @Tag("long")
   void aLeaderThatIsCutOffAcknowledgesNothingAndTheOthersGoOn() throws Exception {
     try (Trio trio = electing()) {
       Trio.Node old = trio.awaitLeader();
@@ -141,25 +143,39 @@ class TrioIT {
   }
 
   @Test
-  void oneHundredAndTwentyEightSubmittersAreAllAnsweredWithinOneTerm() throws Exception {
-    int submitters = 128;
-    int total = 10_000;
+  void oneHundredAndTwentyEightSubmittersAreAllAnswered() throws Exception {
     try (Trio trio = Trio.steady(folder)) {
+      submitConcurrently(trio, trio.awaitLeader());
+    }
+  }
+
+  /** With the default election timeouts, so it needs a machine that does not pause. */
+  @Test
+  @Tag("slow")
+  void oneHundredAndTwentyEightSubmittersCauseNoElection() throws Exception {
+    try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
       Trio.Node leader = trio.awaitLeader();
       long term = leader.log.status().term();
-      CountDownLatch done = new CountDownLatch(total);
-      List<Throwable> failures = new ArrayList<>();
-      ConcurrentHashMap<Long, String> told = new ConcurrentHashMap<>();
-      for (int s = 0; s < submitters; s++) {
-        submitInTurn(leader, s, total, submitters, told, failures, done);
-      }
-      assertThat(done.await(5, TimeUnit.MINUTES)).as("all answered").isTrue();
-      assertThat(failures).isEmpty();
-      assertThat(told).hasSize(total);
-      trio.awaitEqualStates();
-      assertThat(leader.machine.entries()).isEqualTo(List.copyOf(new TreeMap<>(told).values()));
+      submitConcurrently(trio, leader);
       assertThat(leader.log.status().term()).as("term").isEqualTo(term);
     }
+  }
+
+  /** Asserts that every entry is acknowledged with its index, and that all nodes apply it. */
+  private static void submitConcurrently(Trio trio, Trio.Node leader) throws Exception {
+    int submitters = 128;
+    int total = 10_000;
+    CountDownLatch done = new CountDownLatch(total);
+    List<Throwable> failures = new ArrayList<>();
+    ConcurrentHashMap<Long, String> told = new ConcurrentHashMap<>();
+    for (int s = 0; s < submitters; s++) {
+      submitInTurn(leader, s, total, submitters, told, failures, done);
+    }
+    assertThat(done.await(5, TimeUnit.MINUTES)).as("all answered").isTrue();
+    assertThat(failures).isEmpty();
+    assertThat(told).hasSize(total);
+    trio.awaitEqualStates();
+    assertThat(leader.machine.entries()).isEqualTo(List.copyOf(new TreeMap<>(told).values()));
   }
 
   private static void submitInTurn(
@@ -353,6 +369,7 @@ class TrioIT {
 
   /** As one whom the first leader had not reached before it died. */
   @Test
+  @Tag("long")
   void aVoterWithAnEmptyLogHelpsToElectOneThatHasEntries() throws Exception {
     try (Trio trio = electing()) {
       trio.submit("before");
@@ -387,12 +404,10 @@ class TrioIT {
     assertThat(deleted).isPositive();
   }
 
-  /**
-   * With the default timeouts, for tests in which followers must notice that their leader is
-   * silent.
-   */
+  /** A group whose followers notice a silent leader, but not a short pause of the machine. */
   private Trio electing() throws Exception {
-    return Trio.local(folder, 1, UnaryOperator.identity());
+    var election = new RaftConfig.Election(Duration.ofSeconds(6), Duration.ofSeconds(8));
+    return Trio.local(folder, 1, config -> config.withElection(election));
   }
 
   private static long lag(Trio.Node leader) {

@@ -123,10 +123,10 @@ class PortLimitsIT {
   @Test
   @Tag("long")
   void a_connection_that_has_sent_a_request_may_be_idle() throws Exception {
-    open(limits(5_000, SOON, SOON));
+    open(limits(10_000, SOON, SOON));
     assertThat(status(send(EMPTY))).isEqualTo("3");
     PublicPort.eventually("one is open", () -> port.guard.connections().size() == 1);
-    Thread.sleep(6_000);
+    Thread.sleep(11_000);
     assertThat(port.guard.connections().size()).isOne();
     assertThat(status(send(EMPTY))).isEqualTo("3");
     assertThat(port.guard.connections().size()).isOne();
@@ -187,13 +187,13 @@ class PortLimitsIT {
   }
 
   @Test
-  @Tag("long")
   void answers_that_nobody_takes_keep_their_places_until_they_are_cut() throws Exception {
-    open(limits(NEVER, NEVER, 1_500));
+    open(limits(NEVER, NEVER, SOON));
     HttpClient stingy = stingy();
     var page = new RequestOptions().setHost("127.0.0.1").setPort(port.port).setURI("/");
     RequestOptions ping = options().setURI("/grpcComm.CommunicationService/ping");
     for (RequestOptions ask : List.of(page, ping)) {
+      port.timers.pausePeriodic(true); // the sweep that resets unread streams
       List<Future<HttpClientResponse>> answers = new ArrayList<>();
       for (int i = 0; i < 2 * CALLS; i++) {
         answers.add(
@@ -209,6 +209,8 @@ class PortLimitsIT {
             answer.statusCode() == 429 || "8".equals(answer.getHeader("grpc-status")) ? 1 : 0;
       }
       assertThat(refused).isPositive();
+      assertThat(port.guard.calls().taken()).isEqualTo(2 * CALLS - refused);
+      port.timers.pausePeriodic(false);
       PublicPort.eventually("the others are cut", () -> port.guard.calls().taken() == 0);
     }
   }

@@ -64,7 +64,6 @@ final class ChunkCluster implements AutoCloseable {
     final AtomicReference<CatalogueState> catalogue =
         new AtomicReference<>(CatalogueState.empty("utah"));
     private final EmbeddedMongo mongo;
-
     final Membership membership;
 
     /** Members that take no new chunks, as this one knows it. */
@@ -91,7 +90,6 @@ final class ChunkCluster implements AutoCloseable {
                       },
                       false));
       await(vertx.deployVerticle(verticle));
-
       this.database = verticle.chunks();
       this.local =
           new LocalChunks(

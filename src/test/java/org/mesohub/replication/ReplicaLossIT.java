@@ -249,7 +249,6 @@ class ReplicaLossIT {
       Node leader = cluster.nodes.get(0);
       Blob blob = blobs(1, 1, 1_000).get(0);
       cluster.apply(ChunkCluster.condemn(Set.of(blob.id())));
-
       Future<Void> waiting = leader.store.put(List.of(blob));
       cluster.apply(ChunkCluster.collected());
       await(waiting);

@@ -290,23 +290,32 @@ class CallTranscoderIT {
   }
 
   @Test
-  void aCallThatIsNeverWholeHasAPlaceAndIsCut() throws Exception {
+  void anIncompleteRequestCountsAsACall() throws Exception {
+    try (var port = new PublicPort(ALL);
+        var socket = new Socket("127.0.0.1", port.port)) {
+      post(socket, "Query", "content-length: 500\r\n", "{");
+      PublicPort.eventually("it is counted", () -> port.guard.calls().taken() == 1);
+    }
+  }
+
+  @Test
+  void aRequestThatStaysIncompleteIsCancelledAndNoLongerCounts() throws Exception {
     PortLimits usual = PortLimits.of(Runtime.getRuntime().maxMemory());
     var limits =
         new PortLimits(
             usual.connectionsMax(),
             usual.callsMax(),
             usual.firstRequestMillis(),
-            2_000,
+            400,
             usual.idleMillis(),
             usual.unfinishedBytesMax(),
             usual.stalledMillis());
     try (var port = new PublicPort(ALL, 1, 0, limits);
         var socket = new Socket("127.0.0.1", port.port)) {
       post(socket, "Query", "content-length: 500\r\n", "{");
-      PublicPort.eventually("it has a place", () -> port.guard.calls().taken() == 1);
+      socket.setSoTimeout(30_000);
       assertThat(socket.getInputStream().read()).isEqualTo(-1);
-      PublicPort.eventually("the place is free", () -> port.guard.calls().taken() == 0);
+      PublicPort.eventually("it no longer counts", () -> port.guard.calls().taken() == 0);
     }
   }
 
