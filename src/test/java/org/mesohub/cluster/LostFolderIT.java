@@ -62,7 +62,7 @@ class LostFolderIT {
   @Test
   @Tag("long")
   void a_node_without_its_log_helps_nobody_who_missed_what_it_acknowledged() throws Exception {
-    try (Trio trio = Trio.steady(folder)) {
+    try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
       trio.submit("early");
       trio.awaitEqualStates();
       Trio.Node leader = trio.awaitLeader();

@@ -49,11 +49,11 @@ public final class Trio implements AutoCloseable {
 
   /**
    * Ratis derives the heartbeat interval from the minimum, lets a leader step down after the
-   * maximum, and draws a follower's timeout from between them. A node that has known no leader
-   * since its start uses the default timeouts.
+   * maximum, and draws a follower's timeout from between them. Only the first election after a
+   * node's start has the default timeouts: a split vote can cost up to the maximum.
    */
   private static final RaftConfig.Election STEADY =
-      new RaftConfig.Election(Duration.ofMillis(100), Duration.ofSeconds(60));
+      new RaftConfig.Election(Duration.ofMillis(100), Duration.ofSeconds(20));
 
   /** One node; {@link #log} is null while it is down. */
   public final class Node {
@@ -197,7 +197,7 @@ public final class Trio implements AutoCloseable {
 
   /**
    * A group whose leader outlasts a pause of the machine; not for tests that wait for a leader's
-   * silence.
+   * silence or for repeated elections.
    */
   public static Trio steady(Path folder, UnaryOperator<RaftConfig> settings) throws Exception {
     return startPatient(

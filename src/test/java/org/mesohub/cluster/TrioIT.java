@@ -351,7 +351,7 @@ class TrioIT {
 
   @Test
   void aMinorityStartsAndWaitsForTheOthers() throws Exception {
-    try (Trio trio = Trio.steady(folder)) {
+    try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
       trio.submit("first");
       for (Trio.Node node : trio.nodes.values()) {
         node.crash();
