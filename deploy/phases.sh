@@ -27,6 +27,8 @@ summary() {
   printf '%7d s  in total: %s\n' "$SECONDS" "$([ "$status" -eq 0 ] && echo passed || echo FAILED)"
 }
 trap summary EXIT
+trap 'exit 130' INT
+trap 'exit 143' TERM
 
 # The first phase that fails ends the script.
 phase() { # name command...

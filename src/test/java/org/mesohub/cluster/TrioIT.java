@@ -149,9 +149,9 @@ class TrioIT {
     }
   }
 
-  /** With the default election timeouts, so it needs a machine that does not pause. */
+  /** With the default election timeouts, which heartbeats must meet beside the entries. */
   @Test
-  @Tag("slow")
+  @Tag("long")
   void oneHundredAndTwentyEightSubmittersCauseNoElection() throws Exception {
     try (Trio trio = Trio.local(folder, 1, UnaryOperator.identity())) {
       Trio.Node leader = trio.awaitLeader();
