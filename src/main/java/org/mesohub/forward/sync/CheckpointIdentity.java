@@ -2,6 +2,7 @@ package org.mesohub.forward.sync;
 
 import com.google.protobuf.ByteString;
 import org.mesohub.catalog.Registers;
+import org.mesohub.forward.FederationSettings.Dial;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.routing.About;
@@ -20,6 +21,9 @@ record CheckpointIdentity(LocalCommits commits, PeerTracker book, String registe
 
   /** Waits until the peer has said who it is, or long enough; before the first rows go. */
   void await() throws InterruptedException {
+    if (book.peer().dial() == Dial.CONTRACT) {
+      return;
+    }
     for (long waited = 0; noted().isEmpty() && now().isEmpty() && waited < UNNAMED_MS; ) {
       Thread.sleep(LOOK_MS);
       waited += LOOK_MS;
