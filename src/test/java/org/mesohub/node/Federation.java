@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,7 +104,12 @@ public final class Federation implements AutoCloseable {
 
   @Override
   public void close() {
-    nodes.values().stream()
+    closeAll(nodes.values());
+  }
+
+  /** Closes nodes in parallel, so that none waits for the open calls of another to drain. */
+  public static void closeAll(Collection<NodeFixture> nodes) {
+    nodes.stream()
         .map(node -> CompletableFuture.runAsync(node::close, work -> new Thread(work).start()))
         .toList()
         .forEach(CompletableFuture::join);

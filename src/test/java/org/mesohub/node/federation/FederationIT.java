@@ -32,6 +32,7 @@ import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.host.SystemClock;
+import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Key;
@@ -62,12 +63,15 @@ public class FederationIT {
   private static final long DAY = 86_400_000_000L;
   static final long MONDAY = 17_600 * DAY;
 
+  /** Must never expire: a stopped peer refuses connections at once. */
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
+
   @TempDir Path folder;
   private final Map<String, NodeFixture> clusters = new LinkedHashMap<>();
 
   @AfterEach
   void close() {
-    clusters.values().forEach(NodeFixture::close);
+    Federation.closeAll(clusters.values());
   }
 
   private NodeConfig config(String name, int port, NodeConfig.Federation federation) {
@@ -75,14 +79,15 @@ public class FederationIT {
   }
 
   /** Starts clusters that know those named of each, by arrows such as "a b c": a knows b and c. */
-  private void start(boolean transit, Duration patience, String... lines) throws Exception {
+  private void start(boolean transit, String... lines) throws Exception {
     List<Integer> ports = FreePorts.some(lines.length);
     Map<String, Integer> portOf = new LinkedHashMap<>();
     for (int i = 0; i < lines.length; i++) {
       portOf.put(lines[i].split(" ")[0], ports.get(i));
     }
-    for (String line : lines) {
-      String[] names = line.split(" ");
+    // Last first: a cluster that finds its peers running needs no reconnect.
+    for (int i = lines.length - 1; i >= 0; i--) {
+      String[] names = lines[i].split(" ");
       List<NodeConfig.Peer> peers =
           Stream.of(names)
               .skip(1)
@@ -99,7 +104,7 @@ public class FederationIT {
               config(
                   names[0],
                   portOf.get(names[0]),
-                  new NodeConfig.Federation(peers, patience, 4, transit))));
+                  new NodeConfig.Federation(peers, PATIENCE, 4, transit))));
     }
   }
 
@@ -128,7 +133,7 @@ public class FederationIT {
     return node.rows(query).stream().map(FederationIT::brief).toList();
   }
 
-  private static String brief(String row) {
+  static String brief(String row) {
     long time = Long.parseLong(row.replaceAll(".*@(-?[0-9]+)\\{.*", "$1"));
     return row.replaceAll("@.*", "")
         + " "
@@ -197,7 +202,7 @@ public class FederationIT {
 
   @Test
   void a_query_at_any_cluster_gives_the_union() throws Exception {
-    start(false, Duration.ofSeconds(30), "a b c", "b a c", "c a b");
+    start(false, "a b c", "b a c", "c a b");
     put(at("a"), "11", "s1", 0, "1.0");
     put(at("b"), "12", "s1", 0, "2.0"); // another network of the same day
     put(at("b"), "11", "s1", 1, "3.0");
@@ -244,7 +249,7 @@ public class FederationIT {
 
   @Test
   void stations_of_other_clusters_are_found_by_more_than_their_ids() throws Exception {
-    start(false, Duration.ofSeconds(30), "a b", "b a");
+    start(false, "a b", "b a");
     put(at("a"), "11", "s1", 0, "1.0");
     put(at("b"), "12", "s2", 0, "2.0");
     awaitRows(at("a"), query(Scope.SCOPE_AUTO), List.of("11/s1 0: 1.0", "12/s2 0: 2.0"));
@@ -268,7 +273,7 @@ public class FederationIT {
 
   @Test
   void the_latest_row_of_a_station_is_the_latest_anywhere() throws Exception {
-    start(false, Duration.ofSeconds(30), "a b", "b a");
+    start(false, "a b", "b a");
     put(at("a"), "11", "s1", 0, "1.0");
     put(at("a"), "11", "s2", 5, "2.0");
     put(at("b"), "11", "s1", 3, "3.0");
@@ -296,7 +301,7 @@ public class FederationIT {
   /** Of what two clusters have, the later one counts. */
   @Test
   void copies_are_told_once() throws Exception {
-    start(false, Duration.ofSeconds(30), "a b c", "b", "c");
+    start(false, "a b c", "b", "c");
     put(at("b"), "11", "s1", 0, "1.0");
     put(at("c"), "11", "s1", 0, "2.0"); // later
     put(at("c"), "11", "s2", 0, "3.0");
@@ -324,7 +329,7 @@ public class FederationIT {
 
   @Test
   void filters_spare_peers_that_have_nothing_and_follow_what_they_get_and_lose() throws Exception {
-    start(false, Duration.ofSeconds(30), "a b", "b");
+    start(false, "a b", "b");
     put(at("b"), "11", "s1", 20, "1.0");
     awaitCurrent(at("a"), "b");
     NodeFixture.eventually(
@@ -362,7 +367,7 @@ public class FederationIT {
 
   @Test
   void a_peer_that_is_away_is_told_and_comes_back() throws Exception {
-    start(false, Duration.ofSeconds(2), "a b c", "b", "c");
+    start(false, "a b c", "b", "c");
     put(at("a"), "11", "s1", 0, "1.0");
     put(at("b"), "11", "s1", 1, "2.0");
     put(at("c"), "11", "s1", 2, "3.0");
@@ -387,7 +392,7 @@ public class FederationIT {
 
   @Test
   void a_hub_passes_queries_on_and_none_is_answered_twice() throws Exception {
-    start(true, Duration.ofSeconds(30), "a b c", "b a c d", "c a b d", "d b c");
+    start(true, "a b c", "b a c d", "c a b d", "d b c");
     put(at("a"), "11", "s1", 0, "1.0");
     put(at("b"), "11", "s1", 1, "2.0");
     put(at("c"), "11", "s1", 2, "3.0");
@@ -404,7 +409,7 @@ public class FederationIT {
 
   @Test
   void a_hub_asks_for_days_that_it_holds_itself() throws Exception {
-    start(true, Duration.ofSeconds(30), "a h", "h a c", "c h");
+    start(true, "a h", "h a c", "c h");
     put(at("h"), "11", "s1", 0, "1.0");
     put(at("c"), "11", "s2", 0, "2.0");
     awaitRows(at("a"), query(Scope.SCOPE_AUTO), List.of("11/s1 0: 1.0", "11/s2 0: 2.0"));
@@ -412,7 +417,7 @@ public class FederationIT {
 
   @Test
   void names_of_networks_that_clients_may_use_are_known_before_others_are_asked() throws Exception {
-    start(false, Duration.ofSeconds(30), "a b", "b");
+    start(false, "a b", "b");
     put(at("b"), "11", "s1", 0, "1.0");
     put(at("b"), "12", "s1", 0, "2.0");
     QueryRequest.Builder query = query(Scope.SCOPE_AUTO).toBuilder();
@@ -424,7 +429,7 @@ public class FederationIT {
 
   @Test
   void a_peer_that_is_away_is_missed_also_for_a_day_that_is_here() throws Exception {
-    start(false, Duration.ofSeconds(2), "a b", "b");
+    start(false, "a b", "b");
     put(at("a"), "11", "s1", 0, "1.0");
     at("b").stop();
     QueryRequest.Builder query = query(Scope.SCOPE_AUTO).toBuilder();
@@ -437,7 +442,6 @@ public class FederationIT {
     query.getSelectionBuilder().addNetworks("11").setToUs(MONDAY + DAY);
     assertThat(peers(at("a"), query.build())).hasSize(1);
     assertThat(rows(at("a"), query.build())).containsExactly("11/s1 0: 1.0");
-    at("b").start();
   }
 
   @Test
@@ -451,7 +455,7 @@ public class FederationIT {
             config(
                 "a",
                 ports.get(0),
-                new NodeConfig.Federation(List.of(), Duration.ofSeconds(5), 4, false, closed))));
+                new NodeConfig.Federation(List.of(), PATIENCE, 4, false, closed))));
     put(at("a"), "11", "s1", 0, "1.0");
     put(at("a"), "12", "s1", 0, "2.0");
     put(at("a"), "13", "s1", 0, "3.0");
@@ -464,7 +468,7 @@ public class FederationIT {
               config(
                   name,
                   ports.get(name.equals("b") ? 1 : 2),
-                  new NodeConfig.Federation(List.of(peer), Duration.ofSeconds(5), 4, false))));
+                  new NodeConfig.Federation(List.of(peer), PATIENCE, 4, false))));
     }
     awaitRows(
         at("b"), query(Scope.SCOPE_AUTO), List.of("11/s1 0: 1.0", "12/s1 0: 2.0", "14/s1 0: 4.0"));
@@ -496,8 +500,7 @@ public class FederationIT {
               config(
                   name,
                   portOf.get(name),
-                  new NodeConfig.Federation(
-                      peers, Duration.ofSeconds(10), 4, name.equals("h"), closed))));
+                  new NodeConfig.Federation(peers, PATIENCE, 4, name.equals("h"), closed))));
     }
     put(at("a"), "12", "s1", 0, "1.0");
     put(at("h"), "12", "s1", 1, "2.0");
@@ -529,7 +532,6 @@ public class FederationIT {
                     List.of(StationsRequest.newBuilder().setScope(Scope.SCOPE_ALL).build())));
     assertThat(states(answer.get(answer.size() - 1).getPeersList()))
         .isEqualTo("a OK 1, c UNREACHABLE 0");
-    at("c").start();
   }
 
   private static String nameAt(Map<String, Integer> ports, int port) {
@@ -578,7 +580,7 @@ public class FederationIT {
 
   @Test
   void a_network_whose_rows_of_a_day_were_deleted_is_not_here_any_more() throws Exception {
-    start(false, Duration.ofSeconds(30), "a b", "b a");
+    start(false, "a b", "b a");
     put(at("a"), "11", "s1", 0, "1.0");
     put(at("a"), "12", "s1", 0, "2.0");
     put(at("b"), "11", "s1", 0, "3.0");
@@ -606,7 +608,7 @@ public class FederationIT {
 
   @Test
   void clients_may_ask_others_themselves() throws Exception {
-    start(false, Duration.ofSeconds(30), "a b c", "b", "c");
+    start(false, "a b c", "b", "c");
     put(at("a"), "11", "s1", 0, "1.0");
     put(at("b"), "11", "s1", 1, "2.0");
     awaitCurrent(at("a"), "b", "c");
@@ -689,9 +691,7 @@ public class FederationIT {
 
   private NodeConfig hub(NodeConfig.Peer peer) throws Exception {
     return config(
-        "hub",
-        FreePorts.one(),
-        new NodeConfig.Federation(List.of(peer), Duration.ofSeconds(5), 4, true));
+        "hub", FreePorts.one(), new NodeConfig.Federation(List.of(peer), PATIENCE, 4, true));
   }
 
   private static NodeConfig.Peer peer(String name, int port) {
@@ -699,7 +699,7 @@ public class FederationIT {
   }
 
   private static NodeConfig.Federation federation(NodeConfig.Peer... peers) {
-    return new NodeConfig.Federation(List.of(peers), Duration.ofSeconds(5), 4, false);
+    return new NodeConfig.Federation(List.of(peers), PATIENCE, 4, false);
   }
 
   private static NodeConfig owning(NodeConfig usual, Map<String, String> owner) {
@@ -724,10 +724,7 @@ public class FederationIT {
     clusters.put(
         "a",
         new NodeFixture(
-            config(
-                "a",
-                ports.get(0),
-                new NodeConfig.Federation(peers, Duration.ofSeconds(5), 4, false))));
+            config("a", ports.get(0), new NodeConfig.Federation(peers, PATIENCE, 4, false))));
     NodeFixture.eventually(
         "trouble",
         () -> {
@@ -739,7 +736,7 @@ public class FederationIT {
 
   @Test
   void tickets_that_are_not_right_are_refused() throws Exception {
-    start(false, Duration.ofSeconds(5), "a");
+    start(false, "a");
     byte[] id = new byte[16];
     id[3] = 7;
     var ticket =
@@ -767,8 +764,7 @@ public class FederationIT {
   @Test
   void a_cluster_that_asks_too_often_is_told_when_to_ask_again() throws Exception {
     List<Integer> ports = FreePorts.some(1);
-    var federation =
-        new NodeConfig.Federation(List.of(), Duration.ofSeconds(5), 4, false, 1, Map.of());
+    var federation = new NodeConfig.Federation(List.of(), PATIENCE, 4, false, 1, Map.of());
     clusters.put("a", new NodeFixture(config("a", ports.get(0), federation)));
     byte[] id = new byte[16];
     var ticket =

@@ -43,12 +43,15 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.grpc.FederationCodec;
+import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.federation.ScriptedPeer.Row;
 import org.mesohub.node.federation.ScriptedPeer.Script;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
+import org.mesohub.proto.v1.PeerStatus;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Reachable;
@@ -63,7 +66,6 @@ import org.mesohub.proto.v1.Scope;
 class HostilePeersIT {
   private static final long DAY = 86_400_000_000L;
   private static final int MONDAY = 17_600;
-  private static final Duration PATIENCE = Duration.ofMillis(1_500);
   private static final String OWN = "11/s1 0: 1.0";
   private static final String GOOD = "21/g 1: 2.0";
   private static final Script ONE_ROW = (reply, q) -> reply.header().rows(row(3, 30)).end();
@@ -74,7 +76,13 @@ class HostilePeersIT {
 
   @TempDir static Path folder;
   private final Vertx vertx = Vertx.vertx();
+
+  /** Its timeout for peers never expires. */
   private NodeFixture node;
+
+  /** The same rows and peers, for the tests in which the timeout has to expire. */
+  private NodeFixture hasty;
+
   private ScriptedPeer good;
 
   /** A second node of the same cluster. */
@@ -87,7 +95,7 @@ class HostilePeersIT {
 
   @BeforeAll
   void start() throws Exception {
-    List<Integer> ports = FreePorts.some(4);
+    List<Integer> ports = FreePorts.some(5);
     good = new ScriptedPeer(vertx, "good", ports.get(1), SOUND);
     goodToo = new ScriptedPeer(vertx, "good", ports.get(3), SOUND);
     good.holds("21", MONDAY, MONDAY + 5);
@@ -103,20 +111,22 @@ class HostilePeersIT {
                     new HostPort("127.0.0.1", ports.get(3))),
                 null),
             new NodeConfig.Peer("bad", List.of(new HostPort("127.0.0.1", ports.get(2))), null));
-    node =
-        new NodeFixture(
-            NodeFixture.config(
-                folder.resolve("a"),
-                "a",
-                ports.get(0),
-                new NodeConfig.Federation(peers, PATIENCE, 4, false)));
-    put(node, "11", "s1", 0, "1.0");
-    awaitCurrent(node, "good", "bad");
+    node = start("a", ports.get(0), peers, Duration.ofSeconds(60));
+    hasty = start("hasty", ports.get(4), peers, Duration.ofMillis(1_500));
+  }
+
+  private static NodeFixture start(
+      String name, int port, List<NodeConfig.Peer> peers, Duration patience) throws Exception {
+    var federation = new NodeConfig.Federation(peers, patience, 4, false);
+    var started = new NodeFixture(NodeFixture.config(folder.resolve(name), name, port, federation));
+    put(started, "11", "s1", 0, "1.0");
+    awaitCurrent(started, "good", "bad");
+    return started;
   }
 
   @AfterAll
   void close() throws Exception {
-    node.close();
+    Federation.closeAll(List.of(node, hasty));
     good.close();
     goodToo.close();
     bad.close();
@@ -128,12 +138,28 @@ class HostilePeersIT {
   void heal() throws Exception {
     bad.holds("31", MONDAY, MONDAY + 5);
     bad.script = ONE_ROW;
+    good.script = SOUND;
+    goodToo.script = SOUND;
     NodeFixture.eventually(
         "both answer",
         () -> {
+          assertThat(isSoundDigestTrusted()).isTrue();
+          assertThat(rows(hasty, query(Scope.SCOPE_AUTO))).containsExactly(OWN, GOOD, BAD);
           assertThat(rows(node, query(Scope.SCOPE_AUTO))).containsExactly(OWN, GOOD, BAD);
           return 0;
         });
+  }
+
+  private boolean isSoundDigestTrusted() {
+    PeerStatus status = status(node, "bad");
+    return status.getCurrent() && status.getVersion() == 1 && status.getTrouble().isEmpty();
+  }
+
+  /** Waits until the node has accepted or refused an update, which ends trust in the sound one. */
+  private void publish(DigestUpdate update) throws InterruptedException {
+    bad.update = update;
+    NodeFixture.eventually(
+        "the sound digest no longer counts", () -> assertThat(isSoundDigestTrusted()).isFalse());
   }
 
   private static long time(int day) {
@@ -145,15 +171,20 @@ class HostilePeersIT {
   }
 
   private static Arguments wrong(String name, Script script, String... states) {
-    return Arguments.of(name, script, List.of(states));
+    return Arguments.of(name, script, List.of(states), false);
+  }
+
+  /** A fault that only the timeout ends. */
+  private static Arguments late(String name, Script script, String... states) {
+    return Arguments.of(name, script, List.of(states), true);
   }
 
   static Stream<Arguments> wrongs() {
     return Stream.of(
-        wrong("silent", (reply, q) -> {}, "TIMEOUT"),
-        wrong("a header and no more", (reply, q) -> reply.header(), "TIMEOUT"),
-        wrong("a row now and then", HostilePeersIT::slow, "PARTIAL"),
-        wrong("a byte now and then", HostilePeersIT::trickle, "TIMEOUT"),
+        late("silent", (reply, q) -> {}, "TIMEOUT"),
+        late("a header and no more", (reply, q) -> reply.header(), "TIMEOUT"),
+        late("a row now and then", HostilePeersIT::slow, "PARTIAL"),
+        late("a byte now and then", HostilePeersIT::trickle, "TIMEOUT"),
         wrong(
             "rows outside of the range",
             (reply, q) -> reply.header().rows(row(20, 1)).end(),
@@ -172,14 +203,14 @@ class HostilePeersIT {
             (reply, q) ->
                 reply.header().raw().write(ScriptedPeer.frame(new byte[] {1, 2, 3, 4, 5, 6})),
             "PARTIAL"),
-        wrong(
+        late(
             "a message too large",
             (reply, q) -> reply.header().raw().write(Buffer.buffer().appendInt(0x00_7f_00_00)),
             "PARTIAL",
             "TIMEOUT"),
         wrong("a bomb", HostilePeersIT::bomb, "REFUSED"),
         wrong("a code that is none", (reply, q) -> reply.header().status("77"), "UNREACHABLE"),
-        wrong("rows without end that nobody asked for", HostilePeersIT::flood, "TIMEOUT"),
+        late("rows without end that nobody asked for", HostilePeersIT::flood, "TIMEOUT"),
         wrong("it resets", (reply, q) -> reply.header().raw().reset(2), "UNREACHABLE"),
         wrong("it says others answer", (reply, q) -> reply.status("6"), "PARTIAL"),
         wrong("it ends the connection", (reply, q) -> close(reply), "UNREACHABLE"));
@@ -242,29 +273,30 @@ class HostilePeersIT {
   @ParameterizedTest(name = "{0}")
   @MethodSource("wrongs")
   void what_a_peer_does_wrong_is_told_and_hurts_nobody_else(
-      String name, Script script, List<String> states) {
+      String name, Script script, List<String> states, boolean late) {
     bad.script = script;
+    NodeFixture asked = late ? hasty : node;
     List<QueryResponse> answer =
         NodeFixture.await(
-            node.call(ObservationServiceGrpcClient.Query, List.of(query(Scope.SCOPE_AUTO))));
+            asked.call(ObservationServiceGrpcClient.Query, List.of(query(Scope.SCOPE_AUTO))));
     List<PeerOutcome> outcomes = answer.get(answer.size() - 1).getEnd().getPeersList();
     assertThat(outcomes).hasSize(2);
     assertThat(outcomes.get(0).getState()).isEqualTo(PeerOutcome.State.OK);
     assertThat(outcomes.get(1).getState().name()).as("%s", outcomes.get(1)).isIn(states);
     assertThat(outcomes.get(1).getText()).isNotEmpty();
-    assertThat(rows(node, query(Scope.SCOPE_AUTO))).contains(OWN, GOOD);
+    assertThat(NodeFixture.rowsOf(answer)).map(FederationIT::brief).contains(OWN, GOOD);
   }
 
   @Test
   void an_answer_that_takes_longer_than_the_patience_is_whole_while_rows_come() {
-    int batches = 8;
-    int rows = 200;
+    int batches = 16;
+    int rows = 100;
     var next = new AtomicInteger();
     bad.script =
         (reply, q) -> {
           reply.header();
           reply.every(
-              400,
+              125,
               turn -> {
                 List<Row> some = new ArrayList<>();
                 for (int i = 0; i < rows; i++) {
@@ -278,7 +310,7 @@ class HostilePeersIT {
         };
     List<QueryResponse> answer =
         NodeFixture.await(
-            node.call(ObservationServiceGrpcClient.Query, List.of(query(Scope.SCOPE_AUTO))));
+            hasty.call(ObservationServiceGrpcClient.Query, List.of(query(Scope.SCOPE_AUTO))));
     assertThat(FederationIT.states(answer.get(answer.size() - 1).getEnd().getPeersList()))
         .isEqualTo("bad OK 1600, good OK 1");
   }
@@ -307,7 +339,7 @@ class HostilePeersIT {
   }
 
   @Test
-  void rows_that_nobody_asked_for_are_left_out() {
+  void rows_that_nobody_asked_for_are_left_out() throws Exception {
     bad.script =
         (reply, q) ->
             reply
@@ -316,8 +348,7 @@ class HostilePeersIT {
                 .end();
     assertThat(rows(node, query(Scope.SCOPE_AUTO))).containsExactly(OWN, GOOD, BAD);
     // The same of one whose word does not count, so that it is asked for everything.
-    bad.update = null;
-    NodeFixture.await(vertx.timer(2_500));
+    publish(frozen());
     QueryRequest.Builder one = query(Scope.SCOPE_AUTO).toBuilder();
     one.getSelectionBuilder().addNetworks("31");
     assertThat(rows(node, one.build())).containsExactly(BAD);
@@ -378,16 +409,16 @@ class HostilePeersIT {
     NodeFixture.eventually(
         "given up",
         () -> {
-          assertThat(peers(node, query(Scope.SCOPE_AUTO)).get(1).getState())
+          assertThat(peers(hasty, query(Scope.SCOPE_AUTO)).get(1).getState())
               .isEqualTo(PeerOutcome.State.UNREACHABLE);
           return 0;
         });
-    long clients = status(node, "bad").getAsked();
+    long clients = status(hasty, "bad").getAsked();
     for (int i = 0; i < 20; i++) {
-      assertThat(peers(node, query(Scope.SCOPE_AUTO)).get(1).getState())
+      assertThat(peers(hasty, query(Scope.SCOPE_AUTO)).get(1).getState())
           .isEqualTo(PeerOutcome.State.UNREACHABLE);
     }
-    assertThat(status(node, "bad").getAsked()).isEqualTo(clients);
+    assertThat(status(hasty, "bad").getAsked()).isEqualTo(clients);
     bad.script = ONE_ROW;
     int before = bad.asked.size();
     NodeFixture.eventually(
@@ -441,16 +472,20 @@ class HostilePeersIT {
   @Test
   void a_node_that_is_slower_than_usual_is_not_waited_for_where_another_can_be_asked()
       throws Exception {
-    for (int i = 0; i < 40; i++) {
+    // Twenty calls earn one hedge, and any call may spend it by being the slowest so far.
+    long hedged = -1;
+    ScriptedPeer slow = good;
+    for (int unhedged = 0; unhedged < 20; ) {
+      int before = good.asked.size();
       assertThat(rows(node, query(Scope.SCOPE_AUTO))).containsExactly(OWN, GOOD, BAD);
+      slow = good.asked.size() > before ? good : goodToo;
+      long now = status(node, "good").getHedged();
+      unhedged = now == hedged ? unhedged + 1 : 0;
+      hedged = now;
     }
-    // Whichever of the two is asked now.
-    ScriptedPeer slow = good.asked.size() > goodToo.asked.size() ? good : goodToo;
     slow.script = (reply, q) -> {};
-    long hedged = status(node, "good").getHedged();
     assertThat(rows(node, query(Scope.SCOPE_AUTO))).containsExactly(OWN, GOOD, BAD);
     assertThat(status(node, "good").getHedged()).isEqualTo(hedged + 1);
-    slow.script = SOUND;
     assertThat(status(node, "good").getHedged() * 20)
         .isLessThanOrEqualTo(status(node, "good").getAsked());
   }
@@ -499,19 +534,30 @@ class HostilePeersIT {
   @MethodSource("digests")
   void what_a_peer_holds_is_found_whatever_it_says_that_it_holds(String name, DigestUpdate update)
       throws Exception {
-    bad.update = update;
-    NodeFixture.await(vertx.timer(2_500)); // what it said before counts for two seconds
+    publish(update);
     assertThat(rows(node, query(Scope.SCOPE_AUTO))).containsExactly(OWN, GOOD, BAD);
+  }
+
+  /**
+   * A digest last confirmed a minute ago. Silence would also open the breaker, after three seconds.
+   */
+  private static DigestUpdate frozen() {
+    return DigestUpdate.newBuilder()
+        .setCluster("bad")
+        .setProtocol(1)
+        .setVersion(1)
+        .setAgeMs(60_000)
+        .setDigest(FederationCodec.write(ScriptedPeer.digest("41", MONDAY, MONDAY + 5)))
+        .build();
   }
 
   static Stream<Arguments> digests() {
     var sound = DigestUpdate.newBuilder().setCluster("bad").setProtocol(1).setVersion(2);
-    var digest =
-        org.mesohub.grpc.FederationCodec.write(ScriptedPeer.digest("41", MONDAY, MONDAY + 5));
+    var digest = FederationCodec.write(ScriptedPeer.digest("41", MONDAY, MONDAY + 5));
     byte[] full = new byte[digest.getBits() / 8];
     java.util.Arrays.fill(full, (byte) -1);
     return Stream.of(
-        Arguments.of("frozen", null),
+        Arguments.of("frozen", frozen()),
         Arguments.of("of another cluster", sound.clone().setCluster("good").build()),
         Arguments.of(
             "without sense", sound.clone().setDigest(digest.toBuilder().setHashes(-1)).build()),

@@ -97,7 +97,7 @@ class PeerExcessIT {
       listened.incrementAndGet();
       response.write(ScriptedPeer.frame(UPDATE));
       vertx.setPeriodic(
-          SIGN_OF_LIFE_MS,
+          hangsUp ? 1 : SIGN_OF_LIFE_MS,
           turn -> {
             if (response.closed() || response.ended()) {
               vertx.cancelTimer(turn);
@@ -107,6 +107,9 @@ class PeerExcessIT {
               response.write(ScriptedPeer.frame(UPDATE));
             }
           });
+    } else if (!request.path().endsWith("/Stations")) {
+      // A confirmation of the digest must not count as a list that was asked for or cancelled.
+      response.putTrailer("grpc-status", "12").end();
     } else {
       response.exceptionHandler(reset -> takenBack.incrementAndGet());
       asked.incrementAndGet();
