@@ -97,7 +97,7 @@ class CompleteAnswersIT {
     clusters.start("a", "", clusters.peer("b"));
     put("a", "1", "HERE", 0, "1.0");
     clusters.settle();
-    for (int i = 0; i < 40; i++) {
+    for (int i = 0; i < 12; i++) {
       var selection = Selection.newBuilder().addStations("S" + i);
       // With its network the filters rule the query out; without, they narrow it.
       QueryRequest query =

@@ -28,6 +28,7 @@ import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Peer;
 import org.mesohub.config.NodeConfig.Peer.Dial;
 import org.mesohub.node.AddressTranslator;
+import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
@@ -43,12 +44,11 @@ class DialOutIT {
   @TempDir Path folder;
   private NodeFixture hub;
   private NodeFixture lab;
-  private NodeFixture other;
   private AddressTranslator nat;
 
   @BeforeEach
   void start() throws Exception {
-    List<Integer> ports = FreePorts.some(3);
+    List<Integer> ports = FreePorts.some(2);
     nat = new AddressTranslator(ports.get(0));
     hub = node("hub", ports.get(0), true, new Peer("lab", List.of(), Dial.IN, null, null));
     lab =
@@ -57,12 +57,6 @@ class DialOutIT {
             ports.get(1),
             false,
             new Peer("hub", List.of(new HostPort("127.0.0.1", nat.port())), Dial.OUT, null, null));
-    other =
-        node(
-            "other",
-            ports.get(2),
-            false,
-            new Peer("hub", List.of(new HostPort("127.0.0.1", ports.get(0))), null));
   }
 
   private NodeFixture node(String name, int port, boolean transit, Peer peer) {
@@ -76,11 +70,7 @@ class DialOutIT {
 
   @AfterEach
   void close() throws Exception {
-    for (NodeFixture node : new NodeFixture[] {other, lab, hub}) {
-      if (node != null) {
-        node.close();
-      }
-    }
+    Federation.closeAll(List.of(lab, hub));
     nat.close();
   }
 
@@ -90,7 +80,10 @@ class DialOutIT {
     put(hub, "12", "s2", 1, "2.0");
     awaitRows(hub, query(Scope.SCOPE_ALL), List.of("11/s1 0: 1.0", "12/s2 1: 2.0"));
     awaitRows(lab, query(Scope.SCOPE_ALL), List.of("11/s1 0: 1.0", "12/s2 1: 2.0"));
-    awaitRows(other, query(Scope.SCOPE_ALL), List.of("11/s1 0: 1.0", "12/s2 1: 2.0"));
+    var known = new Peer("hub", List.of(new HostPort("127.0.0.1", hub.port())), null);
+    try (NodeFixture other = node("other", FreePorts.one(), false, known)) {
+      awaitRows(other, query(Scope.SCOPE_ALL), List.of("11/s1 0: 1.0", "12/s2 1: 2.0"));
+    }
     assertThat(status(hub, "lab").getDial()).isEqualTo("in");
     assertThat(status(hub, "lab").getLinks()).isPositive();
     assertThat(status(lab, "hub").getDial()).isEqualTo("out");
@@ -172,8 +165,7 @@ class DialOutIT {
   void a_cluster_that_does_not_dial_is_missed_by_name() throws Exception {
     put(lab, "11", "s1", 0, "1.0");
     awaitRows(hub, query(Scope.SCOPE_ALL), List.of("11/s1 0: 1.0"));
-    lab.close();
-    lab = null;
+    lab.stop();
     NodeFixture.eventually(
         "trouble",
         () -> {

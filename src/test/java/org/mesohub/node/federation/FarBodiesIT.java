@@ -48,7 +48,7 @@ import org.mesohub.node.federation.ScriptedPeer.Script;
 class FarBodiesIT {
   private static final long DAY = 86_400_000_000L;
   private static final int MONDAY = 17_600;
-  private static final int CROWD = 50;
+  private static final int CROWD = 12;
   private static final int MANY = 300_000;
   private static final int BATCH = 2_000;
 

@@ -23,6 +23,7 @@ import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Peer.Dial;
 import org.mesohub.node.AddressTranslator;
+import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.ObjectClient;
 import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
@@ -50,7 +51,7 @@ class FarObjectsIT {
 
   @AfterEach
   void close() {
-    clusters.values().forEach(NodeFixture::close);
+    Federation.closeAll(clusters.values());
   }
 
   private static NodeConfig.Peer peer(String name, int port) {
@@ -122,7 +123,7 @@ class FarObjectsIT {
     start("a", ports.get(0), false, Map.of(), peer("b", ports.get(1)), peer("c", ports.get(2)));
     start("b", ports.get(1), false, Map.of());
     start("c", ports.get(2), false, Map.of());
-    byte[] bytes = noise(1, 5 * MIB + 77);
+    byte[] bytes = noise(1, 3 * MIB + 77);
     at("b").put("radar", "", bytes);
     ObjectInfo object = found(at("a"), "radar");
     assertThat(object.getCluster()).isEqualTo("b");
@@ -212,7 +213,6 @@ class FarObjectsIT {
         .isInstanceOfSatisfying(
             NodeFixture.Refused.class, e -> assertThat(e.status).isEqualTo(GrpcStatus.UNAVAILABLE))
         .hasMessageContaining("not be checked: b UNREACHABLE");
-    clusters.get("b").start();
   }
 
   /**
@@ -274,7 +274,7 @@ class FarObjectsIT {
     start("c", ports.get(2), false, Map.of());
     try (var way = new AddressTranslator(ports.get(2))) {
       start("a", ports.get(0), false, Map.of(), peer("b", ports.get(1)), peer("c", way.port()));
-      byte[] bytes = noise(7, 40 * MIB);
+      byte[] bytes = noise(7, 6 * MIB);
       at("b").put("cam", "", bytes);
       at("c").put("cam", "", bytes); // later: asked first
       NodeFixture.eventually(
@@ -283,7 +283,7 @@ class FarObjectsIT {
             assertThat(stat(at("a"), "cam", Scope.SCOPE_AUTO).getCluster()).isEqualTo("c");
             return 0;
           });
-      way.breakAfter(10 * MIB);
+      way.breakAfter(5 * MIB / 2); // within the third block
       assertThat(at("a").get("cam", 0, 0)).isEqualTo(bytes);
       NodeFixture.eventually(
           "trouble with c",

@@ -40,11 +40,19 @@ class FederatedSumsIT {
   /** Hourly rows of one value. */
   private void put(
       String cluster, String station, int firstDay, int days, String column, int value) {
+    clusters
+        .at(cluster)
+        .putFrom("file-of-" + station, file(List.of(station), firstDay, days, column, value));
+  }
+
+  private static byte[] file(
+      List<String> stations, int firstDay, int days, String column, int value) {
     var csv = new StringBuilder("network,station,time," + column + "\n");
     for (int hour = 24 * firstDay; hour < 24 * (firstDay + days); hour++) {
-      csv.append("%s,%s,%d\n".formatted(station, START.plusSeconds(3_600L * hour), value));
+      String rest = "," + START.plusSeconds(3_600L * hour) + "," + value + "\n";
+      stations.forEach(station -> csv.append(station).append(rest));
     }
-    clusters.at(cluster).putFrom("file-of-" + station, csv.toString().getBytes(UTF_8));
+    return csv.toString().getBytes(UTF_8);
   }
 
   private HttpResponse<String> get(String query) throws Exception {
@@ -102,9 +110,8 @@ class FederatedSumsIT {
     clusters.start("b", "");
     clusters.start("a", "", clusters.peer("b"));
     // However the days fall into periods, one has enough rows for tiles.
-    for (char station = 'A'; station < 'M'; station++) {
-      put("a", "1," + station, 0, 256, "TMPF", 50);
-    }
+    List<String> stations = "ABCDEFGHIJKL".chars().mapToObj(id -> "1," + (char) id).toList();
+    clusters.at("a").put(file(stations, 0, 256, "TMPF", 50));
     clusters.settle();
 
     assertThat(get(MEANS).body()).startsWith("A,2018-03-01T00:00:00Z,10.0\n");

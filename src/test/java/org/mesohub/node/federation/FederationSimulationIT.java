@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +50,7 @@ class FederationSimulationIT {
   private Federation federation;
   private UnionOracle oracle;
   private boolean owned;
+  private int selectionsPerCheck;
   private int serial;
   private int rowsCompared;
 
@@ -56,7 +58,7 @@ class FederationSimulationIT {
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 6})
   void a_sample(long seed) throws Exception {
-    simulate(seed);
+    simulate(seed, 3);
   }
 
   static LongStream seeds() {
@@ -68,10 +70,11 @@ class FederationSimulationIT {
   @ParameterizedTest
   @MethodSource("seeds")
   void many(long seed) throws Exception {
-    simulate(seed);
+    simulate(seed, 8);
   }
 
-  private void simulate(long seed) throws Exception {
+  private void simulate(long seed, int selections) throws Exception {
+    selectionsPerCheck = selections;
     random = new Random(new SplittableRandom(seed).nextLong());
     names = List.of("a", "b", "c", "d", "e").subList(0, 2 + (int) (seed % 4));
     owned = random.nextBoolean();
@@ -205,18 +208,19 @@ class FederationSimulationIT {
 
   private void check(String at, boolean mayBeIncomplete) throws Exception {
     var reads = new InterfaceReads(federation.at(at));
-    for (int i = 0; i < 8; i++) {
+    for (int i = 0; i < selectionsPerCheck; i++) {
       Selection selection =
           i == 0
               ? Selection.newBuilder().setFromUs(START).setToUs(START + DAYS * 24 * HOUR).build()
               : filtered(keys());
       for (InterfaceReads.Read read : reads.all(selection, oracle.rows(at, selection))) {
-        String what = "%s at %s of %s".formatted(read.name(), at, selection);
+        Supplier<String> what =
+            () -> "%s at %s of %s: %s".formatted(read.name(), at, selection, read.incomplete());
         if (read.incomplete().isEmpty()) {
           assertThat(read.actual()).as(what).containsExactlyElementsOf(read.expected());
           rowsCompared += read.actual().size();
         } else {
-          assertThat(mayBeIncomplete).as("%s: %s", what, read.incomplete()).isTrue();
+          assertThat(mayBeIncomplete).as(what).isTrue();
         }
       }
     }

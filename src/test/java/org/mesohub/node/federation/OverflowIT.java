@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Row;
@@ -47,7 +47,7 @@ class OverflowIT {
 
   @AfterEach
   void close() {
-    clusters.values().forEach(NodeFixture::close);
+    Federation.closeAll(clusters.values());
   }
 
   private void ports(String... names) throws Exception {
@@ -207,38 +207,24 @@ class OverflowIT {
     assertThat(rows("second", Scope.SCOPE_AUTO)).containsExactly("11/s2 0: 2.0");
   }
 
-  /** Three full members; the ports of a member are its raft, bus, internal and public one. */
+  /** Three full members. */
   private void startTrio() throws Exception {
-    List<Integer> free = FreePorts.some(12);
-    List<Member> members = new ArrayList<>();
-    for (int n = 0; n < 3; n++) {
-      members.add(
-          new Member(
-              "node" + (n + 1),
-              n + 1,
-              "127.0.0.1",
-              free.get(4 * n),
-              free.get(4 * n + 1),
-              free.get(4 * n + 2),
-              "127.0.0.1:" + free.get(4 * n + 3),
-              true));
-    }
+    List<Member> members = NodeFixture.three();
     var federation =
         new NodeConfig.Federation(List.of(taker("roomy")), Duration.ofSeconds(10), 4, false);
-    List<CompletableFuture<NodeFixture>> starting =
-        members.stream()
-            .map(
-                member ->
-                    NodeFixture.config(
-                        folder.resolve(member.id()), new Members(member.id(), members), federation))
-            .map(
-                config ->
-                    CompletableFuture.supplyAsync(
-                        () -> new NodeFixture(with(FULL, config)),
-                        work -> new Thread(work).start()))
-            .toList();
+    List<NodeFixture> trio =
+        NodeFixture.startAll(
+            members,
+            member ->
+                new NodeFixture(
+                    with(
+                        FULL,
+                        NodeFixture.config(
+                            folder.resolve(member.id()),
+                            new Members(member.id(), members),
+                            federation))));
     for (int n = 0; n < 3; n++) {
-      clusters.put("node" + (n + 1), starting.get(n).join());
+      clusters.put("node" + (n + 1), trio.get(n));
     }
   }
 
@@ -269,10 +255,13 @@ class OverflowIT {
       }
     }
     String leader =
-        nodes.stream()
-            .filter(node -> at(node).status().getLeader().equals(node))
-            .findFirst()
-            .orElseThrow();
+        NodeFixture.eventually(
+            "a leader",
+            () ->
+                nodes.stream()
+                    .filter(node -> at(node).status().getLeader().equals(node))
+                    .findFirst()
+                    .orElseThrow(AssertionError::new));
     clusters.remove(leader).close();
     String left = nodes.get(nodes.indexOf(leader) == 0 ? 1 : 0);
     PutResponse again =

@@ -20,6 +20,7 @@ import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Chosen;
 import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
+import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.observation.Column;
@@ -47,7 +48,7 @@ class PassingOnIT {
 
   @AfterEach
   void close() {
-    clusters.values().forEach(NodeFixture::close);
+    Federation.closeAll(clusters.values());
   }
 
   private void ports(String... names) throws Exception {

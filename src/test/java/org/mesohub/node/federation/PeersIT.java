@@ -18,9 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
@@ -60,33 +60,14 @@ class PeersIT {
   }
 
   private List<NodeFixture> trio() throws Exception {
-    List<Integer> ports = FreePorts.some(12);
-    List<Member> members = new ArrayList<>();
-    for (int n = 0; n < 3; n++) {
-      int first = 4 * n;
-      members.add(
-          new Member(
-              "node" + (n + 1),
-              n + 1,
-              "127.0.0.1",
-              ports.get(first),
-              ports.get(first + 1),
-              ports.get(first + 2),
-              "127.0.0.1:" + ports.get(first + 3),
-              true));
-    }
-    List<CompletableFuture<NodeFixture>> starting =
-        members.stream()
-            .map(
-                self ->
-                    CompletableFuture.supplyAsync(
-                        () ->
-                            new NodeFixture(
-                                NodeFixture.config(
-                                    folder.resolve(self.id()), new Members(self.id(), members))),
-                        work -> new Thread(work).start()))
-            .toList();
-    List<NodeFixture> trio = starting.stream().map(CompletableFuture::join).toList();
+    List<Member> members = NodeFixture.three();
+    List<NodeFixture> trio =
+        NodeFixture.startAll(
+            members,
+            self ->
+                new NodeFixture(
+                    NodeFixture.config(
+                        folder.resolve(self.id()), new Members(self.id(), members))));
     nodes.addAll(trio);
     return trio;
   }
@@ -122,6 +103,7 @@ class PeersIT {
   }
 
   @Test
+  @Tag("long")
   void any_node_takes_a_peer_and_all_follow_also_after_a_restart() throws Exception {
     NodeFixture other = alone("other");
     put(other, "11", "s1", 0, "1.0");
@@ -157,6 +139,7 @@ class PeersIT {
   }
 
   @Test
+  @Tag("long")
   void an_answer_under_way_is_whole_though_its_peer_is_removed() throws Exception {
     NodeFixture here = alone("here");
     NodeFixture there = alone("there");

@@ -14,6 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
@@ -22,12 +23,14 @@ import org.mesohub.cli.Console;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Chosen;
+import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
 
 /** A cluster that has copies of another one's rows, and is restored from a backup. */
+@Tag("long")
 class RestoredPeerIT {
   private static final long DAY = 86_400_000_000L;
   private static final long MONDAY = 17_600 * DAY;
@@ -45,7 +48,7 @@ class RestoredPeerIT {
 
   @AfterEach
   void close() {
-    clusters.values().forEach(NodeFixture::close);
+    Federation.closeAll(clusters.values());
   }
 
   private NodeFixture start(String name, String other, @Nullable Chosen push) {

@@ -55,6 +55,7 @@ class TlsExampleIT {
     builder
         .environment()
         .put("PATH", System.getProperty("java.home") + "/bin:" + System.getenv("PATH"));
+    builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
     Process process = builder.start();
     try {
       assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();

@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
@@ -36,6 +37,7 @@ import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Peer;
 import org.mesohub.config.NodeConfig.Peer.Dial;
 import org.mesohub.grpc.StatusText;
+import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
 import org.mesohub.proto.contract.CommunicationServiceGrpcService;
@@ -64,7 +66,7 @@ class ContractFederationIT {
 
   @AfterEach
   void close() throws Exception {
-    nodes.forEach(NodeFixture::close);
+    Federation.closeAll(nodes);
     vertx.close().await(60, TimeUnit.SECONDS);
   }
 
@@ -246,6 +248,7 @@ class ContractFederationIT {
   }
 
   @Test
+  @Tag("long")
   void a_request_that_is_not_forwarded_for_fear_of_a_loop_is_incomplete() throws Exception {
     Promise<Runnable> asked = Promise.promise();
     GrpcServer slow = GrpcServer.server(vertx);
@@ -326,6 +329,7 @@ class ContractFederationIT {
   }
 
   @Test
+  @Tag("long")
   void a_request_that_comes_back_from_another_program_is_answered_here() throws Exception {
     List<Integer> ports = FreePorts.some(2);
     var asked = new AtomicInteger();

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +105,7 @@ class ContractPutIT {
   }
 
   @Test
+  @Tag("long")
   void a_real_snapshot_split_at_blanks_equals_the_fixed_width_file() throws Exception {
     byte[] gzip = RealFileIT.read();
     List<String> rows =

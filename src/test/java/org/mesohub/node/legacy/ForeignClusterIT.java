@@ -21,10 +21,11 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
@@ -46,17 +47,35 @@ import org.mesohub.proto.v1.Scope;
 
 /** A cluster of other make, played by a script in each of the dialects that were seen. */
 @Tag("long")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ForeignClusterIT {
   private static final String MONDAY = "2018-03-10";
 
-  @TempDir Path folder;
+  @TempDir static Path folder;
   private final Vertx vertx = Vertx.vertx();
-  private final List<Request> asked = new CopyOnWriteArrayList<>();
+  private List<Request> asked;
   private volatile Function<QueryParams, List<Response>> dialect = params -> List.of();
   private NodeFixture hub;
 
+  /** Whether the hub may have rows, or knowledge of the peer, that the next test must not see. */
+  private boolean used;
+
   @BeforeEach
-  void start() throws Exception {
+  void reset() throws Exception {
+    dialect = params -> List.of();
+    if (used) {
+      hub.close();
+    }
+    if (used || hub == null) {
+      start();
+    }
+    asked.clear();
+    used = true;
+  }
+
+  private void start() throws Exception {
+    var requests = new CopyOnWriteArrayList<Request>();
+    asked = requests;
     List<Integer> ports = FreePorts.some(2);
     GrpcServer foreign = GrpcServer.server(vertx);
     foreign.callHandler(
@@ -64,7 +83,7 @@ class ForeignClusterIT {
         call ->
             call.handler(
                 request -> {
-                  asked.add(request);
+                  requests.add(request);
                   dialect
                       .apply(request.getGetRequest().getQueryParams())
                       .forEach(call.response()::write);
@@ -84,16 +103,21 @@ class ForeignClusterIT {
     hub =
         new NodeFixture(
             NodeFixture.config(
-                folder.resolve("hub"),
+                folder.resolve("hub-" + ports.get(0)),
                 "hub",
                 ports.get(0),
                 new NodeConfig.Federation(List.of(peer), Duration.ofSeconds(20), 4, false)));
   }
 
-  @AfterEach
+  @AfterAll
   void close() throws Exception {
     hub.close();
     vertx.close().await(60, TimeUnit.SECONDS);
+  }
+
+  /** For a test that stores nothing, uses no filter and lets no call fail. */
+  private void keepHub() {
+    used = false;
   }
 
   private static String row(String station, String time, String value) {
@@ -137,6 +161,7 @@ class ForeignClusterIT {
 
   @Test
   void many_rows_a_message() {
+    keepHub();
     dialect =
         params -> List.of(text(StatusCode.Ok, String.join("\n", world(params, false)) + "\n"));
     assertWorld();
@@ -145,6 +170,7 @@ class ForeignClusterIT {
 
   @Test
   void a_row_a_message_without_line_end_and_with_code_0() {
+    keepHub();
     dialect =
         params -> world(params, false).stream().map(row -> text(StatusCode.Unknown, row)).toList();
     assertWorld();
@@ -152,6 +178,7 @@ class ForeignClusterIT {
 
   @Test
   void blanks_a_comma_too_many_fractions_and_the_end_included() {
+    keepHub();
     dialect =
         params ->
             world(params, true).stream()
@@ -163,6 +190,7 @@ class ForeignClusterIT {
 
   @Test
   void objects_in_place_of_rows() {
+    keepHub();
     dialect =
         params ->
             world(params, false).stream()
@@ -204,6 +232,7 @@ class ForeignClusterIT {
 
   @Test
   void mongo_documents_tabs_and_python_dicts() {
+    keepHub();
     dialect = params -> each(params, ForeignClusterIT::mongo);
     assertWorld();
     dialect = params -> each(params, ForeignClusterIT::tabs);
@@ -277,6 +306,7 @@ class ForeignClusterIT {
 
   @Test
   void words_for_nothing_are_no_rows() {
+    keepHub();
     dialect = params -> List.of(text(StatusCode.Ok, "No Result"));
     assertThat(rows(hub, query(Scope.SCOPE_AUTO))).isEmpty();
     assertThat(states(peers(hub, query(Scope.SCOPE_AUTO)))).isEqualTo("other OK 0");
@@ -324,6 +354,7 @@ class ForeignClusterIT {
 
   @Test
   void it_is_shown_as_what_it_is() throws Exception {
+    keepHub();
     NodeFixture.eventually(
         "answers",
         () -> {
@@ -349,6 +380,7 @@ class ForeignClusterIT {
 
   @Test
   void lists_say_that_they_leave_it_out() {
+    keepHub();
     assertThat(RecoveryRig.run(hub, "days").succeeded().err())
         .contains("cluster other is not listed");
   }
