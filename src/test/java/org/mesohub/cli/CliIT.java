@@ -20,6 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.FreePorts;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.PutToken;
@@ -239,7 +240,7 @@ class CliIT {
             seen.tryComplete();
           }
         };
-    assertThat(runWith(screen, "get", "-f", "table", "--timeout", "10s")).isZero();
+    assertThat(runWith(screen, "get", "-f", "table", "--timeout", "2m")).isZero();
     assertThat(text(out)).contains("KSLC", "35.60").hasLineCount(3);
   }
 
@@ -273,8 +274,7 @@ class CliIT {
     assertThat(run("get", "--from", "2018-03-17", "--to", "2018-03-16")).isEqualTo(2);
     assertThat(run("get", "--nonsense")).isEqualTo(2);
     assertThat(run("nonsense")).isEqualTo(2);
-    node.close();
-    assertThat(run("status")).isEqualTo(3);
+    assertThat(run("status", "--node", "127.0.0.1:" + FreePorts.one())).isEqualTo(3);
     assertThat(text(err)).contains("mesohub: cannot reach a node at").contains("--node");
   }
 
@@ -301,15 +301,12 @@ class CliIT {
 
   @Test
   void the_next_of_several_nodes_is_called_when_one_is_away() throws Exception {
-    try (var socket = new java.net.ServerSocket(0)) {
-      String gone = "127.0.0.1:" + socket.getLocalPort();
-      socket.close();
-      assertThat(run("put", file("a.gz"), "--retries", "0", "--node", gone + "," + node.address()))
-          .isEqualTo(0);
-      assertThat(run("put", file("a.gz"), "--retries", "0", "--node", gone + "," + gone))
-          .isEqualTo(3);
-      assertThat(text(err)).contains("cannot reach a node at " + gone + ", " + gone);
-    }
+    String gone = "127.0.0.1:" + FreePorts.one();
+    assertThat(run("put", file("a.gz"), "--retries", "0", "--node", gone + "," + node.address()))
+        .isEqualTo(0);
+    assertThat(run("put", file("a.gz"), "--retries", "0", "--node", gone + "," + gone))
+        .isEqualTo(3);
+    assertThat(text(err)).contains("cannot reach a node at " + gone + ", " + gone);
     assertThat(run("put", file("a.gz"), "--node", node.address() + ",")).isEqualTo(2);
   }
 

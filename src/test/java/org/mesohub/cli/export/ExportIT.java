@@ -225,6 +225,7 @@ class ExportIT {
   }
 
   @Test
+  @Tag("long")
   void anInterruptedRunLeavesOneCommitOrAnUnreadableDataSet() throws Exception {
     put(THREE_MONTHS);
     String sum = "SELECT sum(TMPF) FROM " + DuckDb.dataSet(out);
@@ -344,6 +345,7 @@ class ExportIT {
   }
 
   @Test
+  @Tag("long")
   void statisticsLetDuckDbSkipRowGroups() throws Exception {
     putTwoRowGroups();
     assertExport("1 written");

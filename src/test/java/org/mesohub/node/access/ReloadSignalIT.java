@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeProcess;
 
 /** SIGHUP to a real process. */
+@Tag("long")
 class ReloadSignalIT {
   @TempDir Path folder;
 

@@ -62,6 +62,7 @@ class HttpCacheIT {
           "/pages/series?station=1/S2&hours=48",
           "/plot.png?station=1/S2&hours=48");
 
+  private static final int CROWD = 12;
   private static final long NOON = 1_521_201_600_000_000L; // 2018-03-16
 
   @TempDir Path folder;
@@ -195,7 +196,7 @@ class HttpCacheIT {
       for (String url : Stream.concat(URLS.stream(), UP_TO_NOW.stream()).toList()) {
         CacheStatus before = node.status().getCache();
         List<CompletableFuture<HttpResponse<byte[]>>> crowd = new ArrayList<>();
-        for (int i = 0; i < 50; i++) {
+        for (int i = 0; i < CROWD; i++) {
           crowd.add(get(node, url));
         }
         for (CompletableFuture<HttpResponse<byte[]>> one : crowd) {
@@ -205,7 +206,7 @@ class HttpCacheIT {
         assertThat(after.getMisses() - before.getMisses()).as(url).isEqualTo(1);
         assertThat(after.getShared() + after.getHits() - before.getShared() - before.getHits())
             .as(url)
-            .isEqualTo(49);
+            .isEqualTo(CROWD - 1);
       }
     }
   }

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.config.ConfigFile;
@@ -150,6 +151,7 @@ class RebindingIT {
   }
 
   @Test
+  @Tag("long")
   void anInternalPortWithoutTlsIsGuardedToo() throws Exception {
     List<Member> members = NodeFixture.three();
     List<NodeFixture> nodes =

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.format.RealFiles;
@@ -41,14 +42,9 @@ class StatisticsIT {
   private static byte[] hourly(String network, String column, int from, int to) {
     var text = new StringBuilder("network,station,time," + column + "\n");
     for (int hour = from; hour < to; hour++) {
+      String time = "," + Instant.ofEpochSecond(978_307_200 + 3_600L * hour) + ",";
       for (int station = 0; station < 4; station++) {
-        text.append(
-            "%s,S%d,%s,%d\n"
-                .formatted(
-                    network,
-                    station,
-                    Instant.ofEpochSecond(978_307_200 + 3_600L * hour),
-                    20 + (hour * 31 + station) % 71));
+        text.append(network + ",S" + station + time + (20 + (hour * 31 + station) % 71) + "\n");
       }
     }
     return text.toString().getBytes(UTF_8);
@@ -134,6 +130,7 @@ class StatisticsIT {
   }
 
   @Test
+  @Tag("long")
   void derivedVariablesMatchMetPy() throws IOException {
     var random = new Random(1);
     var text =
@@ -168,6 +165,7 @@ class StatisticsIT {
   }
 
   @Test
+  @Tag("long")
   void statisticsOfRealFilesMatchPandas() throws IOException {
     for (String name : List.of("iem_asos.tsv", RealFiles.MESOWEST)) {
       client.mesohub("put", Files.write(folder.resolve(name), RealFiles.read(name)).toString());

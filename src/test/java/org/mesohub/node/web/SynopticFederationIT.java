@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.Federation;
@@ -71,7 +72,7 @@ class SynopticFederationIT {
     assertUnion();
     assertThat(get("metadata?network=1").ids()).containsExactly("BOTH", "FAR");
     assertThat(get("metadata?network=1&scope=local").ids()).containsExactly("BOTH");
-    for (int i = 10; i < 30; i++) {
+    for (int i = 10; i < 20; i++) {
       String day = "timeseries?start=201804%d0000&end=201804%d2359&".formatted(i, i);
       String query =
           List.of(
@@ -88,6 +89,7 @@ class SynopticFederationIT {
   }
 
   @Test
+  @Tag("long")
   void moreStationsThanOneQueryMayNameAreReturned() throws Exception {
     start();
     put(

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,7 @@ import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 
 /** A node with tiles returns the same bytes as one without, alone and in a federation. */
+@Tag("long")
 class TilesIT {
   private static final String HEADER = "network,station,time,TMPF,DRCT\n";
   private static final String TABLE = "/erddap/tabledap/observations.csv?";
@@ -41,16 +43,11 @@ class TilesIT {
     var random = new Random(days);
     var text = new StringBuilder(HEADER);
     for (int hour = 0; hour < days * 24; hour++) {
-      Instant time = Instant.parse(start).plusSeconds(3_600L * hour);
+      String time = Instant.parse(start).plusSeconds(3_600L * hour).toString();
       for (int station = 0; station < 20; station++) {
-        text.append(
-            "n%d,S%d,%s,%s,%d\n"
-                .formatted(
-                    station / 15,
-                    station % 15,
-                    time,
-                    station == 7 ? "" : random.nextInt(98),
-                    random.nextInt(360)));
+        text.append("n" + station / 15 + ",S" + station % 15 + "," + time + ",");
+        text.append(station == 7 ? "" : random.nextInt(98))
+            .append("," + random.nextInt(360) + "\n");
       }
     }
     return text.toString().getBytes(StandardCharsets.UTF_8);
@@ -82,13 +79,15 @@ class TilesIT {
   }
 
   /** Compares before, while and after the keys and both columns are built. */
-  private static void compareUntilBuilt(NodeFixture tiled, NodeFixture plain) {
+  private static void compareUntilBuilt(NodeFixture tiled, NodeFixture plain)
+      throws InterruptedException {
     List<String> expected = answers(plain);
     double wanted = metric(tiled, "built") + 3;
-    for (boolean built = false; !built; ) {
-      built = metric(tiled, "built") >= wanted;
+    while (metric(tiled, "built") < wanted) {
       assertThat(answers(tiled)).isEqualTo(expected);
+      Thread.sleep(250); // leaves the cores to the builds
     }
+    assertThat(answers(tiled)).isEqualTo(expected);
   }
 
   @Test
@@ -101,7 +100,8 @@ class TilesIT {
       NodeFixture tiled = clusters.at("tiled");
       NodeFixture plain = clusters.at("plain");
       List<NodeFixture> both = List.of(tiled, plain);
-      both.forEach(node -> node.put(hourly("2015-01-01T00:00:00Z", 80)));
+      byte[] rows = hourly("2015-01-01T00:00:00Z", 80);
+      both.forEach(node -> node.put(rows));
       clusters.settle();
       compareUntilBuilt(tiled, plain);
 
