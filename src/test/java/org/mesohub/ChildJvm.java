@@ -19,11 +19,15 @@ public final class ChildJvm {
     return of(all);
   }
 
-  /** Runs {@code java}; its second compiler would cost more than it gives in so short a life. */
+  /**
+   * Runs {@code java} without the optimizing compiler, which does not pay off in a short run, and
+   * without bytecode verification, which is a sixth of a node's start.
+   */
   public static ProcessBuilder of(List<String> arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("-XX:TieredStopAtLevel=1");
+    command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
     command.addAll(arguments);
     return new ProcessBuilder(command);
   }

@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.mesohub.FreePorts;
+import org.mesohub.RatisPolling;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.config.History;
 import org.mesohub.config.HostPort;
@@ -63,15 +65,22 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.StatusRequest;
 import org.mesohub.proto.v1.StatusResponse;
+import org.mesohub.retrieval.Blocking;
 
 /** A whole node in this process, without background work of its own, and a client of it. */
 public final class NodeFixture implements AutoCloseable {
   /** Longest wait for any one call; long, since machines that test are busy. */
   private static final long PATIENCE_S = 120;
 
+  private static final long SCRAPE_CACHE_MS = 1_050;
+
   public static final long MESSAGE_BYTES_MAX = 32L << 20;
   private static final NodeConfig.Limits LIMITS =
       new NodeConfig.Limits(1L << 40, 256, 256, 64L << 20, 64L << 20);
+
+  static {
+    RatisPolling.shorten();
+  }
 
   /** A call that the node refused or that broke. */
   public static final class Refused extends RuntimeException {
@@ -91,6 +100,8 @@ public final class NodeFixture implements AutoCloseable {
       GrpcClient.client(vertx, new GrpcClientOptions().setMaxMessageSize(MESSAGE_BYTES_MAX));
   private Node node;
   private int port;
+  private HttpClient http;
+  private volatile long scrapedNanos = System.nanoTime() - SCRAPE_CACHE_MS * 1_000_000;
 
   /** A node that this process starts. */
   public NodeFixture(Path data) {
@@ -226,7 +237,29 @@ public final class NodeFixture implements AutoCloseable {
                     CompletableFuture.supplyAsync(
                         () -> node.apply(member), work -> new Thread(work).start()))
             .toList();
+    // Reports the first failure: the others would time out waiting for that member, and hide it.
+    var all = CompletableFuture.allOf(starting.toArray(CompletableFuture<?>[]::new));
+    starting.forEach(
+        one ->
+            one.whenComplete(
+                (started, failure) -> {
+                  if (failure != null) {
+                    all.completeExceptionally(failure);
+                  }
+                }));
+    all.join();
     return starting.stream().map(CompletableFuture::join).toList();
+  }
+
+  /** Closes nodes at once, so that the leadership is not handed from one to the next. */
+  public static void closeAll(Collection<NodeFixture> nodes) {
+    CompletableFuture.allOf(
+            nodes.stream()
+                .map(
+                    node ->
+                        CompletableFuture.runAsync(node::close, work -> new Thread(work).start()))
+                .toArray(CompletableFuture<?>[]::new))
+        .join();
   }
 
   private static NodeConfig of(
@@ -268,6 +301,7 @@ public final class NodeFixture implements AutoCloseable {
   public void start() {
     node = await(Node.start(config, surroundings));
     port = node.port();
+    forgetConnections();
   }
 
   public void restart() {
@@ -283,11 +317,34 @@ public final class NodeFixture implements AutoCloseable {
   public String page(String path) {
     HttpRequest ask =
         HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + path)).build();
-    return HttpClient.newHttpClient()
-        .sendAsync(ask, HttpResponse.BodyHandlers.ofString())
-        .orTimeout(2, TimeUnit.MINUTES)
-        .join()
-        .body();
+    String body =
+        http()
+            .sendAsync(ask, HttpResponse.BodyHandlers.ofString())
+            .orTimeout(2, TimeUnit.MINUTES)
+            .join()
+            .body();
+    if (path.equals("/metrics")) {
+      scrapedNanos = System.nanoTime();
+    }
+    return body;
+  }
+
+  /** Created on demand, because it has threads of its own. */
+  private synchronized HttpClient http() {
+    if (http == null) {
+      http = HttpClient.newHttpClient();
+    }
+    return http;
+  }
+
+  private synchronized void forgetConnections() {
+    http = null;
+  }
+
+  /** The current metrics. A node caches a scrape for a second; this waits out the last one. */
+  String freshMetrics() {
+    Blocking.pause(Math.max(0, SCRAPE_CACHE_MS - (System.nanoTime() - scrapedNanos) / 1_000_000));
+    return page("/metrics");
   }
 
   public static <T> T await(Future<T> future) {
@@ -450,12 +507,20 @@ public final class NodeFixture implements AutoCloseable {
 
     /** The next message, null at the end. */
     public R next() {
+      return next(() -> {});
+    }
+
+    /** The next message; runs {@code whileSilent} after each second without one. */
+    R next(Runnable whileSilent) {
       try {
-        Future<R> next = arrived.poll(PATIENCE_S, TimeUnit.SECONDS);
-        if (next == null) {
-          throw new IllegalStateException("nothing came");
+        for (int second = 0; second < PATIENCE_S; second++) {
+          Future<R> next = arrived.poll(1, TimeUnit.SECONDS);
+          if (next != null) {
+            return await(next);
+          }
+          whileSilent.run();
         }
-        return await(next);
+        throw new IllegalStateException("nothing came");
       } catch (InterruptedException e) {
         throw new IllegalStateException(e);
       }
@@ -582,10 +647,14 @@ public final class NodeFixture implements AutoCloseable {
   private static List<String> rows(List<ObservationBatch> batches) {
     List<String> rows = new ArrayList<>();
     for (ObservationBatch batch : batches) {
+      List<String> labels =
+          batch.columns().stream()
+              .map(vector -> VariableDictionary.label(vector.column()))
+              .toList();
       for (int row = 0; row < batch.rows(); row++) {
         var cells = new TreeMap<String, String>();
-        for (ColumnVector vector : batch.columns()) {
-          cell(vector, row, cells);
+        for (int column = 0; column < labels.size(); column++) {
+          cell(labels.get(column), batch.columns().get(column), row, cells);
         }
         rows.add(
             batch.stationAt(row).network()
@@ -600,8 +669,7 @@ public final class NodeFixture implements AutoCloseable {
   }
 
   /** Explicitly missing cells are "M"; absent ones are left out. */
-  private static void cell(ColumnVector vector, int row, Map<String, String> to) {
-    String label = VariableDictionary.label(vector.column());
+  private static void cell(String label, ColumnVector vector, int row, Map<String, String> to) {
     if (vector.isPresent(row)) {
       var decimals = (ColumnVector.Decimals) vector;
       to.put(label, new Decimal(decimals.unscaled()[row], decimals.states()[row]).toString());
@@ -612,6 +680,7 @@ public final class NodeFixture implements AutoCloseable {
 
   @Override
   public void close() {
+    forgetConnections();
     await(vertx.close());
     if (node != null) {
       await(node.close());

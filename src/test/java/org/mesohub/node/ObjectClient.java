@@ -81,7 +81,8 @@ public record ObjectClient(NodeFixture node) {
       talk.send(data(bytes, at, Math.min(count, at + PIECE)));
     }
     while (told < durable) {
-      told = talk.next().getDurable();
+      // A node reports a failed save, as after an election, only in response to another message.
+      told = talk.next(() -> talk.send(data(bytes, 0, 0))).getDurable();
     }
     talk.cancel();
     return told;

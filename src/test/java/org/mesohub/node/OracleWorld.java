@@ -8,6 +8,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -108,15 +109,31 @@ public final class OracleWorld {
   public static byte[] file(List<String> labels, Collection<Row> rows) {
     var text = new StringBuilder(" PARM = MNET;" + String.join(";", labels) + "\n\n\n");
     text.append("    STN    YYMMDD/HHMM     MNET");
-    labels.forEach(label -> text.append(String.format("%9s", label)));
+    labels.forEach(label -> pad(text, label, 9));
     text.append("     \n");
+    Map<Long, String> times = new HashMap<>();
     for (Row row : rows) {
-      Instant time = Instant.ofEpochSecond(row.key.time / 1_000_000);
-      text.append(String.format("%8s %s", row.key.station, TIME.format(time)));
-      text.append(String.format("%10s", row.key.network + ".00"));
-      labels.forEach(label -> text.append(String.format("%9s", row.cells.get(label))));
+      pad(text, row.key.station, 8).append(' ');
+      text.append(
+          times.computeIfAbsent(
+              row.key.time, time -> TIME.format(Instant.ofEpochSecond(time / 1_000_000))));
+      pad(text, row.key.network + ".00", 10);
+      labels.forEach(label -> pad(text, String.valueOf(row.cells.get(label)), 9));
       text.append('\n');
     }
     return text.toString().getBytes(StandardCharsets.US_ASCII);
+  }
+
+  /** A number with two decimals; {@code hundredths} is below 100. */
+  public static String decimal(int whole, int hundredths) {
+    return whole + (hundredths < 10 ? ".0" : ".") + hundredths;
+  }
+
+  /** Appends a right-aligned field, at a fraction of the cost of {@link String#format}. */
+  private static StringBuilder pad(StringBuilder text, String field, int width) {
+    for (int i = field.length(); i < width; i++) {
+      text.append(' ');
+    }
+    return text.append(field);
   }
 }

@@ -60,7 +60,7 @@ public final class RecoveryRig {
                   "1",
                   station + i / 1_440,
                   MIDNIGHT + day * OracleWorld.DAY + i % 1_440 * 60_000_000L),
-              Map.of("TMPF", "%d.%02d".formatted(random.nextInt(99_999), random.nextInt(100)))));
+              Map.of("TMPF", OracleWorld.decimal(random.nextInt(99_999), random.nextInt(100)))));
     }
     return rows;
   }
@@ -84,10 +84,9 @@ public final class RecoveryRig {
     return node.rows(QueryRequest.getDefaultInstance());
   }
 
-  /** A metric as of now: a node caches its scrape for a second. */
+  /** The current value of a metric. */
   public static double metric(NodeFixture node, String name) {
-    Blocking.pause(1_050);
-    return node.page("/metrics")
+    return node.freshMetrics()
         .lines()
         .filter(line -> line.startsWith(name + " "))
         .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
