@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nodes and clients print no warnings on the JDKs that are installed. */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("long")
 class JdkWarningsIT {
   private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
   private static final String JAR =

@@ -13,11 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.Yaml;
 
 /** What {@code deploy/} tells people to do gives nodes that start, and no node another's key. */
+@Tag("long")
 class DeploymentIT {
   private static final Path MANIFEST = Path.of("deploy/kubernetes/mesohub.yaml");
 

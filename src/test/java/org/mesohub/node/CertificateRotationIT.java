@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
@@ -27,6 +28,7 @@ import org.mesohub.tls.Authority;
 import org.mesohub.tls.Certified;
 
 /** Replaces the authority and all certificates of a running cluster. */
+@Tag("long")
 class CertificateRotationIT {
   /** A new cluster needs three. The third then stops, so that a commit needs both others. */
   private static final int MEMBERS = 3;

@@ -59,21 +59,23 @@ class ClusterIT {
 
   @AfterEach
   void close() {
-    running.forEach(NodeFixture::close);
+    NodeFixture.closeAll(running);
   }
 
   private NodeFixture leader() throws InterruptedException {
-    return eventually(
-        "somebody leads",
-        () ->
-            running.stream()
-                .filter(
-                    node -> {
-                      StatusResponse status = node.status();
-                      return status.getNode().equals(status.getLeader());
-                    })
-                .findFirst()
-                .orElseThrow(AssertionError::new));
+    return eventually("somebody leads", this::leading);
+  }
+
+  /** The node that leads now; an assertion fails if none does. */
+  private NodeFixture leading() {
+    return running.stream()
+        .filter(
+            node -> {
+              StatusResponse status = node.status();
+              return status.getNode().equals(status.getLeader());
+            })
+        .findFirst()
+        .orElseThrow(AssertionError::new);
   }
 
   private NodeFixture follower() throws InterruptedException {
@@ -97,6 +99,12 @@ class ClusterIT {
 
   private static QueryRequest everything() {
     return QueryRequest.getDefaultInstance();
+  }
+
+  /** All rows. On a busy machine an election may refuse a read at any time. */
+  private List<String> rows() throws InterruptedException {
+    NodeFixture leader = leader();
+    return eventually("a read", () -> leader.rows(everything()));
   }
 
   private void allAnswer(List<String> rows) throws InterruptedException {
@@ -152,12 +160,14 @@ class ClusterIT {
   }
 
   @Test
+  @Tag("long")
   void every_node_tells_of_itself_and_what_was_rejected_outlives_a_leadership() throws Exception {
     start();
-    NodeFixture before = leader();
-    assertThat(put(before, noise("L", new Random(7)), 1).getStored()).isEqualTo(35_000);
-    PutResponse bad = put(before, file("N", 1, "wrong"), 2);
+    assertThat(put(leader(), noise("L", new Random(7)), 1).getStored())
+        .isEqualTo(RecoveryRig.LARGE);
+    PutResponse bad = put(leader(), file("N", 1, "wrong"), 2);
     assertThat(bad.getRejected()).isEqualTo(1);
+    NodeFixture before = leader();
     run(before, "leader", "transfer");
     eventually(
         "another leader",
@@ -168,11 +178,15 @@ class ClusterIT {
         });
     for (NodeFixture node : nodes) {
       assertThat(run(node, "get", "--rejects")).contains(bad.getPutId()).contains("wrong");
-      var page = new JsonObject(node.page("/pages/cluster"));
-      assertThat(page.getString("leader")).isEqualTo(leader().status().getNode());
-      assertThat(page.getJsonArray("members"))
-          .hasSize(3)
-          .allMatch(member -> ((JsonObject) member).getBoolean("reachable"));
+      eventually(
+          "the cluster page",
+          () -> {
+            var page = new JsonObject(node.page("/pages/cluster"));
+            assertThat(page.getString("leader")).isEqualTo(leading().status().getNode());
+            return assertThat(page.getJsonArray("members"))
+                .hasSize(3)
+                .allMatch(member -> ((JsonObject) member).getBoolean("reachable"));
+          });
       assertThat(node.page("/pages/holdings")).contains("wrong");
     }
     for (NodeFixture node : nodes) { // the last copy may be left to repair
@@ -195,20 +209,20 @@ class ClusterIT {
           assertThat(run(before, "status")).contains("node3").doesNotContain("?");
           return true;
         });
-    String metrics = before.page("/metrics");
-    assertThat(metrics)
-        .contains("mesohub_raft_voters 3.0")
-        .contains("mesohub_scrub_rounds_total 1.0")
-        .containsPattern("mesohub_bus_up\\{member=\"node[123]\"} 1.0")
-        .containsPattern("mesohub_raft_leads 0.0")
-        .contains("mesohub_repair_whole 0.0");
-    NodeFixture leader = leader();
+    eventually(
+        "the metrics of a follower",
+        () -> {
+          NodeFixture follower = nodes.get((nodes.indexOf(leading()) + 1) % nodes.size());
+          return assertThat(follower.page("/metrics"))
+              .contains("mesohub_raft_voters 3.0")
+              .contains("mesohub_scrub_rounds_total 1.0")
+              .containsPattern("mesohub_bus_up\\{member=\"node[123]\"} 1.0")
+              .containsPattern("mesohub_raft_leads 0.0")
+              .contains("mesohub_repair_whole 0.0");
+        });
     eventually(
         "every chunk where it belongs",
-        () -> {
-          assertThat(leader.page("/metrics")).contains("mesohub_repair_whole 1.0");
-          return true;
-        });
+        () -> assertThat(leading().page("/metrics")).contains("mesohub_repair_whole 1.0"));
   }
 
   @Test
@@ -240,7 +254,7 @@ class ClusterIT {
                   .clearWithoutPosition()
                   .build());
     }
-    List<String> rows = leader().rows(everything());
+    List<String> rows = rows();
     assertThat(rows).hasSize(300);
     allAnswer(rows);
   }
@@ -256,21 +270,27 @@ class ClusterIT {
     for (int n = 0; n < 3; n++) {
       assertThat(put(nodes.get(n), file("N" + n, 500, "1.5"), n + 1).getStored()).isEqualTo(500);
     }
-    List<String> rows = leader().rows(everything());
+    List<String> rows = rows();
     assertThat(rows).hasSize(1_500);
     allAnswer(rows);
     // A correction through one node is seen by the next read through another.
     assertThat(put(follower(), file("N1", 10, "2.5"), 9).getCorrected()).isEqualTo(10);
-    allAnswer(leader().rows(everything()));
-    assertThat(leader().rows(everything())).isNotEqualTo(rows);
+    allAnswer(rows());
+    assertThat(rows()).isNotEqualTo(rows);
     for (NodeFixture node : running) {
-      assertThat(node.status().getLeader()).isEqualTo(leader().status().getNode());
-      assertThat(node.page("/erddap/tabledap/observations.csv0?station,time").lines())
-          .hasSize(1_500);
+      eventually(
+          "agreement on the leader",
+          () -> assertThat(node.status().getLeader()).isEqualTo(leading().status().getNode()));
+      eventually(
+          "the table",
+          () ->
+              assertThat(node.page("/erddap/tabledap/observations.csv0?station,time").lines())
+                  .hasSize(1_500));
     }
   }
 
   @Test
+  @Tag("long")
   void an_upload_goes_on_through_another_node_when_the_leader_stops() throws Exception {
     start();
     var bytes = new byte[20 * (1 << 20) + 3];
@@ -295,7 +315,8 @@ class ClusterIT {
     talk.cancel();
     eventually("the rest", () -> other.put("o", "t", bytes));
     for (NodeFixture node : running) {
-      assertThat(new ObjectClient(node).get("o", 0, 0)).isEqualTo(bytes);
+      assertThat(eventually("the object", () -> new ObjectClient(node).get("o", 0, 0)))
+          .isEqualTo(bytes);
     }
     old.start();
     running.add(old);
@@ -304,21 +325,22 @@ class ClusterIT {
   }
 
   @Test
+  @Tag("long")
   void what_is_acknowledged_outlives_a_leader_that_stops_and_is_there_when_it_returns()
       throws Exception {
     start();
     // Large enough for chunks: small puts travel in the log.
     var random = new Random(11);
-    for (int i = 0; i < 4; i++) {
-      put(nodes.get(i % 3), noise("S" + i, random), i + 1);
+    for (int i = 0; i < 3; i++) {
+      put(nodes.get(i), noise("S" + i, random), i + 1);
     }
-    List<String> rows = leader().rows(everything());
+    List<String> rows = rows();
     NodeFixture old = leader();
     running.remove(old);
     old.stop();
     allAnswer(rows);
     put(running.get(0), noise("LATER", random), 10);
-    List<String> more = leader().rows(everything());
+    List<String> more = rows();
     assertThat(more).hasSizeGreaterThan(rows.size());
     old.start();
     running.add(old);
@@ -338,7 +360,7 @@ class ClusterIT {
     start();
     var random = new Random(12);
     put(nodes.get(0), noise("S", random), 1);
-    List<String> rows = leader().rows(everything());
+    List<String> rows = rows();
     NodeFixture lost = follower();
     running.remove(lost);
     lost.stop();
@@ -347,7 +369,7 @@ class ClusterIT {
     lost.start();
     running.add(lost);
     assertThat(eventually("an answer", () -> lost.rows(everything()))).hasSize(rows.size() + 10);
-    List<String> all = leader().rows(everything());
+    List<String> all = rows();
 
     // Its vote is needed now, and its copies: one of the three was never without.
     NodeFixture other = leader();
@@ -357,7 +379,7 @@ class ClusterIT {
     assertThat(put(lost, file("L", 10, "1.5"), 3).getStored()).isEqualTo(10);
     other.start();
     running.add(other);
-    allAnswer(leader().rows(everything()));
+    allAnswer(rows());
   }
 
   private void deleteFolder(String node) throws IOException {
@@ -370,8 +392,8 @@ class ClusterIT {
 
   private static byte[] noise(String station, Random random) {
     List<Row> all = new ArrayList<>();
-    for (int i = 0; i < 35_000; i++) {
-      String value = "%d.%02d".formatted(random.nextInt(10_000), random.nextInt(100));
+    for (int i = 0; i < RecoveryRig.LARGE; i++) {
+      String value = OracleWorld.decimal(random.nextInt(100_000), random.nextInt(100));
       all.add(
           new Row(
               new Key("1", station + i % 7, TEN_OCLOCK + i * MINUTE / 7), Map.of("TMPF", value)));

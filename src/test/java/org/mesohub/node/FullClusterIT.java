@@ -64,7 +64,7 @@ class FullClusterIT {
 
   @AfterEach
   void close() {
-    nodes.forEach(NodeFixture::close);
+    NodeFixture.closeAll(nodes);
   }
 
   private NodeConfig config(Members members, long capacity) {

@@ -20,11 +20,6 @@ import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
 
 class FullNodeIT {
-  private static final byte[] ROW =
-      OracleWorld.file(
-          List.of("TMPF"),
-          List.of(new Row(new Key("1", "KSLC", 1_521_158_400_000_000L), Map.of("TMPF", "50.00"))));
-
   @TempDir Path folder;
 
   @Test
@@ -39,17 +34,25 @@ class FullNodeIT {
       try (var file = new RandomAccessFile(ballast.toFile(), "rw")) {
         file.setLength(64 << 20);
       }
+      // The node caches its free space for a moment, so the first of these may be stored.
       eventually(
           "a refusal",
-          () -> assertThatThrownBy(() -> node.put(ROW)).hasMessageContaining("of its capacity of"));
+          () ->
+              assertThatThrownBy(() -> node.put(row("EARLY")))
+                  .hasMessageContaining("of its capacity of"));
 
       long written = node.status().getCommitIndex();
       assertThat(ready(node)).isEqualTo(200);
       assertThat(node.status().getCommitIndex()).isEqualTo(written);
 
       Files.delete(ballast);
-      assertThat(eventually("a put", () -> node.put(ROW)).getStored()).isOne();
+      assertThat(eventually("a put", () -> node.put(row("LATE"))).getStored()).isOne();
     }
+  }
+
+  private static byte[] row(String station) {
+    var key = new Key("1", station, 1_521_158_400_000_000L);
+    return OracleWorld.file(List.of("TMPF"), List.of(new Row(key, Map.of("TMPF", "50.00"))));
   }
 
   private static int ready(NodeFixture node) throws Exception {

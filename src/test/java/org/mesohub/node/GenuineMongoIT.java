@@ -117,7 +117,7 @@ class GenuineMongoIT {
   private static byte[] file(String station) {
     List<Row> rows = new ArrayList<>();
     for (int i = 0; i < ROWS; i++) {
-      String value = "%.2f".formatted(i % 97 / 4.0);
+      String value = OracleWorld.decimal(i % 97 / 4, i % 97 % 4 * 25);
       rows.add(new Row(new Key("1", station, MIDNIGHT + i * 60_000_000L), Map.of("TMPF", value)));
     }
     return OracleWorld.file(List.of("TMPF"), rows);

@@ -172,7 +172,9 @@ class HaltIT {
     List<Row> rows = new ArrayList<>();
     for (int i = 0; i < size(put); i++) {
       var key = new Key("1", station(put), MIDNIGHT + i * MINUTE);
-      rows.add(new Row(key, Map.of("TMPF", "%.2f".formatted(random.nextInt(10_000) / 100.0))));
+      rows.add(
+          new Row(
+              key, Map.of("TMPF", OracleWorld.decimal(random.nextInt(100), random.nextInt(100)))));
     }
     return OracleWorld.file(List.of("TMPF"), rows);
   }

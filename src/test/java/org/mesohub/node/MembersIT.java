@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,9 @@ class MembersIT {
   @TempDir Path folder;
 
   private final Map<Integer, Member> members = new LinkedHashMap<>();
-  private final Map<Integer, NodeFixture> running = new LinkedHashMap<>();
+
+  /** The writer's thread reads it while the test changes it. */
+  private final Map<Integer, NodeFixture> running = new ConcurrentSkipListMap<>();
 
   private Member member(int n) {
     return members.computeIfAbsent(n, MembersIT::made);
@@ -81,7 +84,7 @@ class MembersIT {
 
   @AfterEach
   void close() {
-    running.values().forEach(NodeFixture::close);
+    NodeFixture.closeAll(running.values());
   }
 
   private NodeFixture any() {
@@ -215,7 +218,7 @@ class MembersIT {
       rows.add(
           new Row(
               new Key("1", station, TEN_OCLOCK + i * MINUTE),
-              Map.of("TMPF", "%d.%02d".formatted(random.nextInt(10_000), random.nextInt(100)))));
+              Map.of("TMPF", OracleWorld.decimal(random.nextInt(10_000), random.nextInt(100)))));
     }
     return OracleWorld.file(List.of("TMPF"), rows);
   }
@@ -254,10 +257,11 @@ class MembersIT {
     for (NodeFixture node : running.values()) {
       assertThat(rowsOf("A", node)).isEqualTo(35_000);
     }
+    byte[] refused = large("Z");
     try (NodeFixture stale = starting(1).join()) {
       // Its configuration names itself only, and its log once had no other voter.
       for (int i = 0; i < 5; i++) {
-        assertThatThrownBy(() -> stale.put(large("Z")))
+        assertThatThrownBy(() -> stale.put(refused))
             .as("a node that was taken out goes on in no cluster of its own")
             .isInstanceOf(NodeFixture.Refused.class);
         assertThatThrownBy(() -> stale.rows(QueryRequest.getDefaultInstance()))

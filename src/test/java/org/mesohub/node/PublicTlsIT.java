@@ -66,7 +66,7 @@ class PublicTlsIT {
 
   @AfterEach
   void close() {
-    nodes.forEach(NodeFixture::close);
+    NodeFixture.closeAll(nodes);
   }
 
   /** Fingerprint of the node's certificate. */
@@ -150,7 +150,7 @@ class PublicTlsIT {
     assertThat(run(ports.get(0), "status", ca("utah"), "--token=somebody-else")).isNotZero();
     assertThat(err.toString(StandardCharsets.UTF_8)).contains("unknown token");
     assertThat(run(ports.get(0), "status", ca("idaho"))).as("another authority").isNotZero();
-    assertThat(run(ports.get(0), "status", "--timeout=5s")).as("plain text").isNotZero();
+    assertThat(run(ports.get(0), "status", "--timeout=2s")).as("plain text").isNotZero();
   }
 
   @Test
@@ -185,7 +185,9 @@ class PublicTlsIT {
                 + "peers: [{cluster: utah, endpoints: ['127.0.0.1:%d'], tls: {authority: '%s'}},"
                     .formatted(ports.get(0), folder.resolve("utah-ca.pem"))
                 + " {cluster: idaho, endpoints: ['127.0.0.1:%d'], tls: {fingerprint: '%s'}}]\n"
-                    .formatted(ports.get(1), idahoPrint.replace(idahoPrint.charAt(0), '0'))));
+                    .formatted(
+                        ports.get(1),
+                        (idahoPrint.startsWith("0") ? "1" : "0") + idahoPrint.substring(1))));
     NodeFixture.eventually(
         "trouble",
         () -> {

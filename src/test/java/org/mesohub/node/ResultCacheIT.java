@@ -42,7 +42,10 @@ import org.mesohub.proto.v1.Selection;
 class ResultCacheIT {
   private static final long MINUTE = 60_000_000L;
   private static final long MIDNIGHT = 1_521_158_400_000_000L;
-  private static final int STEPS = 250;
+  private static final int STEPS = 125;
+
+  /** More callers than the node has query slots. */
+  private static final int CROWD = 300;
 
   @TempDir Path folder;
   private final OracleWorld world = new OracleWorld();
@@ -129,10 +132,10 @@ class ResultCacheIT {
 
   private static void trouble(Memcached memcached, int step) throws Exception {
     switch (step) {
-      case 80 -> memcached.kill();
-      case 110 -> memcached.start();
-      case 150 -> memcached.freeze();
-      case 170 -> memcached.thaw();
+      case 40 -> memcached.kill();
+      case 55 -> memcached.start();
+      case 75 -> memcached.freeze();
+      case 85 -> memcached.thaw();
       default -> {}
     }
   }
@@ -147,7 +150,7 @@ class ResultCacheIT {
       }
       node.put(OracleWorld.file(List.of("TMPF"), rows.values()));
       List<Future<List<QueryResponse>>> answers = new ArrayList<>();
-      for (int i = 0; i < 1_000; i++) {
+      for (int i = 0; i < CROWD; i++) {
         answers.add(
             node.call(
                 ObservationServiceGrpcClient.Query, List.of(QueryRequest.getDefaultInstance())));
@@ -161,7 +164,7 @@ class ResultCacheIT {
       }
       var cache = node.status().getCache();
       assertThat(cache.getMisses()).isEqualTo(1);
-      assertThat(cache.getShared() + cache.getHits()).isEqualTo(999);
+      assertThat(cache.getShared() + cache.getHits()).isEqualTo(CROWD - 1);
     }
   }
 

@@ -6,14 +6,17 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
+import org.mesohub.proto.v1.PutObjectRequest;
 import org.mesohub.proto.v1.PutObjectResponse;
 import org.mesohub.store.EmbeddedMongo;
 
 /** A node whose store takes nothing for a while. */
+@Tag("long")
 class StalledStoreIT {
   private static final int MIB = 1 << 20;
 
@@ -24,7 +27,7 @@ class StalledStoreIT {
 
   @Test
   void who_sends_an_object_waits_for_the_store_and_goes_on_with_it() throws Exception {
-    var bytes = new byte[64 * MIB];
+    var bytes = new byte[(AHEAD_MIB_MAX + 8) * MIB];
     new Random(3).nextBytes(bytes);
     try (EmbeddedMongo store = EmbeddedMongo.open(folder.resolve("store"), 0);
         var valve = new Valve(store.port());
@@ -51,6 +54,7 @@ class StalledStoreIT {
       var talk = node.talk(ObjectServiceGrpcClient.Put);
       talk.send(ObjectClient.header("radar", "t"));
       assertThat(talk.next().getDurable()).isZero();
+      PutObjectRequest commit = ObjectClient.commit(bytes);
       var sent = new AtomicInteger();
       CompletableFuture<Void> sending =
           CompletableFuture.runAsync(
@@ -59,7 +63,7 @@ class StalledStoreIT {
                   talk.send(ObjectClient.data(bytes, at, at + MIB));
                   sent.incrementAndGet();
                 }
-                talk.send(ObjectClient.commit(bytes));
+                talk.send(commit);
               });
       int seen;
       do {
@@ -75,8 +79,7 @@ class StalledStoreIT {
       do {
         answer = talk.next();
       } while (!answer.hasObject());
-      assertThat(answer.getObject().getTreeHash().toByteArray())
-          .isEqualTo(ObjectClient.hash(bytes).hash());
+      assertThat(answer.getObject().getTreeHash()).isEqualTo(commit.getCommit().getTreeHash());
       assertThat(objects.get("radar", 0, 0)).isEqualTo(bytes);
     }
   }

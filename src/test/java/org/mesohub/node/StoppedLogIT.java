@@ -46,7 +46,7 @@ class StoppedLogIT {
 
   @AfterEach
   void close() {
-    nodes.forEach(NodeFixture::close);
+    NodeFixture.closeAll(nodes);
   }
 
   @Test

@@ -48,7 +48,8 @@ class SupervisorIT {
       assertThatThrownBy(() -> node.put(file(2))).isInstanceOf(RuntimeException.class);
       limitFiles(process, "unlimited");
 
-      eventually("a put after that", () -> answered(() -> node.put(file(3))));
+      byte[] third = file(3);
+      eventually("a put after that", () -> answered(() -> node.put(third)));
       assertThat(node.count(QueryRequest.newBuilder())).isIn(2L * ROWS, 3L * ROWS);
       assertThat(process.isAlive()).isTrue();
     }
@@ -87,7 +88,7 @@ class SupervisorIT {
     assertThat(nodes.get(0).status().getLeader()).isIn("node1", "node2");
     warm.complete();
     NodeFixture.await(starting);
-    nodes.forEach(NodeFixture::close);
+    NodeFixture.closeAll(nodes);
   }
 
   /** While the node starts anew its port is closed. */
@@ -117,7 +118,7 @@ class SupervisorIT {
     var random = new Random(put);
     List<Row> rows = new ArrayList<>();
     for (int i = 0; i < ROWS; i++) {
-      String value = "%d.%02d".formatted(random.nextInt(1_000_000), random.nextInt(100));
+      String value = OracleWorld.decimal(random.nextInt(1_000_000), random.nextInt(100));
       var key = new Key("1", "P" + put + "S" + i % 200, MIDNIGHT + i / 200 * 60_000_000L);
       rows.add(new Row(key, Map.of("TMPF", value)));
     }

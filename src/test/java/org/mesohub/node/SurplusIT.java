@@ -67,7 +67,7 @@ class SurplusIT {
           });
       assertThat(nodes.get(1).count(QueryRequest.newBuilder())).isEqualTo(PUTS * ROWS);
     } finally {
-      nodes.forEach(NodeFixture::close);
+      NodeFixture.closeAll(nodes);
     }
   }
 
@@ -89,7 +89,7 @@ class SurplusIT {
     var random = new Random(day);
     List<Row> rows = new ArrayList<>();
     for (int station = 0; station < ROWS; station++) {
-      String value = "%d.%02d".formatted(random.nextInt(1_000_000), random.nextInt(100));
+      String value = OracleWorld.decimal(random.nextInt(1_000_000), random.nextInt(100));
       var key = new Key("1", "S" + station, MIDNIGHT + day * 86_400_000_000L);
       rows.add(new Row(key, Map.of("TMPF", value)));
     }

@@ -74,7 +74,7 @@ class HttpPutIT {
 
   @AfterAll
   static void stop() {
-    nodes.forEach(NodeFixture::close);
+    NodeFixture.closeAll(nodes);
   }
 
   @Test
@@ -180,7 +180,7 @@ class HttpPutIT {
     var text = new StringBuilder(HEADING);
     for (int i = 0; i < count; i++) {
       text.append(
-          "n,%s,%s,%d.5\n".formatted(station, Instant.ofEpochSecond(1_600_000_000 + i), i % 30));
+          "n," + station + "," + Instant.ofEpochSecond(1_600_000_000 + i) + "," + i % 30 + ".5\n");
     }
     return text.toString().getBytes(UTF_8);
   }

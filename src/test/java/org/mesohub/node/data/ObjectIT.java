@@ -11,6 +11,7 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.host.SystemClock;
@@ -96,6 +97,7 @@ class ObjectIT {
   }
 
   @Test
+  @Tag("long")
   void an_upload_that_broke_off_goes_on_at_the_last_byte_that_was_acknowledged() throws Exception {
     byte[] bytes = noise(2, 35 * MIB + 5);
     long told = objects.putPart("radar", "t", bytes, 30 * MIB, 16L * MIB);
@@ -167,7 +169,8 @@ class ObjectIT {
   }
 
   @Test
-  void nothing_is_left_of_what_was_deleted_or_given_up_and_equal_blocks_are_stored_once() {
+  void nothing_is_left_of_what_was_deleted_or_given_up_and_equal_blocks_are_stored_once()
+      throws InterruptedException {
     long before = chunks();
     byte[] bytes = noise(7, 8 * MIB);
     objects.put("a", "", bytes);
@@ -177,9 +180,14 @@ class ObjectIT {
     objects.delete("a");
     assertThat(chunks()).isGreaterThan(before + 24);
     assertThat(objects.get("b", 0, 0)).isEqualTo(bytes);
-    clockStep.addAndGet(2 * DAY);
     objects.delete("b");
-    assertThat(chunks()).isEqualTo(before);
+    // The cancelled upload saves its last blocks later, which restarts its grace period.
+    NodeFixture.eventually(
+        "the expiry of the upload",
+        () -> {
+          clockStep.addAndGet(2 * DAY);
+          return assertThat(chunks()).isEqualTo(before);
+        });
   }
 
   @Test

@@ -8,7 +8,6 @@ import io.vertx.core.Future;
 import io.vertx.grpc.common.GrpcStatus;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,6 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.node.Node;
 import org.mesohub.node.NodeFixture;
@@ -41,15 +41,19 @@ class PutIT {
   private static final long TEN_OCLOCK = 1_521_194_400_000_000L;
   private static final long MINUTE = 60_000_000L;
 
-  /** More rows than one put holds in memory. */
-  private static final int ROWS_SPILLED = 300_000;
+  /** Puts spill after 16,384 rows. */
+  private static final NodeConfig.Limits LIMITS =
+      new NodeConfig.Limits(1L << 40, 256, 256, 4L << 20, 64L << 20);
+
+  private static final int KEYS_SPILLED = 20_000;
+  private static final int ROWS_SPILLED = 3 * KEYS_SPILLED;
 
   @TempDir Path folder;
   private NodeFixture node;
 
   @BeforeEach
   void start() {
-    node = new NodeFixture(folder);
+    node = new NodeFixture(folder, LIMITS);
   }
 
   @AfterEach
@@ -171,8 +175,8 @@ class PutIT {
   void a_put_that_spills_keeps_the_last_value_of_every_repeated_key() throws Exception {
     List<Row> rows = new ArrayList<>();
     for (int i = 0; i < ROWS_SPILLED; i++) {
-      int key = (int) (i * 7_919L % 100_000);
-      rows.add(row("S" + key % 100, key / 100, (i / 100_000) + ".25"));
+      int key = (int) (i * 7_919L % KEYS_SPILLED);
+      rows.add(row("S" + key % 100, key / 100, (i / KEYS_SPILLED) + ".25"));
     }
     PutResponse answer = node.put(OracleWorld.file(List.of("TMPF"), rows));
     assertThat(answer.getRejected()).isZero();
@@ -180,10 +184,9 @@ class PutIT {
     world.put(rows);
     assertThat(node.rows(QueryRequest.getDefaultInstance()))
         .isEqualTo(world.rows(0, row -> true))
-        .hasSize(100_000);
-    try (var left = Files.list(folder.resolve("spill"))) {
-      assertThat(left).isEmpty();
-    }
+        .hasSize(KEYS_SPILLED);
+    NodeFixture.eventually(
+        "no spill files", () -> assertThat(folder.resolve("spill")).isEmptyDirectory());
   }
 
   @Test
@@ -220,10 +223,10 @@ class PutIT {
     }
     var config = NodeFixture.config(folder.resolve("other"));
     var renamed =
-        new org.mesohub.config.NodeConfig(
+        new NodeConfig(
             "node2",
             2,
-            org.mesohub.config.NodeConfig.Cluster.alone("another-cluster"),
+            NodeConfig.Cluster.alone("another-cluster"),
             config.data(),
             config.listen(),
             null,

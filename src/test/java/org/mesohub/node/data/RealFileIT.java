@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.SharedData;
@@ -35,6 +36,7 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StatusRequest;
 
 /** A real snapshot in and out of a whole node, digit for digit. */
+@Tag("long")
 public class RealFileIT {
   private static final String NAME = "1.mesowest.out.gz";
   private static final int ROWS = 52_997;

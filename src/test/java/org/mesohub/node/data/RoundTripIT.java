@@ -11,8 +11,10 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +56,17 @@ class RoundTripIT {
       {"network":"8","station":"E","time":"2024-05-02T00:00:00Z","note[]!text":"None"}
       """;
 
+  /** By their rows. Tests share them, because each asserts that its origin is unchanged. */
+  private static final Map<String, NodeFixture> origins = new HashMap<>();
+
+  @TempDir static Path originFolders;
   @TempDir Path folder;
+
+  @AfterAll
+  static void close() {
+    NodeFixture.closeAll(origins.values());
+    origins.clear();
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"get -f json", "get -f ndjson", "get -f json --qc mark"})
@@ -141,23 +153,31 @@ class RoundTripIT {
   }
 
   private void roundTrip(String rows, String format) throws IOException {
-    try (var origin = new NodeFixture(folder.resolve("origin"));
-        var copy = new NodeFixture(folder.resolve("copy"))) {
-      long count = origin.put(rows.getBytes(UTF_8)).getStored();
+    NodeFixture origin = origins.computeIfAbsent(rows, RoundTripIT::origin);
+    try (var copy = new NodeFixture(folder)) {
       String stored = export(origin, "get -f json");
       String output = export(origin, format);
 
       PutResponse copied = copy.put(output.getBytes(UTF_8));
       PutResponse again = origin.put(output.getBytes(UTF_8));
 
-      assertThat(count).isEqualTo(rows.lines().filter(row -> !row.startsWith("network")).count());
       assertThat(copied.getFirstRejectsList()).isEmpty();
       assertThat(copied.getWarningsList()).isEmpty();
       assertThat(export(copy, format)).isEqualTo(output);
       assertThat(again.getCorrected()).isZero();
-      assertThat(again.getUnchanged()).isEqualTo(count);
+      assertThat(again.getUnchanged()).isEqualTo(count(rows));
       assertThat(export(origin, "get -f json")).isEqualTo(stored);
     }
+  }
+
+  private static NodeFixture origin(String rows) {
+    var node = new NodeFixture(originFolders.resolve("origin" + rows.hashCode()));
+    assertThat(node.put(rows.getBytes(UTF_8)).getStored()).isEqualTo(count(rows));
+    return node;
+  }
+
+  private static long count(String rows) {
+    return rows.lines().filter(row -> !row.startsWith("network")).count();
   }
 
   /** The output of a command, or the HTTP table of a file type. */

@@ -71,8 +71,7 @@ class BackupIT {
 
   @AfterEach
   void close() {
-    node.close();
-    other.close();
+    NodeFixture.closeAll(List.of(node, other));
   }
 
   /** Puts, corrections, a deletion, a station list, inline and stored runs, history. */
@@ -268,7 +267,8 @@ class BackupIT {
   }
 
   @Test
-  void a_restore_that_is_cut_off_changes_nothing_leaves_garbage_and_can_be_made_again() {
+  void a_restore_that_is_cut_off_changes_nothing_leaves_garbage_and_can_be_made_again()
+      throws Exception {
     fill();
     Map<String, String> answers = answers(node);
     assertThat(run(node, "backup", backup())).isZero();
@@ -276,6 +276,7 @@ class BackupIT {
 
     var cut = other.talk(BackupServiceGrpcClient.Restore);
     messages.subList(0, messages.size() - 1).forEach(cut::send);
+    awaitMetric(other, "mesohub_restore_running 1.0");
     assertThatThrownBy(
             () -> NodeFixture.await(other.call(BackupServiceGrpcClient.Restore, messages)))
         .hasMessageContaining("another restore is in progress");

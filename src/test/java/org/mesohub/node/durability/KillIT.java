@@ -79,15 +79,16 @@ class KillIT {
     sent.put(station, rows);
     List<Row> all = new ArrayList<>();
     for (int i = 0; i < rows; i++) {
-      String value = "%.2f".formatted(i % 97 / 4.0);
+      String value = OracleWorld.decimal(i % 97 / 4, i % 97 % 4 * 25);
       all.add(new Row(new Key("1", station, TEN_OCLOCK + i * 60_000_000L), Map.of("TMPF", value)));
     }
     return node.putting(OracleWorld.file(List.of("TMPF"), all), 0, false)
-        .onSuccess(
+        .map(
             answer -> {
               synchronized (acknowledged) {
                 acknowledged.put(station, rows);
               }
+              return answer;
             });
   }
 

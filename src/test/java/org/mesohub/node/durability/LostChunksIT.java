@@ -171,7 +171,9 @@ class LostChunksIT {
 
     assertThat(at.rows(1)).isEqualTo(lostRows);
     assertThat(at.node.page("/v2/stations/metadata?network=2")).contains("B1");
-    assertThat(at.node.page("/metrics")).doesNotContain("mesohub_damage_day_chunks{");
+    NodeFixture.eventually(
+        "a scrape after the repair",
+        () -> assertThat(at.node.page("/metrics")).doesNotContain("mesohub_damage_day_chunks{"));
     at.cli("status").expect(0);
   }
 

@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.RecoveryRig;
@@ -97,6 +98,7 @@ class LostLogIT {
   }
 
   @Test
+  @Tag("long")
   void a_mongodb_server_alone_does_so_with_an_empty_data_folder() throws Exception {
     try (Mongod server = Mongod.start(folder.resolve("server"))) {
       for (String id : List.of("cluster: {id: lab}\n", "")) {

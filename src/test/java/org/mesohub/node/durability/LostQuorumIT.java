@@ -45,7 +45,7 @@ class LostQuorumIT {
 
   @AfterEach
   void close() {
-    running.values().forEach(NodeFixture::close);
+    NodeFixture.closeAll(running.values());
   }
 
   private Path data(int n) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.ChildJvm;
 import org.mesohub.FreePorts;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
@@ -97,11 +98,8 @@ class UploadKillIT {
   }
 
   private Process client(int port, Path file) throws IOException {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    return ChildJvm.withClassPath(
             "-Xmx256m",
-            "-cp",
-            System.getProperty("java.class.path"),
             "org.mesohub.Mesohub",
             "put",
             "--object",

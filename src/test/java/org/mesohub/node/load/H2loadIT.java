@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.NodeFixture;
 
 /** The load generator of nghttp2 against a node: HTTP/2 without TLS, plain and as gRPC. */
+@Tag("long")
 class H2loadIT {
   private static final Path H2LOAD = Path.of("/usr/bin/h2load");
   private static final int CALLS = 2_000;

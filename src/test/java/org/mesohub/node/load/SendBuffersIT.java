@@ -52,6 +52,7 @@ import org.mesohub.proto.v1.StationsRequest;
  * whole response or RESOURCE_EXHAUSTED, others are served meanwhile, and no buffer is left over.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("long")
 class SendBuffersIT {
   private static final int CALLS = 2_000;
   private static final int STATIONS = 10_174;

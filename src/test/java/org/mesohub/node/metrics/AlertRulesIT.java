@@ -8,11 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.node.ClientPrograms;
 
 class AlertRulesIT {
   @Test
+  @Tag("long")
   void rulesPassTheirTests() throws IOException {
     String promtool = Prometheus.program("promtool");
     assertThat(ClientPrograms.run(SHIPPED, promtool, "test", "rules", "alerts.test.yml"))

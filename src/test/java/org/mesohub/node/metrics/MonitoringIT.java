@@ -16,12 +16,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.config.ConfigFile;
@@ -34,6 +34,7 @@ import org.mesohub.tls.Authority;
 import org.mesohub.tls.Certified;
 
 /** The metrics, alert rules and dashboard on a three-node cluster with TLS and a peer. */
+@Tag("long")
 class MonitoringIT {
   /** Metrics that need a lost chunk, or a node that was started by {@code serve}. */
   private static final Set<String> CONDITIONAL =
@@ -117,10 +118,7 @@ class MonitoringIT {
 
   @AfterAll
   static void stop() {
-    nodes.stream()
-        .map(node -> CompletableFuture.runAsync(node::close, work -> new Thread(work).start()))
-        .toList()
-        .forEach(CompletableFuture::join);
+    NodeFixture.closeAll(nodes);
     others.close();
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.ChildJvm;
 
 /** Real processes, started without {@code -XX:+ExitOnOutOfMemoryError}. */
+@Tag("long")
 class OutOfMemoryExitIT {
   @TempDir Path folder;
 

@@ -25,6 +25,7 @@ class JvmWarmupIT {
   @TempDir Path data;
 
   @Test
+  @Tag("long")
   void leavesNoFilesAndNoLogLines() throws Exception {
     Files.createDirectories(data.resolve("rehearsal/left/by a kill"));
     Set<String> earlier =
