@@ -33,7 +33,7 @@ trap 'exit 143' TERM
 # The first phase that fails ends the script.
 phase() { # name command...
   local start=$SECONDS last=${#phases[@]}
-  echo "=== $1"
+  printf '\n=== %s\n' "$1"
   phases+=("   failed  $1")
   "${@:2}"
   phases[last]=$(printf '%7d s  %s' $((SECONDS - start)) "$1")

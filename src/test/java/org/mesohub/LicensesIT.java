@@ -19,6 +19,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the jar's licences and SBOM with the libraries whose code it actually contains. */
@@ -108,6 +109,7 @@ class LicensesIT {
   }
 
   @Test
+  @Tag("long")
   void theSbomListsEveryLibrary() throws Exception {
     assumeFalse(
         Boolean.getBoolean("cyclonedx.skip")

@@ -6,12 +6,17 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.mesohub.RatisPolling;
 import org.mesohub.VertxTimers;
 
 /** A log with its state machine in this JVM, on real files. */
 public final class RaftFixture implements AutoCloseable {
   /** Far beyond what a busy machine needs; only a lost answer gets here. */
   private static final long PATIENCE_SECONDS = 60;
+
+  static {
+    RatisPolling.shorten();
+  }
 
   final LedgerMachine machine = new LedgerMachine();
   final AtomicLong clockMicros = new AtomicLong(1_700_000_000_000_000L);

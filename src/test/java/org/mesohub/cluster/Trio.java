@@ -25,6 +25,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
 import org.mesohub.FreePorts;
+import org.mesohub.RatisPolling;
 import org.mesohub.VertxTimers;
 import org.mesohub.bus.BusEndpoint;
 import org.mesohub.bus.BusFaults;
@@ -43,6 +44,10 @@ import org.mesohub.tls.PeerTls;
 /** Three nodes with a replicated log each in this JVM, on one local bus or on a clustered one. */
 public final class Trio implements AutoCloseable {
   private static final long PATIENCE_SECONDS = 180;
+
+  static {
+    RatisPolling.shorten();
+  }
 
   /** Shortens the pauses between rounds of the join handshake on the local bus. */
   private static final int HANDSHAKE_SPEED = 5;

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -104,14 +102,6 @@ public final class Federation implements AutoCloseable {
 
   @Override
   public void close() {
-    closeAll(nodes.values());
-  }
-
-  /** Closes nodes in parallel, so that none waits for the open calls of another to drain. */
-  public static void closeAll(Collection<NodeFixture> nodes) {
-    nodes.stream()
-        .map(node -> CompletableFuture.runAsync(node::close, work -> new Thread(work).start()))
-        .toList()
-        .forEach(CompletableFuture::join);
+    NodeFixture.closeAll(nodes.values());
   }
 }

@@ -5,9 +5,11 @@ import java.nio.file.Path;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract over a genuine MongoDB server, a database for each test. */
+@Tag("long")
 class GenuineChunkStoreIT extends DatabaseContract {
   @TempDir static Path folder;
   private static Mongod server;

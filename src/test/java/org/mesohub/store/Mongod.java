@@ -21,7 +21,7 @@ import org.mesohub.store.connection.TopologyMonitor;
 
 /**
  * A genuine MongoDB server on loopback; tests that start one are skipped where there is none.
- * {@code deploy/test.sh} installs one where it can; {@code MESOHUB_MONGOD} names another.
+ * {@code deploy/test-extended.sh} installs one where it can; {@code MESOHUB_MONGOD} names another.
  */
 public final class Mongod implements AutoCloseable {
   private static final List<Path> PLACES =
@@ -68,7 +68,7 @@ public final class Mongod implements AutoCloseable {
             .filter(Files::isExecutable)
             .findFirst()
             .orElse(null);
-    assumeTrue(program != null, "no mongod here: deploy/test.sh tells how to get one");
+    assumeTrue(program != null, "no mongod here: deploy/test-extended.sh installs one");
     return Objects.requireNonNull(program);
   }
 

@@ -28,7 +28,6 @@ import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Peer;
 import org.mesohub.config.NodeConfig.Peer.Dial;
 import org.mesohub.node.AddressTranslator;
-import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
@@ -70,7 +69,7 @@ class DialOutIT {
 
   @AfterEach
   void close() throws Exception {
-    Federation.closeAll(List.of(lab, hub));
+    NodeFixture.closeAll(List.of(lab, hub));
     nat.close();
   }
 

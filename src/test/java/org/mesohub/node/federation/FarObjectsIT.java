@@ -23,7 +23,6 @@ import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Peer.Dial;
 import org.mesohub.node.AddressTranslator;
-import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.ObjectClient;
 import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
@@ -51,7 +50,7 @@ class FarObjectsIT {
 
   @AfterEach
   void close() {
-    Federation.closeAll(clusters.values());
+    NodeFixture.closeAll(clusters.values());
   }
 
   private static NodeConfig.Peer peer(String name, int port) {

@@ -32,7 +32,6 @@ import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.host.SystemClock;
-import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Key;
@@ -71,7 +70,7 @@ public class FederationIT {
 
   @AfterEach
   void close() {
-    Federation.closeAll(clusters.values());
+    NodeFixture.closeAll(clusters.values());
   }
 
   private NodeConfig config(String name, int port, NodeConfig.Federation federation) {

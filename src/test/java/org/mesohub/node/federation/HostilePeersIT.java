@@ -44,7 +44,6 @@ import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.FederationCodec;
-import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.federation.ScriptedPeer.Row;
 import org.mesohub.node.federation.ScriptedPeer.Script;
@@ -126,7 +125,7 @@ class HostilePeersIT {
 
   @AfterAll
   void close() throws Exception {
-    Federation.closeAll(List.of(node, hasty));
+    NodeFixture.closeAll(List.of(node, hasty));
     good.close();
     goodToo.close();
     bad.close();

@@ -15,7 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
-import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Key;
@@ -37,7 +36,7 @@ class LatestAnywhereIT {
 
   @AfterEach
   void close() {
-    Federation.closeAll(clusters);
+    NodeFixture.closeAll(clusters);
   }
 
   private void start() throws Exception {

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
-import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Row;
@@ -47,7 +46,7 @@ class OverflowIT {
 
   @AfterEach
   void close() {
-    Federation.closeAll(clusters.values());
+    NodeFixture.closeAll(clusters.values());
   }
 
   private void ports(String... names) throws Exception {

@@ -20,7 +20,6 @@ import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Chosen;
 import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
-import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.observation.Column;
@@ -48,7 +47,7 @@ class PassingOnIT {
 
   @AfterEach
   void close() {
-    Federation.closeAll(clusters.values());
+    NodeFixture.closeAll(clusters.values());
   }
 
   private void ports(String... names) throws Exception {

@@ -23,7 +23,6 @@ import org.mesohub.cli.Console;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Chosen;
-import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
@@ -48,7 +47,7 @@ class RestoredPeerIT {
 
   @AfterEach
   void close() {
-    Federation.closeAll(clusters.values());
+    NodeFixture.closeAll(clusters.values());
   }
 
   private NodeFixture start(String name, String other, @Nullable Chosen push) {

@@ -37,7 +37,6 @@ import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Peer;
 import org.mesohub.config.NodeConfig.Peer.Dial;
 import org.mesohub.grpc.StatusText;
-import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
 import org.mesohub.proto.contract.CommunicationServiceGrpcService;
@@ -66,7 +65,7 @@ class ContractFederationIT {
 
   @AfterEach
   void close() throws Exception {
-    Federation.closeAll(nodes);
+    NodeFixture.closeAll(nodes);
     vertx.close().await(60, TimeUnit.SECONDS);
   }
 

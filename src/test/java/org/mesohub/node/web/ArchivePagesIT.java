@@ -3,7 +3,6 @@ package org.mesohub.node.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
 import io.vertx.core.json.JsonObject;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.SharedData;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
@@ -267,12 +267,7 @@ class ArchivePagesIT {
   @Test
   @Order(Integer.MAX_VALUE) // it adds thousands of stations to the shared node
   void aRealSnapshotDoesNotHideCurrentData() throws Exception {
-    Path file =
-        Path.of(
-            System.getenv().getOrDefault("MESOHUB_SHARED_DATA", "../shared/data"),
-            "1.mesowest.out.gz");
-    assumeTrue(Files.exists(file), "no file " + file);
-    node.put(Files.readAllBytes(file));
+    node.put(Files.readAllBytes(SharedData.file("1.mesowest.out.gz")));
 
     NodeFixture.eventually(
         "the snapshot",

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.SharedData;
 import org.mesohub.node.ClientPrograms;
 import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
@@ -17,9 +18,7 @@ import org.mesohub.node.NodeFixture;
 @Tag("long")
 @Tag("slow")
 class SynopticRealFilesIT {
-  private static final Path DATA =
-      Path.of(System.getenv().getOrDefault("MESOHUB_SHARED_DATA", "../shared/data"))
-          .toAbsolutePath();
+  private static final Path DATA = SharedData.FOLDER;
 
   @TempDir Path folder;
 

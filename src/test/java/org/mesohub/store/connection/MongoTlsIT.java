@@ -14,6 +14,7 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.mesohub.store.MongoVerticle;
 import org.mesohub.store.Mongod;
 
 /** Connections to a real mongod that requires TLS, a client certificate and a login. */
+@Tag("long")
 class MongoTlsIT {
   private static final String LOGIN = "feed:hunter%402@";
   private static final String X509 = "&authMechanism=MONGODB-X509";
