@@ -214,7 +214,8 @@ class PagesIT {
           "getComputedStyle(document.body).backgroundColor.match(/[0-9]+/g).slice(0, 3)"
               + ".reduce((sum, part) => sum + Number(part), 0)";
       assertThat(Integer.parseInt(browser.value(brightness))).isLessThan(3 * 80);
-      var content = Map.of("map", "#legend canvas", "cluster", ".day.l5", "data", "#download pre");
+      var content =
+          Map.of("map", "#legend canvas", "cluster", ".day.l5", "data", "#data-page .reference");
       for (String page : List.of("map", "cluster", "data")) {
         browser.value("document.querySelector('nav a[href=\"#/" + page + "\"]').focus()");
         browser.press("Enter");
