@@ -70,7 +70,7 @@ public final class TestReport {
     } else if (test.getElementsByTagName("skipped").item(0) instanceof Element skipped) {
       // A failed assumption has its message in the first line of the stack trace.
       String reason = (skipped.getAttribute("message") + "\n" + skipped.getTextContent()).strip();
-      skips.add(new Skip(name, reason.lines().findFirst().orElse("")));
+      skips.add(new Skip(name, reason.split("\n", 2)[0].replaceFirst(".*Assumption failed: ", "")));
     } else {
       passed++;
     }

@@ -36,7 +36,7 @@ class TestReportTest {
   void aSkipThatIsNotListedFailsOnlyAStrictRun() throws Exception {
     assertThat(accepts(PASSED + SKIPPED, true, "", "# no memcached", "no nginx")).isFalse();
     assertThat(printed.toString(UTF_8))
-        .contains("1.5 s  cache.CacheIT", "UNEXPECTED SKIP cache.CacheIT#skips: ")
+        .contains("1.5 s  cache.CacheIT", "UNEXPECTED SKIP cache.CacheIT#skips: no memcached")
         .contains("1 passed, 0 failed, 1 skipped");
     assertThat(accepts(PASSED + SKIPPED, false)).isTrue();
     assertThat(accepts(PASSED + SKIPPED, true, "no memcached")).isTrue();
