@@ -79,7 +79,7 @@ class TrioIT {
       Trio.await(next.send("meanwhile"));
       assertThat(Trio.await(lost.map("ok").otherwise(RatisReason::of))).isEqualTo("INDETERMINATE");
       assertThat(Trio.await(read.map("ok").otherwise(RatisReason::of))).isNotEqualTo("ok");
-      assertThat(old.log.progress().followers()).isEmpty();
+      trio.await("the old leader steps down", () -> old.log.progress().followers().isEmpty());
       trio.faults.heal();
       trio.awaitEqualStates();
       assertThat(next.machine.entries()).containsExactly("before", "meanwhile");
