@@ -184,14 +184,16 @@ public final class GrpcServerVerticle extends VerticleBase {
         .requestHandler(request -> handle(request, grpc, web, uploads))
         .invalidRequestHandler(GrpcServerVerticle::malformed)
         .listen(options.port() == 0 ? ANY_PORT : options.port(), options.host())
-        .map(
+        .compose(
             open -> {
               server = open;
-              if (options.tls() == null) {
-                UpgradeFilter.install(open, uri -> uri.startsWith(UploadTranscoder.PATH));
-              }
               LOG.debug("listening host={} port={}", options.host(), open.actualPort());
-              return open;
+              if (options.tls() != null) {
+                return Future.succeededFuture();
+              }
+              var filtered =
+                  UpgradeFilter.install(open, uri -> uri.startsWith(UploadTranscoder.PATH));
+              return Future.fromCompletionStage(filtered, context).mapEmpty();
             });
   }
 

@@ -9,6 +9,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServer;
 import java.lang.reflect.Field;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,16 +43,23 @@ public final class UpgradeFilter extends ChannelInboundHandlerAdapter {
    * Filters the connections of a plaintext server that is listening; once for a shared port.
    *
    * @param declined whether a request for a URI stays with HTTP/1.1
+   * @return completes once every new connection is filtered
    */
-  public static synchronized void install(HttpServer server, Predicate<String> declined) {
+  public static CompletableFuture<?> install(HttpServer server, Predicate<String> declined) {
     try {
       Object bound = field(field(field(server, "tcpServer"), "actualServer"), "bindFuture");
       var listener = (Channel) ((Future<?>) bound).result();
-      if (listener.pipeline().get(Acceptor.class) == null) {
-        listener.pipeline().addFirst(new Acceptor(declined));
-      }
+      // A handler added from another thread is bypassed until the listener's event loop enables it.
+      return CompletableFuture.runAsync(
+          () -> {
+            if (listener.pipeline().get(Acceptor.class) == null) {
+              listener.pipeline().addFirst(new Acceptor(declined));
+            }
+          },
+          listener.eventLoop());
     } catch (ReflectiveOperationException | RuntimeException e) {
       LOG.warn("uploads that offer an upgrade to HTTP/2 may hang: use HTTP/1.1 for them", e);
+      return CompletableFuture.completedFuture(null);
     }
   }
 
