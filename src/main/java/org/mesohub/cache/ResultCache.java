@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
@@ -108,7 +109,10 @@ public final class ResultCache {
     this(vertx, settings, store, System::nanoTime);
   }
 
-  ResultCache(Vertx vertx, Settings settings, @Nullable PartStore store, LongSupplier clockNanos) {
+  /** With the clock that decides whether requests are concurrent. */
+  @Internal(shared = true)
+  public ResultCache(
+      Vertx vertx, Settings settings, @Nullable PartStore store, LongSupplier clockNanos) {
     this.clockNanos = clockNanos;
     this.vertx = vertx;
     this.settings = settings;

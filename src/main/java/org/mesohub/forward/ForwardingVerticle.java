@@ -4,6 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -90,6 +92,12 @@ import org.mesohub.segment.VersionBatch;
  * answers belong to whoever asks.
  */
 public final class ForwardingVerticle extends VerticleBase implements FederationApi {
+  /** Timeout of a peer's confirmation before a read, and again of the digest that follows it. */
+  @Internal(shared = true)
+  public static final Duration DIGEST_TIMEOUT = Duration.ofSeconds(1);
+
+  private Duration digestTimeout = DIGEST_TIMEOUT;
+
   /** Pause between two looks for what is wrong between clusters. */
   private static final long NOTICES_MS = 1_000;
 
@@ -163,6 +171,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     this.workers = workers;
   }
 
+  /** Replaces {@link #DIGEST_TIMEOUT}; call it before deployment. */
+  @Internal(shared = true)
+  public void setDigestTimeout(Duration timeout) {
+    digestTimeout = timeout;
+  }
+
   @Override
   public Future<?> start() {
     loop.set(context);
@@ -185,7 +199,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         new PeerConnections(
             vertx, context, settings, about, clockMicros, commits, way, notes, policies, deletions);
     peers.set(all);
-    barrier.set(new DigestBarrier(vertx, context, settings, all));
+    barrier.set(new DigestBarrier(vertx, context, settings, all, digestTimeout));
     confirmed.set(new ConfirmedReads(vertx, workers, started(barrier)));
     vertx.setPeriodic(NOTICES_MS, look -> look());
     vertx.setPeriodic(TIDY_MS, look -> workers.executeBlocking(this::tidy));

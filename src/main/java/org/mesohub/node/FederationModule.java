@@ -71,10 +71,11 @@ final class FederationModule {
       NodeConfig config,
       String clusterId,
       @Nullable ClusterModule cluster,
-      LongSupplier clockMicros,
+      NodeEnvironment environment,
       NodeApi local,
       LocalCommitsAdapter commits) {
     CatalogueLog catalogue = commits.catalogue();
+    LongSupplier clockMicros = environment.clockMicros();
     NodeConfig.Federation federation = config.federation();
     this.config = config;
     this.configuredPeers = withLoadedAuthorities(federation.peers());
@@ -114,6 +115,7 @@ final class FederationModule {
             local,
             commits,
             commits.workers());
+    verticle.setDigestTimeout(environment.timeouts().digest());
   }
 
   /** Returns the configured peers and those added at run time, and trusts their certificates. */

@@ -125,7 +125,7 @@ public final class Node {
     Members members = config.cluster().members();
     this.membership =
         members == null ? null : new RosterFile(config.data()).membership(members, machine);
-    this.ports = new Ports(vertx, config, registry, clockMicros);
+    this.ports = new Ports(vertx, config, registry, environment);
     this.lookAhead = IdleThreads.pool(Ports.cores(), "mesohub-scan");
   }
 
@@ -193,7 +193,9 @@ public final class Node {
         new RaftVerticle(
             membership == null
                 ? RaftConfig.alone(identity.nodeId(), identity.clusterId(), config.data())
-                : started(bus).raftConfig(identity.clusterId(), membership, config.data()),
+                : started(bus)
+                    .raftConfig(identity.clusterId(), membership, config.data())
+                    .withElection(environment.timeouts().election()),
             machine,
             started(guard).witness(),
             clockMicros);
@@ -499,7 +501,7 @@ public final class Node {
             engine.featureLevel);
     var federation =
         new FederationModule(
-            vertx, config, identity.clusterId(), cluster, clockMicros, local, commits);
+            vertx, config, identity.clusterId(), cluster, environment, local, commits);
     started(ingest).overflowTo(federation.overflow());
     started(upkeep).keep(federation::owes);
     return federation;

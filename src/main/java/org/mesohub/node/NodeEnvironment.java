@@ -10,8 +10,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.RaftVerticle;
 import org.mesohub.cluster.ReplicatedLog;
+import org.mesohub.forward.ForwardingVerticle;
 import org.mesohub.store.ChunkStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +29,7 @@ import org.slf4j.LoggerFactory;
  * @param warmUp runs before the client port opens if other members serve clients meanwhile;
  *     otherwise in the background, once the log is replayed
  * @param onJoin called before the node joins its cluster, and so before it can become leader
+ * @param timeouts of protocols that have no configuration key
  */
 record NodeEnvironment(
     LongSupplier clockMicros,
@@ -34,7 +37,14 @@ record NodeEnvironment(
     UnaryOperator<ChunkStore> chunks,
     UnaryOperator<ReplicatedLog> log,
     Supplier<Future<?>> warmUp,
-    Consumer<ClusterModule> onJoin) {
+    Consumer<ClusterModule> onJoin,
+    Timeouts timeouts) {
+  /** The timeouts of elections, and of a peer's confirmation of its digest. */
+  record Timeouts(RaftConfig.Election election, Duration digest) {
+    static final Timeouts DEFAULT =
+        new Timeouts(RaftConfig.Election.DEFAULT, ForwardingVerticle.DIGEST_TIMEOUT);
+  }
+
   private static final Logger LOG = LoggerFactory.getLogger(NodeEnvironment.class);
 
   /**
@@ -56,7 +66,14 @@ record NodeEnvironment(
       LongSupplier clockMicros,
       UnaryOperator<ChunkStore> chunks,
       UnaryOperator<ReplicatedLog> log) {
-    this(clockMicros, System::nanoTime, chunks, log, Future::succeededFuture, cluster -> {});
+    this(
+        clockMicros,
+        System::nanoTime,
+        chunks,
+        log,
+        Future::succeededFuture,
+        cluster -> {},
+        Timeouts.DEFAULT);
   }
 
   /** An environment without hooks or warm-up. */
@@ -66,15 +83,19 @@ record NodeEnvironment(
 
   /** Returns a copy with another monotonic clock. */
   NodeEnvironment withSteadyClock(LongSupplier nanos) {
-    return new NodeEnvironment(clockMicros, nanos, chunks, log, warmUp, onJoin);
+    return new NodeEnvironment(clockMicros, nanos, chunks, log, warmUp, onJoin, timeouts);
   }
 
   NodeEnvironment withWarmUp(Supplier<Future<?>> task) {
-    return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, task, onJoin);
+    return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, task, onJoin, timeouts);
   }
 
   NodeEnvironment withJoinListener(Consumer<ClusterModule> listener) {
-    return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, warmUp, listener);
+    return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, warmUp, listener, timeouts);
+  }
+
+  NodeEnvironment withTimeouts(Timeouts others) {
+    return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, warmUp, onJoin, others);
   }
 
   /**

@@ -80,12 +80,15 @@ final class Ports {
   private ToLongFunction<String> expectedNanos = caller -> 0;
 
   Ports(
-      Vertx vertx, NodeConfig config, PrometheusMeterRegistry registry, LongSupplier clockMicros) {
+      Vertx vertx,
+      NodeConfig config,
+      PrometheusMeterRegistry registry,
+      NodeEnvironment environment) {
     this.vertx = vertx;
     this.config = config;
     this.registry = registry;
-    this.clockMicros = clockMicros;
-    this.results = ResultCacheFactory.of(vertx, config);
+    this.clockMicros = environment.clockMicros();
+    this.results = ResultCacheFactory.of(vertx, config, environment.steadyNanos());
     this.spool =
         new Spool(config.data().resolve("spill"), config.http().spoolBytes(), System::nanoTime);
     this.webGuard = new WebGuard(Runtime.getRuntime().maxMemory(), sendBudget, spool);

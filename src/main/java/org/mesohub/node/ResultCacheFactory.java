@@ -2,6 +2,7 @@ package org.mesohub.node;
 
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cache.HeapParts;
 import org.mesohub.cache.LayeredParts;
@@ -17,7 +18,7 @@ final class ResultCacheFactory {
 
   private ResultCacheFactory() {}
 
-  static ResultCache of(Vertx vertx, NodeConfig config) {
+  static ResultCache of(Vertx vertx, NodeConfig config, LongSupplier steadyNanos) {
     long heapBytes = Runtime.getRuntime().maxMemory();
     return new ResultCache(
         vertx,
@@ -27,7 +28,8 @@ final class ResultCacheFactory {
             config.cache().answerBytesMax(),
             ResultCache.sharedBytesMax(heapBytes, config.limits().queriesMax()),
             heapBytes / HEAP_DIVISOR),
-        store(config.cache(), heapBytes));
+        store(config.cache(), heapBytes),
+        steadyNanos);
   }
 
   private static @Nullable PartStore store(NodeConfig.Cache cache, long heapBytes) {

@@ -37,6 +37,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.mesohub.FreePorts;
 import org.mesohub.RatisPolling;
+import org.mesohub.cluster.RaftConfig;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.config.History;
 import org.mesohub.config.HostPort;
@@ -77,6 +78,12 @@ public final class NodeFixture implements AutoCloseable {
   public static final long MESSAGE_BYTES_MAX = 32L << 20;
   private static final NodeConfig.Limits LIMITS =
       new NodeConfig.Limits(1L << 40, 256, 256, 64L << 20, 64L << 20);
+
+  /** A leader and a confirmed digest outlast a pause of the machine. */
+  private static final NodeEnvironment.Timeouts PATIENT =
+      new NodeEnvironment.Timeouts(
+          new RaftConfig.Election(Duration.ofMillis(200), Duration.ofSeconds(8)),
+          Duration.ofSeconds(10));
 
   static {
     RatisPolling.shorten();
@@ -122,7 +129,7 @@ public final class NodeFixture implements AutoCloseable {
 
   NodeFixture(NodeConfig config, NodeEnvironment surroundings) {
     this.config = config;
-    this.surroundings = surroundings;
+    this.surroundings = surroundings.withTimeouts(PATIENT);
     start();
   }
 

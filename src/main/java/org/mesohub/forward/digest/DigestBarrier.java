@@ -34,15 +34,13 @@ import org.mesohub.routing.Ticket;
  * Callers share rounds: one is in flight at a time. Callable from any context.
  */
 public final class DigestBarrier {
-  /** Timeout of a peer's response, and again of the digest that follows it. */
-  private static final Duration TIMEOUT = Duration.ofSeconds(1);
-
   private static final long POLL_MS = 1;
 
   private final Vertx vertx;
   private final Context loop;
   private final FederationSettings settings;
   private final PeerDirectory peers;
+  private final Duration roundTimeout;
 
   /** Peers that some round is waiting for, once for each round. */
   private final Queue<PeerTracker> pending = new ConcurrentLinkedQueue<>();
@@ -52,7 +50,12 @@ public final class DigestBarrier {
   private boolean running;
 
   public DigestBarrier(
-      Vertx vertx, Context loop, FederationSettings settings, PeerDirectory peers) {
+      Vertx vertx,
+      Context loop,
+      FederationSettings settings,
+      PeerDirectory peers,
+      Duration roundTimeout) {
+    this.roundTimeout = roundTimeout;
     this.vertx = vertx;
     this.loop = loop;
     this.settings = settings;
@@ -87,7 +90,7 @@ public final class DigestBarrier {
     waiting.clear();
     Ticket ticket = Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops());
     Future.succeededFuture()
-        .compose(now -> round(ticket, TIMEOUT))
+        .compose(now -> round(ticket, roundTimeout))
         .onComplete(
             done -> {
               running = false;

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.host.SystemClock;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.federation.ScriptedPeer.Row;
@@ -71,13 +72,16 @@ class FarBodiesIT {
     far = new ScriptedPeer(vertx, "far", ports.get(1), value(20));
     far.holds("21", MONDAY, MONDAY + 5);
     var peer = new NodeConfig.Peer("far", List.of(new HostPort("127.0.0.1", ports.get(1))), null);
+    // On a stopped clock, requests that overlap are always concurrent.
+    long now = SystemClock.micros();
     node =
         new NodeFixture(
             NodeFixture.config(
                 folder,
                 "a",
                 ports.get(0),
-                new NodeConfig.Federation(List.of(peer), Duration.ofSeconds(30), 4, false)));
+                new NodeConfig.Federation(List.of(peer), Duration.ofSeconds(30), 4, false)),
+            () -> now);
     FederationIT.put(node, "11", "S1", 0, "1.0");
     FederationIT.awaitCurrent(node, "far");
   }
@@ -200,25 +204,21 @@ class FarBodiesIT {
     far.script = (reply, q) -> many(reply);
     HttpClientAgent slowly =
         vertx.createHttpClient(new HttpClientOptions().setReceiveBufferSize(4_096));
-    eventually(
-        "one body for two", // who come within a second
-        () -> {
-          long shared = node.status().getCache().getShared();
-          int asked = far.asked.size();
-          Future<HttpClientResponse> begun =
-              slowly
-                  .request(HttpMethod.GET, node.port(), "127.0.0.1", TABLE)
-                  .compose(HttpClientRequest::send)
-                  .map(response -> (HttpClientResponse) response.pause());
-          String fast = body(TABLE);
-          HttpClientResponse slow = await(begun);
-          Future<Buffer> rest = slow.body();
-          slow.resume();
-          assertThat(await(rest).toString().equals(fast)).as("the same").isTrue();
-          assertThat(fast.lines().filter(line -> line.startsWith("21,G1,"))).hasSize(MANY);
-          assertThat(node.status().getCache().getShared()).isEqualTo(shared + 1);
-          return assertThat(far.asked).as("asked anew for the slow one").hasSize(asked + 2);
-        });
+    long shared = node.status().getCache().getShared();
+    int asked = far.asked.size();
+    Future<HttpClientResponse> begun =
+        slowly
+            .request(HttpMethod.GET, node.port(), "127.0.0.1", TABLE)
+            .compose(HttpClientRequest::send)
+            .map(response -> (HttpClientResponse) response.pause());
+    String fast = body(TABLE);
+    HttpClientResponse slow = await(begun);
+    Future<Buffer> rest = slow.body();
+    slow.resume();
+    assertThat(await(rest).toString().equals(fast)).as("the same").isTrue();
+    assertThat(fast.lines().filter(line -> line.startsWith("21,G1,"))).hasSize(MANY);
+    assertThat(node.status().getCache().getShared()).isEqualTo(shared + 1);
+    assertThat(far.asked).as("a second request for the slow client").hasSize(asked + 2);
   }
 
   private static <T> T await(Future<T> future) {
