@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The dictionary's table, read once from the resource. */
@@ -26,6 +27,14 @@ final class DictionaryTable {
   private static final List<String> SOURCES =
       List.of(MESOWEST, "synoptic", "madis", "oklahoma", "iem", "mesowest-dat");
   private static final int FIRST_SOURCE_FIELD = 6;
+
+  /** The variables whose upper limit depends on the interval: from seconds to their unit. */
+  private static final Map<String, LongToDoubleFunction> AMOUNT_MAX =
+      Map.of(
+          PlainNames.PRECIPITATION,
+          ValueRange::precipitationMax,
+          "thickness_of_snowfall_amount",
+          ValueRange::snowfallMax);
 
   final Map<String, Variable> variables = new LinkedHashMap<>();
   final Map<Column, String> mesowestLabels = new HashMap<>();
@@ -113,7 +122,7 @@ final class DictionaryTable {
     return Optional.ofNullable(bySource.getOrDefault(source, Map.of()).get(name));
   }
 
-  /** What is possible of a variable, in the unit of a column. */
+  /** What is possible of a variable, in the unit and over the interval of a column. */
   Optional<ValueRange> range(Column column) {
     ValueRange usual = ranges.get(column.variable());
     Variable variable = variables.get(column.variable());
@@ -121,8 +130,12 @@ final class DictionaryTable {
       return Optional.empty();
     }
     Units.Conversion conversion = Units.conversion(variable.unit(), column.unit());
-    return Optional.of(
-        new ValueRange(conversion.apply(usual.min()), conversion.apply(usual.max())));
+    LongToDoubleFunction amountMax = AMOUNT_MAX.get(column.variable());
+    double max =
+        amountMax == null || column.intervalSeconds() == 0
+            ? usual.max()
+            : amountMax.applyAsDouble(column.intervalSeconds());
+    return Optional.of(new ValueRange(conversion.apply(usual.min()), conversion.apply(max)));
   }
 
   String unit(Variable variable, UnitSystem system) {

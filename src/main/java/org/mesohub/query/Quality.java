@@ -1,5 +1,7 @@
 package org.mesohub.query;
 
+import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 
@@ -14,8 +16,22 @@ public enum Quality {
 
   /**
    * The column that {@link #MARK} adds behind all others: which values of a row failed, {@code
-   * air_temperature[K]:range RELH:source}.
+   * air_temperature[K]:range RELH:source}. {@link #REMOVE} adds it if the query names it.
    */
   public static final Column FAILED_CHECKS =
       new Column("failed_checks", "", 0, 0, "", ValueKind.TEXT);
+
+  /** Whether the result of a query for these variables has {@link #FAILED_CHECKS}. */
+  @Internal(shared = true)
+  public boolean marks(List<String> variables) {
+    return this == MARK || (this == REMOVE && variables.contains(FAILED_CHECKS.variable()));
+  }
+
+  /** The variables of a query without the name of a column that the checks add. */
+  @Internal(shared = true)
+  public List<String> stored(List<String> variables) {
+    return marks(variables)
+        ? variables.stream().filter(name -> !name.equals(FAILED_CHECKS.variable())).toList()
+        : variables;
+  }
 }

@@ -245,7 +245,7 @@ public final class QueryEngine {
         predicate(at, query.selection(), plan).checking(query.quality(), plan.columns());
     VersionRead versions = query.versions();
     if (versions == null) {
-      planner.demandKnown(at, query.variables(), plan);
+      planner.demandKnown(at, query.quality().stored(query.variables()), plan);
     }
     // A single row is bounded by the plan; it is how callers list the columns of a selection.
     Projection projection =

@@ -70,7 +70,7 @@ public record VersionRead(List<Days> unfiltered) {
    */
   public static Query fallback(Query query, @Nullable BoundingBox box) {
     Selection selection = query.selection();
-    var variables = new LinkedHashSet<>(query.variables());
+    var variables = new LinkedHashSet<>(query.quality().stored(query.variables()));
     if (!variables.isEmpty()) {
       selection.where().forEach(condition -> variables.add(tested(condition)));
       if (selection.bbox() != null) {

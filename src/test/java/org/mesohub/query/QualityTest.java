@@ -111,6 +111,25 @@ class QualityTest {
     assertThat(removed).isGreaterThan(1_000);
   }
 
+  @Test
+  void removalReturnsTheMarksThatAQueryNames() {
+    var names = List.of("failed_checks", "air_temperature", "RELH");
+    Query query = Query.builder(Selection.ALL).variables(names).quality(Quality.REMOVE).build();
+    for (long seed = 0; seed < 20; seed++) {
+      ObservationBatch stored = batch(rows(new Random(seed)));
+      var expected =
+          new ArrayList<>(answer(Quality.REMOVE, "source", stored).get(0).rows().columns());
+      expected.add(answer(Quality.MARK, "source", stored).get(0).rows().columns().get(3));
+      List<AnswerBatch> both =
+          new RowsQuery(query, COLUMNS)
+              .answer(stored, TimeRange.ALL, Origin.unknown("c"), AnswerMerge.Order.KEYS);
+      assertThat(both.get(0).rows().columns())
+          .as("seed %d", seed)
+          .usingRecursiveComparison()
+          .isEqualTo(expected);
+    }
+  }
+
   private static int state(Integer value, boolean failed) {
     return value == null ? CellState.ABSENT : failed ? CellState.MISSING : 0;
   }

@@ -286,7 +286,7 @@ public final class FanOut {
   /** Fails like a local query for a variable that no cluster returned and this one lacks. */
   private static Future<?> checkVariables(Request request, List<Column> columns) {
     List<String> unknown =
-        request.query().variables().stream()
+        request.query().quality().stored(request.query().variables()).stream()
             .filter(name -> VariableDictionary.named(name).isEmpty())
             .filter(name -> columns.stream().noneMatch(column -> column.variable().equals(name)))
             .toList();

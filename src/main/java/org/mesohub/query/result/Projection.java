@@ -48,7 +48,7 @@ public record Projection(
         flags.add(ofSource);
       }
     }
-    if (query.quality() == Quality.MARK) {
+    if (query.quality().marks(query.variables())) {
       targets.put(Quality.FAILED_CHECKS, List.of());
     }
     return new Projection(
