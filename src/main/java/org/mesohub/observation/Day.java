@@ -2,6 +2,7 @@ package org.mesohub.observation;
 
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
+import org.mesohub.Internal;
 
 /**
  * A UTC day.
@@ -11,6 +12,10 @@ import java.time.format.DateTimeFormatter;
 public record Day(int epochDay) implements Comparable<Day> {
   /** Length of a UTC day (no leap seconds), in microseconds. */
   public static final long MICROS = 86_400_000_000L;
+
+  /** The date of a daily table's row, as {@code 2021-07-01}, if its time is not 00 UTC of it. */
+  @Internal(shared = true)
+  public static final Column TABLE_DATE = new Column("table_date", "", 0, 0, "", ValueKind.TEXT);
 
   /** The day that holds an instant. */
   public static Day of(long timeMicros) {

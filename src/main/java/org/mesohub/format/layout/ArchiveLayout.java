@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.noaa.Decoder;
+import org.mesohub.format.noaa.DryHours;
 import org.mesohub.format.noaa.Positions;
 import org.mesohub.format.noaa.ReportWriter;
 import org.mesohub.format.table.CellKinds;
@@ -51,13 +52,17 @@ abstract class ArchiveLayout implements TableLayout {
     var report = new ColumnReport(table);
     Function<Integer, @Nullable Decoder> known = decoders(table);
     List<Decoder> decoders = new ArrayList<>();
+    List<Decoder> remarks = new ArrayList<>();
     List<Decoder> positions = new ArrayList<>();
     for (int i = 0; i < table.width(); i++) {
       int index = i;
       Decoder decoder = known.apply(index);
       Decoder position = Positions.decoder(table, index);
+      Decoder dry = DryHours.decoder(table, index);
       if (decoder != null) {
         decoders.add(decoder);
+      } else if (dry != null) {
+        remarks.add(dry);
       } else if (position != null) {
         positions.add(position);
       } else if (Arrays.stream(keys).noneMatch(key -> key == index)
@@ -65,6 +70,7 @@ abstract class ArchiveLayout implements TableLayout {
         report.skipped(index);
       }
     }
+    decoders.addAll(remarks);
     report.send();
     // Every row keeps its position, because a summary may be moved to a time of its own.
     return List.of(

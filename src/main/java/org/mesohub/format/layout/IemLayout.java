@@ -105,6 +105,9 @@ final class IemLayout implements TableLayout {
         field(table, i, oneMinute, report).ifPresent(fields::add);
       }
     }
+    if (table.indexOf("metar") >= 0) {
+      fields.add(new IemRemarks(table));
+    }
     report.send();
     return new TablePlan("iem", table, time)
         .allowStrayQuotes()

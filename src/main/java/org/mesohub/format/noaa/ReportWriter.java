@@ -192,6 +192,18 @@ public final class ReportWriter implements Field {
     }
   }
 
+  /** Whether the current time has a value of a variable over an interval. */
+  boolean has(String variable, int intervalSeconds) {
+    for (Target target : inOrder) {
+      if (target.writtenAt == time
+          && target.column.intervalSeconds() == intervalSeconds
+          && target.column.variable().equals(variable)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   void missing(Column column) {
     Target target = target(column);
     if (target != null && target.takes(Rank.MISSING)) {

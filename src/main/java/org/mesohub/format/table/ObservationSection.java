@@ -1,5 +1,6 @@
 package org.mesohub.format.table;
 
+import java.time.LocalDateTime;
 import java.time.zone.ZoneOffsetTransition;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.read.BatchFiller;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 
 /**
@@ -118,6 +120,9 @@ final class ObservationSection implements TableSection {
   }
 
   private boolean endRow(TablePlan.Series series, TableRow row, long micros) {
+    if (plan.time.hasBareDates() && micros % Day.MICROS != 0) {
+      writeDate(micros);
+    }
     int stationEnd = series.station().write(row, key, 0);
     int networkEnd = plan.network.write(row, key, stationEnd);
     int station = filler.stations.intern(key, 0, stationEnd, stationEnd, networkEnd);
@@ -127,6 +132,14 @@ final class ObservationSection implements TableSection {
     }
     filler.endRow(station, micros);
     return true;
+  }
+
+  /** Records the date of a local midnight, by which statistics keep a row on it in any zone. */
+  private void writeDate(long micros) {
+    LocalDateTime clock = plan.time.zone.clock(micros);
+    if (clock.getHour() <= 1) { // some zones skip midnight when summer time begins
+      filler.text(filler.column(Day.TABLE_DATE), clock.toLocalDate().toString());
+    }
   }
 
   private void addToGroup(TableRow row, long micros) {

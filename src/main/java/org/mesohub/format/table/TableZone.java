@@ -86,6 +86,12 @@ final class TableZone {
     return zone != null;
   }
 
+  /** What the zone's clocks show at an instant. */
+  LocalDateTime clock(long micros) {
+    return LocalDateTime.ofInstant(
+        Instant.ofEpochSecond(Math.floorDiv(micros, SECOND)), zone == null ? ZoneOffset.UTC : zone);
+  }
+
   /** The instant of a time whose text is given for messages; else {@link Timestamps#INVALID}. */
   long toUtc(ClockTime time, byte[] b, int from, int to) {
     overlap = null;

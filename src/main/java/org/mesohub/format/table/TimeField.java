@@ -24,6 +24,7 @@ import org.mesohub.observation.Timestamps;
 /** The time of each row, from one column or from several that are joined by spaces. */
 public final class TimeField {
   private static final long LAST_MINUTE = Day.MICROS - 60_000_000L;
+  private static final int DATE_SAMPLE = 50;
 
   private final Table table;
   private final TableContext context;
@@ -32,6 +33,7 @@ public final class TimeField {
   private final ClockTime parsed = new ClockTime();
   private final TimeSyntax syntax;
   private final boolean hasLocalTimes;
+  private final boolean hasBareDates;
   private @Nullable Predicate<TableRow> endsDay;
   private boolean sawShortYear;
   private String formatQuestion = "";
@@ -87,6 +89,20 @@ public final class TimeField {
       syntax = PatternTimeSyntax.of(format, context.yearMax());
       hasLocalTimes = texts.stream().limit(1).anyMatch(this::isLocal);
     }
+    List<String> readable = texts.stream().filter(this::parse).limit(DATE_SAMPLE).toList();
+    hasBareDates = !readable.isEmpty() && readable.stream().allMatch(this::isBareDate);
+  }
+
+  private boolean isBareDate(String text) {
+    return isLocal(text)
+        && parsed.shownMicros % Day.MICROS == 0
+        && text.indexOf(':') < 0
+        && text.chars().filter(Character::isDigit).count() <= "20210701".length();
+  }
+
+  /** Whether the table is a daily one, whose times have no time of day. */
+  boolean hasBareDates() {
+    return hasBareDates;
   }
 
   private boolean isLocal(String text) {
