@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PreparedRead;
@@ -97,6 +98,14 @@ public final class StatisticsStream {
   /** The finished read, for its commit, sources and peers; available from the first rows on. */
   public AnswerStream input() {
     return Objects.requireNonNull(input, "no rows were requested yet");
+  }
+
+  /** The values that failed a check and were left out; available from the first rows on. */
+  @Internal(shared = true)
+  public long removedValues() {
+    return Objects.requireNonNull(aggregated, "no rows were requested yet")
+        .result()
+        .removedValues();
   }
 
   /** Idempotent. */

@@ -3,6 +3,7 @@ package org.mesohub.statistics;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -11,10 +12,12 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -37,6 +40,7 @@ public final class Aggregation {
   private final Workspace workspace;
   private final SummaryStore store;
   private final List<SeriesInput> inputs;
+  private final RemovedValues removed;
   private final Map<StationKey, StationFacts> facts = new HashMap<>();
   private final Map<StationKey, @Nullable Series[]> stations = new HashMap<>();
   private final Map<ZoneId, Periods> calendars = new HashMap<>();
@@ -64,11 +68,15 @@ public final class Aggregation {
           .forEach(input -> byName.putIfAbsent(input.identity(), input));
     }
     this.inputs = List.copyOf(byName.values());
+    this.removed =
+        new RemovedValues(
+            columns, column -> request.subjects().stream().anyMatch(one -> one.reads(column)));
     listed.forEach(station -> facts.put(station.key(), station));
   }
 
   public void add(ObservationBatch batch) {
     inputs.forEach(input -> input.read(batch));
+    removed.read(batch);
     int[] station = batch.station();
     for (int from = 0, to; from < batch.rows(); from = to) {
       to = from + 1;
@@ -76,6 +84,9 @@ public final class Aggregation {
         to++;
       }
       add(batch.stationAt(from), from, to);
+      if (removed.isPossible()) {
+        removed.add(from, to, periods(batch.stationAt(from)).range());
+      }
     }
     workspace.hold(
         stateBytes + store.bytes() + stations.size() * (STATION_BYTES + 4L * inputs.size()));
@@ -127,7 +138,17 @@ public final class Aggregation {
     return rows;
   }
 
+  /** The values in the range that failed a check and were left out; valid after {@link #next}. */
+  @Internal(shared = true)
+  public long removedValues() {
+    return removed.count() + inputs.stream().mapToLong(SeriesInput::removed).sum();
+  }
+
   private Iterator<StationKey> sortedStations() {
+    stations.values().stream()
+        .flatMap(Arrays::stream)
+        .filter(Objects::nonNull)
+        .forEach(Series::end);
     var keys = new TreeSet<>(stations.keySet());
     for (StationKey listed : facts.keySet()) {
       if (request.subjects().stream().anyMatch(subject -> isExpected(listed, subject))) {

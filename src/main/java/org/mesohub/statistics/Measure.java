@@ -28,7 +28,11 @@ public enum Measure {
   VECTOR_SPEED,
   VECTOR_DIRECTION,
   CALMS,
-  ROSE;
+  ROSE,
+  /** Each value weighs as much as the time until the next. */
+  TIME_WEIGHTED_MEAN,
+  /** The length of the time whose amount {@link #MAX} is. */
+  MAX_HOURS;
 
   /** Whether its values are microseconds since 1970. */
   public boolean isTime() {
@@ -59,9 +63,9 @@ public enum Measure {
       case MEAN -> !amount;
       case MAX, MAX_TIME, DAYS -> !direction;
       case MIN, MIN_TIME, MEAN_MIN, MEAN_MAX -> !direction && !amount;
-      case STD, PERCENTILE -> !direction && !amount && !extremes;
+      case STD, PERCENTILE, TIME_WEIGHTED_MEAN -> !direction && !amount && !extremes;
       case SUM -> amount || kind == Subject.Kind.UNKNOWN;
-      case TRACE -> amount;
+      case TRACE, MAX_HOURS -> amount;
       case HDD, CDD, GDD -> extremes || kind == Subject.Kind.TEMPERATURE;
       case VECTOR_DIRECTION, CALMS, ROSE -> direction || kind == Subject.Kind.WIND_SPEED;
       case VECTOR_SPEED -> kind == Subject.Kind.WIND_SPEED;

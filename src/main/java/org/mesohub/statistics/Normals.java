@@ -77,7 +77,7 @@ final class Normals {
           byLabel.computeIfAbsent(label, absent -> new Normals(row)).add(row, minCoverage);
         });
     return byLabel.entrySet().stream()
-        .filter(entry -> !Double.isNaN(entry.getValue().max))
+        .filter(entry -> hasExtreme(entry.getValue().min, entry.getValue().max))
         .map(entry -> entry.getValue().row(entry.getKey()))
         .toList();
   }
@@ -88,7 +88,9 @@ final class Normals {
     double[] values = row.values();
     double total = values[width + 4];
     boolean complete = row.coverage() >= minCoverage;
-    if (!Double.isNaN(values[width])) {
+    if (Double.isNaN(total)
+        ? hasExtreme(values[width], values[width + 2])
+        : !Double.isNaN(values[width])) {
       records(values[width], values[width + 1], values[width + 2], values[width + 3]);
     } else if (!Double.isNaN(total)) {
       // An incomplete total can be the greatest, but not the least.
@@ -108,6 +110,10 @@ final class Normals {
         }
       }
     }
+  }
+
+  private static boolean hasExtreme(double low, double high) {
+    return !Double.isNaN(low) || !Double.isNaN(high);
   }
 
   private void records(double low, double lowTime, double high, double highTime) {

@@ -30,11 +30,14 @@ final class OptionParser {
             options.every.isEmpty() ? Every.DAY : Every.parse(options.every),
             options.zone.isEmpty() ? ZoneChoice.UTC : ZoneChoice.parse(options.zone),
             dayStart(options.dayStarts),
-            options.fromStart);
+            options.fromStart,
+            !options.zone.isEmpty(),
+            Long.MAX_VALUE);
     if (timing.isEmpty()) {
       throw new InvalidQueryException("to: the end is exclusive and must be later than from");
     }
-    return timing;
+    // A normal must not take the month in progress for a whole one.
+    return options.normals ? timing : timing.measuredUntil(nowMicros);
   }
 
   private static LocalTime dayStart(String text) {
@@ -48,7 +51,7 @@ final class OptionParser {
     return LocalTime.parse(text.length() == 4 ? "0" + text : text);
   }
 
-  static List<Subject> subjects(List<String> names, List<Statistic> statistics) {
+  static List<Subject> subjects(List<String> names, List<Statistic> statistics, boolean filtered) {
     if (names.isEmpty() || names.size() > NAMES_MAX) {
       throw new InvalidQueryException(
           "var: name 1 to "
@@ -58,7 +61,11 @@ final class OptionParser {
     boolean totals =
         statistics.isEmpty()
             || statistics.stream()
-                .anyMatch(one -> one.measure() == Measure.SUM || one.measure() == Measure.TRACE);
+                .anyMatch(one -> one.measure() == Measure.SUM || one.measure() == Measure.TRACE)
+            || (!filtered
+                && statistics.stream().anyMatch(one -> one.measure() == Measure.DAYS)
+                && statistics.stream()
+                    .allMatch(one -> one.measure().appliesTo(Subject.Kind.AMOUNT)));
     return names.stream().map(name -> Subject.parse(name.strip(), totals)).distinct().toList();
   }
 

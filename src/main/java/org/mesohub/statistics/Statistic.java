@@ -17,8 +17,26 @@ public record Statistic(String name, Measure measure, double argument) {
   private static final Pattern PERCENTILE = Pattern.compile("p(100|[0-9]{1,2}(\\.[0-9]{1,4})?)");
   private static final Map<String, String> ALIASES =
       Map.of(
-          "avg", "mean", "average", "mean", "minimum", "min", "maximum", "max", "total", "sum",
-          "stddev", "std", "stdev", "std", "sd", "std");
+          "avg",
+          "mean",
+          "average",
+          "mean",
+          "minimum",
+          "min",
+          "maximum",
+          "max",
+          "total",
+          "sum",
+          "stddev",
+          "std",
+          "stdev",
+          "std",
+          "sd",
+          "std",
+          "weighted_mean",
+          "time_weighted_mean",
+          "time_mean",
+          "time_weighted_mean");
 
   static Statistic of(Measure measure) {
     return new Statistic(measure.word(), measure, 0);

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
@@ -55,10 +56,11 @@ public final class StatisticsRequest {
     rose =
         new WindRose(options.sectors == 0 ? SECTORS : options.sectors, List.copyOf(options.speeds));
     List<Statistic> named = OptionParser.statistics(options.statistics, rose);
-    subjects = OptionParser.subjects(options.variables, named);
+    subjects = OptionParser.subjects(options.variables, named, !selection.where().isEmpty());
     normals = options.normals;
     statistics =
-        named.isEmpty() ? OptionParser.statistics(defaults(subjects, normals), rose) : named;
+        explained(
+            named.isEmpty() ? OptionParser.statistics(defaults(subjects, normals), rose) : named);
     computed = normals ? Normals.inputs(statistics) : statistics;
     units =
         UnitChoice.parse(
@@ -81,6 +83,15 @@ public final class StatisticsRequest {
     cap = Threshold.parse("cap", options.cap);
     checkMeaning();
     checkCombination();
+  }
+
+  /** The greatest amount comes with the time in which it fell. */
+  private List<Statistic> explained(List<Statistic> requested) {
+    return has(Subject.Kind.AMOUNT) && requested.contains(Statistic.of(Measure.MAX))
+        ? Stream.concat(requested.stream(), Stream.of(Statistic.of(Measure.MAX_HOURS)))
+            .distinct()
+            .toList()
+        : requested;
   }
 
   private static List<String> defaults(List<Subject> subjects, boolean normals) {
@@ -192,6 +203,10 @@ public final class StatisticsRequest {
     if (amounts) {
       variables.add(Reports.FLAGS);
     }
+    variables.add(Day.TABLE_DATE.variable());
+    if (removesValues()) {
+      variables.add(Quality.FAILED_CHECKS.variable());
+    }
     var rows =
         new Selection(
             read.intersect(TimeRange.ALL),
@@ -254,6 +269,12 @@ public final class StatisticsRequest {
     return computed;
   }
 
+  /** Whether values that fail a check are left out. */
+  @Internal
+  public boolean removesValues() {
+    return quality == Quality.REMOVE;
+  }
+
   public Selection selection() {
     return selection;
   }
@@ -309,6 +330,7 @@ public final class StatisticsRequest {
             statistics,
             units.system(),
             new TreeMap<>(units.byVariable()),
+            quality,
             derive,
             minCoverage,
             cadence,

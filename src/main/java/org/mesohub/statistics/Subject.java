@@ -133,6 +133,13 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
             || intervalSeconds == column.intervalSeconds());
   }
 
+  /** Whether a column holds its values or their companions. */
+  boolean reads(Column column) {
+    return matches(column)
+        || column.variable().equals(companion())
+        || column.variable().equals(name);
+  }
+
   List<String> defaultStatistics() {
     return switch (kind) {
       case AMOUNT -> List.of("sum", "trace");

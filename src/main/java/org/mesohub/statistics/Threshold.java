@@ -3,6 +3,7 @@ package org.mesohub.statistics;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.Units;
 import org.mesohub.query.InvalidQueryException;
 
@@ -12,6 +13,7 @@ import org.mesohub.query.InvalidQueryException;
  * @param unit UCUM code; empty for the unit of the result
  */
 public record Threshold(double value, String unit) {
+  private static final double BARE_MAX = 40;
   private static final Pattern FORM = Pattern.compile("(-?[0-9]{1,3}(?:\\.[0-9]+)?) *(.*)");
 
   /** Null for an empty text. Throws {@link InvalidQueryException}. */
@@ -31,6 +33,12 @@ public record Threshold(double value, String unit) {
    * NaN if the other unit is not one of temperature. Throws if a bare number makes no sense in it.
    */
   public double in(String other) {
+    return in(other, BARE_MAX);
+  }
+
+  /** As {@link #in(String)}, with the highest plausible bare number in degrees Celsius. */
+  @Internal
+  public double in(String other, double celsiusMax) {
     if (!Units.convertible(other, "Cel")) {
       return Double.NaN;
     }
@@ -38,7 +46,7 @@ public record Threshold(double value, String unit) {
       return Units.convert(value, unit, other);
     }
     double celsius = Units.convert(value, other, "Cel");
-    if (celsius < -5 || celsius > 45) {
+    if (celsius < -5 || celsius > celsiusMax) {
       throw new InvalidQueryException(
           "base, cap: %s is implausible for a result in %s; add its unit, as in 65F or 18C"
               .formatted(value, other));

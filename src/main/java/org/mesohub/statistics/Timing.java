@@ -6,6 +6,7 @@ import java.time.ZoneOffset;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.time.Bound;
 import org.mesohub.statistics.time.Every;
+import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 import org.mesohub.statistics.time.ZoneChoice;
 
@@ -13,6 +14,9 @@ import org.mesohub.statistics.time.ZoneChoice;
  * The times of a request, before a station's zone is known.
  *
  * @param fromStart whether periods count from {@code from}
+ * @param zoneStated whether the request names a zone
+ * @param now where the future begins; Long.MAX_VALUE if no period can reach it, or none may end
+ *     there
  */
 record Timing(
     Bound from,
@@ -21,11 +25,32 @@ record Timing(
     Every every,
     ZoneChoice zone,
     LocalTime dayStart,
-    boolean fromStart) {
+    boolean fromStart,
+    boolean zoneStated,
+    long now) {
   Periods in(ZoneId chosen) {
     // A spreadsheet takes a bare -07:00 for a formula.
     ZoneId named = chosen instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : chosen;
-    return new Periods(every, named, dayStart, range(chosen, chosen), fromStart);
+    return new Periods(every, named, dayStart, range(chosen, chosen), fromStart)
+        .asRequested(zoneStated, now);
+  }
+
+  /** The clock is rounded down, so that results can be cached. */
+  Timing measuredUntil(long nowMicros) {
+    long step = (every.seconds() < 3_600 ? 1 : 15) * Micros.MINUTE;
+    long overrun = every.unit() == Every.Unit.ALL ? 0 : 2 * every.seconds() * Micros.SECOND;
+    return widest().toMicros() + overrun <= nowMicros
+        ? this
+        : new Timing(
+            from,
+            to,
+            within,
+            every,
+            zone,
+            dayStart,
+            fromStart,
+            zoneStated,
+            nowMicros - Math.floorMod(nowMicros, step));
   }
 
   /** Contains the range of every station. */

@@ -33,6 +33,8 @@ final class Observations {
   boolean byStation;
   long heldMax;
   int spills;
+  long nowMicros;
+  long removedValues;
 
   static long micros(String time) {
     return Timestamps.parse(time);
@@ -64,7 +66,8 @@ final class Observations {
   }
 
   List<StatisticsRow> run(String query) {
-    StatisticsRequest request = request(query);
+    var request =
+        new StatisticsRequest(StatisticsParams.options(StatisticsParams.parse(query)), nowMicros);
     TimeRange range = request.query().selection().range();
     var merged =
         new TreeMap<Row, Map<Column, String>>(
@@ -89,6 +92,7 @@ final class Observations {
     for (List<StatisticsRow> page; !(page = aggregation.next(7)).isEmpty(); ) {
       result.addAll(page);
     }
+    removedValues = aggregation.removedValues();
     return result;
   }
 

@@ -146,6 +146,7 @@ class PrecipitationTest {
       routine report at 20 | 1T08:20=0.10 1T08:50=0.10 1T09:20=0.20 1T10:20=0 | 7.62
       drifting clock | 1T10:00=0.1 1T11:02=0.1 1T11:58=0.1 1T13:07=0.1 1T14:00=0.1 | 12.7
       specials at one minute | 1T12:20=0.05 1T12:53=0.10 1T13:20=0.20 | 7.62
+      corrected routine report | 1T08:53=0 1T09:53=0.30 1T10:40=0.50 1T10:53=0.20 1T11:53=0 | 12.7
       traces | 1T08:53=0.0001 1T09:53=0.0001 1T10:53=0.10 | 2.54
       """)
   void metarCases(String name, String reports, double millimetres) {
@@ -195,6 +196,165 @@ class PrecipitationTest {
     assertThat(total(LOCAL, reports)).as(name).isEqualTo(millimetres);
   }
 
+  /** Readings every ten minutes from 00:00, as {@code VALUE*COUNT}; the zone is stated. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      daily dip | gauge | 508*72 500.4*36 505.5*36 508*72 500.4*36 505.5*36 508*1 | 0 | true
+      rain before a daily dip | gauge | 508*9 516*63 508*72 516*72 508*72 516*1 | 8 | true
+      deep dip | gauge | 50*72 42*36 47*36 50*9 | 0 | false
+      long outage | gauge | 4*36 0*36 4*73 | 0 | true
+      outage or reset | gauge | 20*36 0*36 26*73 | 6 | false
+      outage of days | gauge | 20*36 0*300 21*9 | 1 | false
+      reset or outage | gauge | 4*36 0*36 10*73 | 10 | false
+      spike | gauge | 100*50 160*8 100*87 | 0 | true
+      long spike | gauge | 100*50 160*50 100*45 | 0 | false
+      rain, then emptied | gauge | 50*50 54*1 58*1 62*50 50*43 | 12 | false
+      overflow | gauge | 30*60 31*6 2.5*6 4.5*73 | 3 | false
+      zeros | daily | 0*36 10*36 0*8 10*65 | 10 | true
+      hours of zeros | daily | 0*36 10*36 0*30 10*43 | 10 | false
+      spike | daily | 0*36 10*36 40*8 10*65 | 10 | true
+      correction | daily | 0*36 10*36 4*36 5*37 | 11 | false
+      restart | daily | 0*36 10*36 0*36 2*37 | 12 | true
+      """)
+  void countersInventNoRainAndAdmitDoubt(
+      String name, String kind, String readings, double millimetres, boolean certain) {
+    long time = START;
+    for (String run : readings.split(" ", -1)) {
+      String[] parts = run.split("\\*", -1);
+      for (int i = 0; i < Integer.parseInt(parts[1]); i++, time += 600_000_000L) {
+        data.add(Observations.STATION, time, kind.equals("gauge") ? GAUGE : LOCAL, parts[0]);
+      }
+    }
+    StatisticsRow row = data.run("var=precipitation&every=all&zone=UTC").get(0);
+    assertThat(row.values()[0]).as(name).isEqualTo(millimetres);
+    assertThat(row.coverage() == 1).as(name + ": " + row.coverage()).isEqualTo(certain);
+  }
+
+  @Test
+  void anExplicitUtcIsTheZoneOfTheReset() {
+    data.add(LOCAL, "1T18:00=2 1T20:00=2 2T03:00=5 2T04:00=5");
+    assertThat(data.run("var=precipitation&zone=UTC"))
+        .map(row -> row.values()[0])
+        .containsExactly(2d, 5d);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void longerAmountsFillTheGapsOfShorterOnes(int seed) {
+    Random random = rain(seed);
+    every(
+        360,
+        minute -> {
+          int length = minute % 720 == 0 ? 360 : 720;
+          report(AMOUNT + "/" + 60 * length + "s", minute, minute - length);
+        });
+    assertDays("6 and 12 hours in turn", "UTC", 0);
+
+    every(
+        60,
+        minute -> {
+          if (random.nextInt(4) != 0) {
+            report(AMOUNT + "/3600s", minute, minute - 60);
+          }
+          if (minute % 360 == 0) {
+            report(AMOUNT + "/21600s", minute, minute - 360);
+          }
+        });
+    assertDays("hours with gaps, and 6 hours", "UTC", 0);
+
+    every(
+        10,
+        minute -> {
+          if (minute / 2_000 % 2 == 0 || minute % 2_000 == 0) {
+            report(GAUGE, minute, 0);
+          }
+          if (minute / 2_000 % 2 == 1 || minute % 2_000 == 0) {
+            report(AMOUNT + "/600s", minute, minute - 10);
+          }
+        });
+    assertDays("a gauge and amounts in turn", "UTC", 0);
+  }
+
+  /** Whatever is missing or wrong: the days add up, and those with full coverage are right. */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void daysAddUpAndAreRightAtFullCoverage(int seed) {
+    Random random = rain(seed);
+    for (int length : new int[] {60, 360, DAY}) {
+      every(
+          length,
+          minute -> {
+            if (random.nextInt(5) != 0) {
+              report(AMOUNT + "/" + 60 * length + "s", minute, minute - length);
+            }
+          });
+    }
+    for (int offset : new int[] {0, 300, 540}) {
+      String query =
+          "var=precipitation&from=2020-01-03&to=2020-01-11&zone=-0" + offset / 60 + ":00";
+      List<StatisticsRow> days = data.run(query);
+      assertThat(days.stream().mapToDouble(day -> day.values()[0]).sum())
+          .isCloseTo(data.run(query + "&every=all").get(0).values()[0], within(1e-5));
+      for (StatisticsRow day : days) {
+        int start = (int) ((day.range().fromMicros() - START) / 60_000_000L);
+        if (day.coverage() == 1) {
+          assertThat(day.values()[0])
+              .isCloseTo((fallen[start + DAY] - fallen[start]) / 10.0, within(1e-6));
+        }
+      }
+    }
+  }
+
+  @Test
+  void aDailySummaryCorrectsItsHoursAlsoOnSummerTime() {
+    long day = Observations.micros("2020-07-01T05:00:00Z");
+    for (int hour = 0; hour < 48; hour++) {
+      data.add(
+          Observations.STATION,
+          day + (hour * 60 + 52) * 60_000_000L,
+          HOURLY,
+          hour == 23 ? "0.25" : "0");
+    }
+    data.add(Observations.STATION, day + (DAY - 1) * 60_000_000L, "P24I", "0.60");
+    String query = "var=precipitation&stat=sum&zone=America/New_York&from=2020-07-01&to=2020-07-02";
+    assertThat(data.lines(query)).containsExactly("2020-07-01 [0.6] 1.0");
+    assertThat(data.lines("var=precipitation&stat=sum&from=2020-07-02&to=2020-07-03"))
+        .containsExactly("2020-07-02 [0.6] 0.9583");
+    assertThat(data.run("var=precipitation&stat=sum&every=hour"))
+        .map(row -> row.values()[0])
+        .containsOnly(0d, 0.25);
+  }
+
+  @Test
+  void aZeroThatItsReportContradictsIsUnknown() {
+    data.add(HOURLY, "1T10:53=0 1T11:53=0 1T12:53=0 1T13:53=0 1T14:53=0 1T15:53=0")
+        .add(
+            "raw_report[]!text",
+            "1T10:53=KJFK_011053Z_RMK_AO2 1T11:53=KJFK_011153Z_RMK_AO2_PNO 1T12:53=KJFK_011253Z_10SM"
+                + " 1T13:53=KJFK_011353Z_-RA 1T14:53=KJFK_011453Z_RMK_RAB05E20 1T15:53=EDDF_011553Z_CAVOK");
+    assertThat(data.lines("var=precipitation&stat=sum,count"))
+        .containsExactly("2020-03-01 [0.0, 2.0] 0.0833");
+  }
+
+  @Test
+  void theMaximumOfANamedVariableDoesNotDependOnTheOtherStatistics() {
+    data.add(HOURLY, "1T05:00=0.5 1T06:00=0.4 1T07:00=0.3");
+    assertThat(data.run("var=P01I&stat=max").get(0).values()).containsExactly(0.5);
+    assertThat(data.run("var=P01I&stat=max,sum").get(0).values()).containsExactly(0.5, 1.2, 1);
+    assertThat(data.run("var=precipitation&stat=max").get(0).values()).containsExactly(1.2, 24);
+  }
+
+  @Test
+  void anImpossibleAmountWithoutAStatedIntervalIsRemoved() {
+    data.add(AMOUNT, "1T10:00=0 1T10:05=1 1T10:10=600 1T10:15=0");
+    assertThat(data.run("var=precipitation").get(0).values()[0]).isEqualTo(1);
+    assertThat(data.removedValues).isEqualTo(1);
+    assertThat(data.run("var=precipitation&qc=keep").get(0).values()[0]).isEqualTo(601);
+  }
+
   private double total(String label, String reports) {
     return data.add(label, reports)
         .run("var=precipitation&every=all&units=metric")
@@ -226,7 +386,7 @@ class PrecipitationTest {
               data.run("var=precipitation&every=month&stat=sum,max,days&day-starts=" + start)
                   .get(0)
                   .values())
-          .containsExactly(35, 25, 2);
+          .containsExactly(35, 25, 2, 24);
     }
   }
 
@@ -258,6 +418,7 @@ class PrecipitationTest {
         .map(row -> row.period() + " " + row.values()[0] + " " + row.basis())
         .containsExactly(
             "2020-03-01 0.5 lwe_thickness_of_precipitation_amount_1h",
+            "2020-03-02 0.0 lwe_thickness_of_precipitation_amount_1d",
             "2020-03-05 0.2 lwe_thickness_of_precipitation_amount_1d");
   }
 

@@ -141,6 +141,8 @@ class StatisticsOracleTest {
             .collect(
                 Collectors.groupingBy(Sample::date, Collectors.summarizingDouble(Sample::celsius)))
             .values();
+    var several = days.stream().filter(day -> day.getCount() > 1).toList();
+    double known = several.isEmpty() ? Double.NaN : 1;
     return new double[] {
       sorted[0],
       sorted[n - 1],
@@ -153,10 +155,16 @@ class StatisticsOracleTest {
       all.stream().filter(one -> one.celsius() == sorted[0]).findFirst().orElseThrow().time,
       all.stream().filter(one -> one.celsius() == sorted[n - 1]).findFirst().orElseThrow().time,
       days.size(),
-      days.stream().mapToDouble(day -> day.getMin()).sum() / days.size(),
-      days.stream().mapToDouble(day -> day.getMax()).sum() / days.size(),
-      days.stream().mapToDouble(day -> Math.max(0, 15 - (day.getMin() + day.getMax()) / 2)).sum(),
-      days.stream().mapToDouble(day -> Math.max(0, (day.getMin() + day.getMax()) / 2 - 15)).sum()
+      several.stream().mapToDouble(day -> day.getMin()).sum() / several.size(),
+      several.stream().mapToDouble(day -> day.getMax()).sum() / several.size(),
+      known
+          * several.stream()
+              .mapToDouble(day -> Math.max(0, 15 - (day.getMin() + day.getMax()) / 2))
+              .sum(),
+      known
+          * several.stream()
+              .mapToDouble(day -> Math.max(0, (day.getMin() + day.getMax()) / 2 - 15))
+              .sum()
     };
   }
 

@@ -68,6 +68,7 @@ final class StatsPages implements Pages {
     var response = StatsResponse.newBuilder();
     var header =
         response.getHeaderBuilder().addAllPeers(PeerFailures.among(stream.input().peers()));
+    header.setRemovedValues(stream.removedValues());
     columns.forEach(
         one -> header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));
     add(response);

@@ -17,6 +17,8 @@ import org.mesohub.web.table.TableWriter;
 
 /** A table of statistics as a response body. Without rows it has only its heading. */
 final class StatisticsBody implements BodySource {
+  private static final String REMOVED = "mesohub-removed-values";
+
   private final StatisticsStream stream;
   private final StatisticsTable table;
   private final TableWriter writer;
@@ -52,7 +54,12 @@ final class StatisticsBody implements BodySource {
     ended = true;
     AnswerStream input = stream.input();
     trailers = ResponseMetadata.trailers(input.sources(), input.peers());
-    writer.tail(text, ResponseMetadata.attributes(input.sources(), input.peers()));
+    Map<String, String> attributes = ResponseMetadata.attributes(input.sources(), input.peers());
+    if (stream.removedValues() > 0) {
+      trailers.put(REMOVED, Long.toString(stream.removedValues()));
+      attributes.put(REMOVED.replace('-', '_'), Long.toString(stream.removedValues()));
+    }
+    writer.tail(text, attributes);
     return encoder.finish(text);
   }
 

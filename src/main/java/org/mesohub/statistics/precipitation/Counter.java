@@ -9,8 +9,8 @@ abstract class Counter implements ReportDecoder {
   /** Millimetres by which readings of the same level may differ. */
   static final double JITTER = 0.5;
 
-  private static final int GLITCH_READINGS = 3;
-  private static final long GLITCH_MAX = 3 * Micros.HOUR;
+  /** A level that lasts longer than this before it is taken back may have been real. */
+  static final long GLITCH_MAX = 3 * Micros.HOUR;
 
   final ReportQueue readings = new ReportQueue();
   final Amounts out;
@@ -20,6 +20,12 @@ abstract class Counter implements ReportDecoder {
 
   /** Time of the last accepted reading. */
   long last;
+
+  /** Readings before this time are ignored. */
+  private long resume = Long.MIN_VALUE;
+
+  /** Whether the amount of the next step is only a lower bound. */
+  private boolean doubtful;
 
   Counter(Amounts out) {
     this.out = out;
@@ -41,7 +47,7 @@ abstract class Counter implements ReportDecoder {
   }
 
   private void step() {
-    if (accept(readings.time(0), readings.value(0))) {
+    if (readings.time(0) >= resume && accept(readings.time(0), readings.value(0))) {
       last = readings.time(0);
     }
     readings.remove(1);
@@ -50,18 +56,53 @@ abstract class Counter implements ReportDecoder {
   /** Handles the oldest reading; false if it is ignored. */
   abstract boolean accept(long time, double value);
 
-  /** The reading to which the oldest one jumps within a short time; NaN if it stays. */
-  final double jumpsTo() {
-    for (int i = 1;
-        i <= GLITCH_READINGS
-            && i < readings.size()
-            && readings.time(i) - readings.time(0) <= GLITCH_MAX;
-        i++) {
-      if (Math.abs(readings.value(i) - readings.value(0)) > JITTER) {
-        return readings.value(i);
+  /** The position of the first reading that differs from the oldest by more than a band; else 0. */
+  final int nextChange(double band) {
+    for (int i = 1; i < readings.size(); i++) {
+      if (Math.abs(readings.value(i) - readings.value(0)) > band) {
+        return i;
       }
     }
-    return Double.NaN;
+    return 0;
+  }
+
+  /** Whether a later reading comes within {@link #GLITCH_MAX} of the oldest. */
+  final boolean isSoon(int index) {
+    return readings.time(index) - readings.time(0) <= GLITCH_MAX;
+  }
+
+  /**
+   * Ignores the readings before a position.
+   *
+   * @param certain whether the step across them has a known amount; else its time is not covered
+   * @return false, for {@link #accept}
+   */
+  final boolean skipTo(int index, boolean certain) {
+    resume = readings.time(index);
+    doubtful |= !certain;
+    return false;
+  }
+
+  /** Makes the next step's amount a lower bound, whose time is not covered. */
+  final void doubt() {
+    doubtful = true;
+  }
+
+  /**
+   * The position at which the oldest reading's rise is taken back in one step, to no less than the
+   * mark; 0 if it is not. A level that returns after a long time is that of a daily dip.
+   */
+  final int endOfSpike(double value) {
+    int end = nextChange(Math.max(JITTER, (value - mark) / 2));
+    if (end == 0 || readings.value(end) > value || readings.value(end) < mark - JITTER) {
+      return 0;
+    }
+    for (int i = end + 1; i < readings.size() && !isSoon(end); i++) {
+      if (Math.abs(readings.value(i) - value) <= JITTER) {
+        return 0;
+      }
+    }
+    return end;
   }
 
   /** Whether a reading is back at a level, with at most a little precipitation on top. */
@@ -71,7 +112,12 @@ abstract class Counter implements ReportDecoder {
 
   /** Emits what a reading has above the mark. */
   final void rise(long time, double value) {
-    out.add(last, time, Math.max(0, value - mark));
+    if (!doubtful) {
+      out.add(last, time, Math.max(0, value - mark));
+    } else if (value > mark) {
+      out.add(time - 1, time, value - mark);
+    }
+    doubtful = false;
     mark = Math.max(mark, value);
   }
 

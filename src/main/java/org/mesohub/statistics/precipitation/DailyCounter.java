@@ -2,7 +2,6 @@ package org.mesohub.statistics.precipitation;
 
 import java.time.LocalDate;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import org.mesohub.statistics.time.Micros;
 
 /**
@@ -33,12 +32,13 @@ final class DailyCounter extends Counter {
 
   /**
    * @param stated whether the variable itself names the zone
+   * @param zoneKnown whether the variable or the user does
    */
-  DailyCounter(ZoneId zone, boolean stated, Amounts out) {
+  DailyCounter(ZoneId zone, boolean stated, boolean zoneKnown, Amounts out) {
     super(out);
     this.zone = zone;
     this.stated = stated;
-    this.zoneKnown = stated || !zone.normalized().equals(ZoneOffset.UTC);
+    this.zoneKnown = zoneKnown;
     this.window = stated ? Micros.HOUR / 2 : Micros.DAY / 2;
   }
 
@@ -55,20 +55,52 @@ final class DailyCounter extends Counter {
     boolean newDay = last <= midnight;
     if (isFall(mark, value) || (newDay && value < mark && (zoneKnown || value < mark - JITTER))) {
       boolean expected = newDay || time == nextMidnight;
-      if (!expected && (stated ? jumpsTo() >= mark : isBack(jumpsTo(), mark))) {
-        return false;
+      int change = nextChange(JITTER);
+      if (!expected && isOutage(change)) {
+        return skipTo(change, stated || isSoon(change));
       }
+      // Away from midnight, a fall that ends above zero may be a correction.
+      boolean ambiguous = !expected && value > JITTER && time - last <= Micros.HOUR;
       if (!expected && !stated && time - last <= Micros.HOUR) {
         lag = (lag + last - midnight) % Micros.DAY;
         findDay(time);
       }
       lastFall = time;
       restart();
+      if (ambiguous) {
+        mark = value;
+        doubt();
+      }
     } else if (newDay && hasHiddenReset(value)) {
       restart();
     }
+    int end = value > mark + JITTER ? endOfSpike(value) : 0;
+    if (end > 0 && isSpike(end)) {
+      return skipTo(end, isSoon(end));
+    }
     rise(time, value);
     return true;
+  }
+
+  /** Whether a fall is taken back in one step, at this position, before the day ends. */
+  private boolean isOutage(int change) {
+    double next = readings.value(change);
+    if (change == 0 || (!isSoon(change) && readings.time(change) > nextMidnight)) {
+      return false;
+    }
+    return isResetTimeKnown() ? next >= mark : isBack(next, mark);
+  }
+
+  /** A fall to zero disproves a rise only where it cannot be the reset. */
+  private boolean isSpike(int end) {
+    return readings.time(end) < nextMidnight - Micros.LAG
+        && (readings.value(end) > JITTER
+            ? isBack(readings.value(end), mark)
+            : isResetTimeKnown() && isSoon(end));
+  }
+
+  private boolean isResetTimeKnown() {
+    return stated || lastFall != Long.MIN_VALUE;
   }
 
   private void findDay(long time) {

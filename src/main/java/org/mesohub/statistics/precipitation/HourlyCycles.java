@@ -87,10 +87,17 @@ final class HourlyCycles implements ReportDecoder {
   private void emitCycle(long due, int count) {
     lastTime = reports.time(count - 1);
     double amount = reports.value(count - 1);
-    for (int i = 0; routine.hasSpecials() && i < count; i++) {
+    // Observers correct the routine report, and not the special ones before it.
+    boolean closed = amount > 0 && lastTime >= due;
+    for (int i = 0; routine.hasSpecials() && !closed && i < count; i++) {
       amount = Math.max(amount, reports.value(i));
     }
-    out.add((routine.restarts() ? due : lastTime) - Micros.HOUR, lastTime, amount);
+    // In rain, a late report after special ones may belong to the next cycle.
+    long end =
+        lastTime > due && count > 1 && amount > Amounts.TRACE && routine.hasSpecials()
+            ? reports.time(count - 2)
+            : lastTime;
+    out.add((routine.restarts() ? due : lastTime) - Micros.HOUR, end, amount);
     reports.remove(count);
   }
 

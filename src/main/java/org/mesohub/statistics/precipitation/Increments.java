@@ -1,8 +1,10 @@
 package org.mesohub.statistics.precipitation;
 
 import java.time.LocalTime;
-import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.time.Micros;
+import org.mesohub.statistics.time.Periods;
 
 /**
  * Amounts without a stated interval, which are taken to have fallen since the previous report. In a
@@ -10,8 +12,9 @@ import org.mesohub.statistics.time.Micros;
  */
 final class Increments implements ReportDecoder {
   private static final long UNKNOWN = Long.MAX_VALUE / 4;
+  private static final long NO_DATE = Long.MIN_VALUE;
 
-  private final ZoneId zone;
+  private final Periods periods;
   private final Amounts out;
   private boolean held;
   private long heldTime;
@@ -19,8 +22,8 @@ final class Increments implements ReportDecoder {
   private long gap = UNKNOWN;
   private long earlierGap = UNKNOWN;
 
-  Increments(ZoneId zone, Amounts out) {
-    this.zone = zone;
+  Increments(Periods periods, Amounts out) {
+    this.periods = periods;
     this.out = out;
   }
 
@@ -46,9 +49,10 @@ final class Increments implements ReportDecoder {
   private void emit(long nextGap) {
     long usual = Math.min(nextGap, earlierGap);
     long span = Math.min(gap, usual);
-    if (span >= 23 * Micros.HOUR && isMidnight()) {
-      out.add(
-          heldTime, heldTime + (nextGap <= 25 * Micros.HOUR ? nextGap : Micros.DAY), heldAmount);
+    long date = span >= 23 * Micros.HOUR ? date() : NO_DATE;
+    if (date != NO_DATE) {
+      TimeRange day = periods.dayOfDate(date);
+      out.add(day.fromMicros(), day.toMicros(), heldAmount);
       return;
     }
     if (span >= 23 * Micros.HOUR
@@ -73,8 +77,14 @@ final class Increments implements ReportDecoder {
     return Math.abs(a - b) <= Math.min(a, b) / 10;
   }
 
-  private boolean isMidnight() {
-    return heldTime % Micros.DAY == 0
-        || Micros.local(heldTime, zone).toLocalTime().equals(LocalTime.MIDNIGHT);
+  /** 00 UTC of the date whose midnight, in UTC or in the zone, the held time is. */
+  private long date() {
+    if (heldTime % Micros.DAY == 0) {
+      return heldTime;
+    }
+    ZonedDateTime clock = Micros.local(heldTime, periods.zone());
+    return clock.toLocalTime().equals(LocalTime.MIDNIGHT)
+        ? clock.toLocalDate().toEpochDay() * Micros.DAY
+        : NO_DATE;
   }
 }

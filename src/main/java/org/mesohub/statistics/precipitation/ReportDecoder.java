@@ -20,11 +20,12 @@ public interface ReportDecoder {
     long interval = kind.intervalSeconds() * Micros.SECOND;
     return switch (kind.variable()) {
       case Reports.GAUGE -> new RunningGauge(out);
-      case PlainNames.SINCE_0000_UTC -> new DailyCounter(ZoneOffset.UTC, true, out);
-      case PlainNames.SINCE_LOCAL_MIDNIGHT -> new DailyCounter(periods.zone(), false, out);
+      case PlainNames.SINCE_0000_UTC -> new DailyCounter(ZoneOffset.UTC, true, true, out);
+      case PlainNames.SINCE_LOCAL_MIDNIGHT ->
+          new DailyCounter(periods.zone(), false, periods.isZoneStated(), out);
       default -> {
         if (interval == 0) {
-          yield new Increments(periods.zone(), out);
+          yield new Increments(periods, out);
         }
         yield interval == Micros.HOUR
             ? new HourlyCycles(out)

@@ -7,13 +7,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.DryReports;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
@@ -45,12 +47,11 @@ public final class Reports {
   private static final Set<String> MADIS_FLAGS =
       Set.of("Z", "C", "S", "V", "X", "Q", "K", "k", "G", "B");
 
-  /** A stored trace, in any unit. */
-  private static final double STORED_TRACE = 0.0001;
-
-  /** The gauge is out of order, or the report has an amount or weather that contradicts zero. */
-  private static final Pattern NOT_DRY =
-      Pattern.compile(" (PNO|P[0-9/]{4}|[-+]?(SH|TS|FZ)?(RA|SN|DZ|PL|UP)+)\\b");
+  /** The better source first: the first gauge, and amounts before counters. */
+  static final Comparator<Column> AUTHORITY =
+      Comparator.comparingInt(Column::sensor)
+          .thenComparingInt(column -> VARIABLES.indexOf(column.variable()))
+          .thenComparing(Column::level);
 
   private static final Comparator<Column> PREFERENCE =
       Comparator.comparingInt(Column::sensor)
@@ -106,6 +107,12 @@ public final class Reports {
     millimetres = new double[kinds.size()][0];
   }
 
+  /** Whether a kind of report accumulates. */
+  @Internal(shared = true)
+  public static boolean isCounter(Column kind) {
+    return VARIABLES.indexOf(kind.variable()) > 0;
+  }
+
   /** A column of each variable, interval, sensor and level, in order of preference. */
   public List<Column> kinds() {
     return kinds;
@@ -122,7 +129,7 @@ public final class Reports {
     }
     stored.forEach(column -> convert(column, batch.rows()));
     if (metarPosition >= 0) {
-      addDryHours((ColumnVector.Texts) vectors.get(metarPosition), batch.rows());
+      judgeDryHours((ColumnVector.Texts) vectors.get(metarPosition), batch.rows());
     }
   }
 
@@ -136,22 +143,19 @@ public final class Reports {
             cells instanceof ColumnVector.Decimals decimals
                 ? Decimal.toDouble(decimals.unscaled()[row], states[row])
                 : Double.parseDouble(Float.toString(((ColumnVector.Floats) cells).values()[row]));
-        out[row] = value == STORED_TRACE ? Amounts.TRACE : column.conversion.apply(value);
+        out[row] = Trace.is(cells.column(), value) ? Amounts.TRACE : column.conversion.apply(value);
       }
     }
   }
 
-  /**
-   * An automatic station omits its hourly group when it is dry, and says PNO when it cannot tell.
-   */
-  private void addDryHours(ColumnVector.Texts metars, int rows) {
+  /** The text decides whether an hour without an amount, or with zero, was dry. */
+  private void judgeDryHours(ColumnVector.Texts metars, int rows) {
     double[] hourly = millimetres[metarKind];
     for (int row = 0; row < rows; row++) {
-      if (Double.isNaN(hourly[row]) && metars.isPresent(row)) {
+      if (metars.isPresent(row) && (Double.isNaN(hourly[row]) || hourly[row] == 0)) {
         String report = metars.dictionary()[metars.codes()[row]];
-        if (report.contains(" AO2") && !NOT_DRY.matcher(report).find()) {
-          hourly[row] = 0;
-        }
+        boolean dry = hourly[row] == 0 ? DryReports.allowsZero(report) : DryReports.isDry(report);
+        hourly[row] = dry ? 0 : Double.NaN;
       }
     }
   }
@@ -175,14 +179,21 @@ public final class Reports {
 
   /** The stored unit of the first report in some rows; null if they have none. */
   public @Nullable String unitOfFirst(int from, int to) {
+    String unit = storedUnitOfFirst(from, to);
+    for (int row = from; unit == null && metarPosition >= 0 && row < to; row++) {
+      unit = millimetres[metarKind][row] == 0 ? METAR_HOUR.unit() : null;
+    }
+    return unit;
+  }
+
+  /** As {@link #unitOfFirst}, without the dry hours that METAR texts imply. */
+  @Internal(shared = true)
+  public @Nullable String storedUnitOfFirst(int from, int to) {
     for (int row = from; row < to; row++) {
       for (Stored column : stored) {
         if (vectors.get(column.position).isPresent(row)) {
           return vectors.get(column.position).column().unit();
         }
-      }
-      if (metarPosition >= 0 && millimetres[metarKind][row] == 0) {
-        return METAR_HOUR.unit();
       }
     }
     return null;

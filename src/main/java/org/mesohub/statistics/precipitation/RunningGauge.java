@@ -7,6 +7,9 @@ final class RunningGauge extends Counter {
   /** Millimetres from which a lasting fall is a reset, however full the gauge is. */
   private static final double RESET = 5;
 
+  /** The share of its level by which a full gauge drifts with the temperature of a day. */
+  private static final double DRIFT = 0.03;
+
   /** The world record of an hour, in millimetres; records grow with the root of the duration. */
   private static final double HOURLY_MAX = 400;
 
@@ -26,9 +29,11 @@ final class RunningGauge extends Counter {
     } else if (value > mark + RESET && isBack(value, markBeforeReset)) {
       mark = markBeforeReset; // the reset was an outage
       markBeforeReset = Double.NaN;
+      doubt();
       rise(time, value);
-    } else if (value > mark + JITTER && isSpike(value)) {
-      return false;
+    } else if (value > mark + JITTER && isSpike(endOfSpike(value))) {
+      int end = endOfSpike(value);
+      return skipTo(end, isSoon(end) || value - mark <= RESET);
     } else if (value - mark > HOURLY_MAX * Math.sqrt((double) (time - last) / Micros.HOUR)) {
       mark = value; // refilled or replaced
     } else {
@@ -39,28 +44,40 @@ final class RunningGauge extends Counter {
   }
 
   /** A fall to near zero after a rise is a reset, and does not disprove the rise. */
-  private boolean isSpike(double value) {
-    double next = jumpsTo();
-    return (next > RESET || (next > 0 && next == mark))
-        && next >= mark - JITTER
-        && next - mark < (value - mark) / 2;
+  private boolean isSpike(int end) {
+    double next = readings.value(end);
+    return end > 0 && (next > RESET || (next > 0 && next == mark));
   }
 
   private boolean fall(long time, double value) {
-    if (mark - value <= RESET && value >= mark / 2) {
-      evaporate();
-      rise(time, value);
-      return true;
+    if (value >= mark / 2) {
+      if (mark - value <= Math.max(RESET, DRIFT * mark)) {
+        evaporate();
+        rise(time, value);
+        return true;
+      }
+      // A dip, or a gauge that was partly drained and then filled up by rain.
+      for (int i = 1; i < readings.size(); i++) {
+        if (readings.value(i) >= mark - JITTER) {
+          return skipTo(i, i == nextChange(JITTER) && isBack(readings.value(i), mark));
+        }
+      }
     }
-    if (isBack(jumpsTo(), mark)) {
-      return false;
+    int change = nextChange(JITTER);
+    double next = readings.value(change);
+    if (change > 0 && next >= mark - Math.min(JITTER, mark / 10) && next <= 2 * mark) {
+      // An outage, unless the gauge was reset and as much fell again in one step.
+      return skipTo(change, next <= mark + JITTER || (isSoon(change) && isBack(next, mark)));
     }
     markBeforeReset = mark;
     // A counter restarts at zero, but an emptied bucket anywhere: what fell in this step is
     // unknown.
     mark = value;
-    if (value == 0) {
+    if (value == 0 && next < markBeforeReset) {
       rise(time, value);
+    } else if (value == 0) {
+      // All of the next step is rain after a reset, but only its excess after an outage.
+      skipTo(change, false);
     }
     return true;
   }

@@ -5,21 +5,31 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.ValueRange;
+import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
 /** All kinds of reports that a total may be made of. */
 final class AmountInput implements SeriesInput {
+  /** Millimetres that pass the range check in any time. */
+  private static final double POSSIBLE = ValueRange.precipitationMax(1);
+
   final StatisticsRequest request;
   final Reports reports;
   private final Subject subject;
+  private final TableDates dates;
+  private long removed;
 
   AmountInput(StatisticsRequest request, Subject subject, List<Column> header) {
     this.request = request;
     this.subject = subject;
     this.reports = new Reports(header, subject::matches);
+    this.dates = new TableDates(header);
   }
 
   @Override
@@ -40,14 +50,48 @@ final class AmountInput implements SeriesInput {
   @Override
   public void read(ObservationBatch batch) {
     reports.read(batch);
+    dates.read(batch);
+  }
+
+  /** The times of the reports of a kind in the current batch. */
+  long[] times(Column kind) {
+    return kind.intervalSeconds() == 0 && !Reports.isCounter(kind)
+        ? dates.times()
+        : reports.times();
+  }
+
+  /** The maximum of a named variable is its greatest report, as it is without totals. */
+  boolean needsReportMaxima() {
+    return !subject.name().equals(Subject.PRECIPITATION)
+        && request.computed().stream().anyMatch(one -> isMaximum(one.measure()));
+  }
+
+  static boolean isMaximum(Measure measure) {
+    return measure == Measure.MAX || measure == Measure.MAX_TIME || measure == Measure.MAX_HOURS;
+  }
+
+  /** The range check of an amount whose interval is known only from the reports beside it. */
+  boolean removes(Column kind, long start, long end, double millimetres, TimeRange counted) {
+    boolean impossible =
+        millimetres > POSSIBLE
+            && kind.intervalSeconds() == 0
+            && end - start >= Micros.SECOND
+            && request.removesValues()
+            && Reports.VARIABLES.contains(kind.variable())
+            && millimetres > ValueRange.precipitationMax((end - start) / Micros.SECOND);
+    removed += impossible && counted.contains(Micros.anchor(start, end)) ? 1 : 0;
+    return impossible;
+  }
+
+  @Override
+  public long removed() {
+    return removed;
   }
 
   @Override
   public @Nullable Series open(int from, int to, Supplier<Periods> periods, SummaryStore store) {
-    String stored = reports.unitOfFirst(from, to);
-    return stored == null
+    return reports.unitOfFirst(from, to) == null
         ? null
-        : new AmountSeries(
-            this, request.units().unit(subject.variable(), stored), periods.get(), store);
+        : new AmountSeries(this, periods.get(), store);
   }
 }

@@ -1,65 +1,119 @@
 package org.mesohub.statistics.series;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Optional;
-import java.util.PriorityQueue;
-import java.util.Queue;
+import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Trace;
+import org.mesohub.observation.Units;
 import org.mesohub.query.VariableNames;
+import org.mesohub.statistics.Measure;
+import org.mesohub.statistics.precipitation.Amount;
+import org.mesohub.statistics.precipitation.Amounts;
+import org.mesohub.statistics.precipitation.Reconciliation;
 import org.mesohub.statistics.precipitation.ReportDecoder;
+import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.statistics.series.ReportMaxima.Maximum;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
-/** Totals each kind of report of a station separately, and chooses one for each period. */
+/**
+ * The totals of a station. If the result has one kind of report, its amounts are added up as they
+ * come. Otherwise those of each kind are logged, and reconciled when the station's rows are read.
+ */
 final class AmountSeries implements Series {
   private static final int BYTES = 400;
 
-  /** Millimetres by which totals of the same precipitation may differ. */
-  private static final double ROUNDING = 0.15;
-
   private final AmountInput input;
-  private final String unit;
+  private final List<Column> kinds;
   private final Periods periods;
   private final SummaryStore store;
   private final @Nullable Channel[] channels;
+  private final SummaryStore.Log log;
 
-  /** End of the latest precipitation that is in a result, and where it came from. */
-  private long countedUntil = Long.MIN_VALUE;
+  /** Null if there are several kinds. */
+  private final @Nullable PeriodTotals direct;
 
-  private int countedKind = -1;
+  /** Null while the station has only the dry hours that METAR texts imply. */
+  private @Nullable String storedUnit;
 
-  private record Channel(ReportDecoder decoder, PeriodTotals totals) {}
+  /** The reports of one kind. */
+  private final class Channel implements Amounts {
+    final int kind;
+    final long interval;
+    final ReportDecoder decoder;
+    final @Nullable AmountLog[] logs = new AmountLog[Reconciliation.LENGTH_CLASSES];
+    int logCount;
+    final @Nullable ReportMaxima maxima;
+    long lastTime = Long.MIN_VALUE / 2;
 
-  private record Head(
-      int kind, PeriodTotals.Total total, Supplier<PeriodTotals.@Nullable Total> rest) {
-    long start() {
-      return total.summary().period().fromMicros();
+    /** Reports that closely follow another, less the others. */
+    long repeats;
+
+    Channel(int kind) {
+      this.kind = kind;
+      this.interval = kinds.get(kind).intervalSeconds() * Micros.SECOND;
+      this.decoder = ReportDecoder.of(kinds.get(kind), periods, this);
+      this.maxima =
+          input.needsReportMaxima() ? new ReportMaxima(interval, periods, store.new Log()) : null;
+    }
+
+    void report(long time, double millimetres) {
+      if (time > lastTime) {
+        repeats += time - lastTime < interval / 6 ? 1 : -1;
+        lastTime = time;
+        decoder.add(time, millimetres);
+        if (maxima != null) {
+          maxima.add(time, millimetres);
+        }
+      }
+    }
+
+    @Override
+    public void add(long start, long end, double millimetres) {
+      if (input.removes(kinds.get(kind), start, end, millimetres, periods.range())) {
+        return;
+      }
+      if (direct != null) {
+        direct.add(new Amount(start, end, millimetres, kind, null));
+        return;
+      }
+      int lengthClass = Reconciliation.lengthClass(end - start);
+      AmountLog amounts = logs[lengthClass];
+      if (amounts == null) {
+        amounts = new AmountLog(kind, store.new Log());
+        logs[lengthClass] = amounts;
+        logCount++;
+      }
+      amounts.add(start, end, millimetres);
     }
   }
 
-  AmountSeries(AmountInput input, String unit, Periods periods, SummaryStore store) {
+  AmountSeries(AmountInput input, Periods periods, SummaryStore store) {
     this.input = input;
-    this.unit = unit;
+    this.kinds = input.reports.kinds();
     this.periods = periods;
     this.store = store;
-    this.channels = new Channel[input.reports.kinds().size()];
+    this.channels = new Channel[kinds.size()];
+    this.log = store.new Log();
+    this.direct = kinds.size() == 1 ? new PeriodTotals(1, periods, log::append) : null;
   }
 
   @Override
   public void add(int from, int to) {
-    long[] time = input.reports.times();
+    storedUnit = storedUnit == null ? input.reports.storedUnitOfFirst(from, to) : storedUnit;
     for (int kind = 0; kind < channels.length; kind++) {
+      long[] time = input.times(kinds.get(kind));
       double[] values = input.reports.millimetres(kind);
       for (int row = from; row < to; row++) {
         if (!Double.isNaN(values[row])) {
-          channel(kind).decoder.add(time[row], values[row]);
+          channel(kind).report(time[row], values[row]);
         }
       }
     }
@@ -68,9 +122,7 @@ final class AmountSeries implements Series {
   private Channel channel(int kind) {
     Channel channel = channels[kind];
     if (channel == null) {
-      var totals = new PeriodTotals(input.request.computed(), unit, periods, store.new Log());
-      channel =
-          new Channel(ReportDecoder.of(input.reports.kinds().get(kind), periods, totals), totals);
+      channel = new Channel(kind);
       channels[kind] = channel;
     }
     return channel;
@@ -80,111 +132,133 @@ final class AmountSeries implements Series {
   public long bytes() {
     long bytes = BYTES;
     for (Channel channel : channels) {
-      bytes += channel == null ? 4 : BYTES + channel.decoder.bytes();
+      bytes +=
+          channel == null
+              ? 4
+              : BYTES + channel.decoder.bytes() + (long) channel.logCount * AmountLog.BYTES;
     }
     return bytes;
   }
 
   @Override
   public String unit() {
-    return unit;
+    return input
+        .request
+        .units()
+        .unit(
+            input.subject().variable(),
+            Objects.requireNonNullElse(storedUnit, Reports.METAR_HOUR.unit()));
+  }
+
+  @Override
+  public void end() {
+    for (Channel channel : channels) {
+      if (channel != null) {
+        channel.decoder.finish();
+      }
+    }
   }
 
   @Override
   public Iterator<PeriodResult> finish() {
-    var heads =
-        new PriorityQueue<>(Comparator.comparingLong(Head::start).thenComparingInt(Head::kind));
-    for (int kind = 0; kind < channels.length; kind++) {
-      Channel channel = channels[kind];
-      if (channel != null) {
-        channel.decoder.finish();
-        advance(heads, kind, channel.totals.finish());
-      }
+    Supplier<@Nullable Summary> totals;
+    if (direct == null) {
+      totals = reconciled();
+    } else {
+      direct.close();
+      totals = log.read();
     }
-    return Stream.generate(() -> candidates(heads))
-        .takeWhile(candidates -> !candidates.isEmpty())
-        .map(this::choose)
-        .flatMap(Optional::stream)
+    Units.Conversion conversion = Units.conversion("mm", unit());
+    return Stream.generate(totals)
+        .takeWhile(Objects::nonNull)
+        .map(one -> result(new PeriodTotals.Total(Objects.requireNonNull(one)), conversion))
         .iterator();
   }
 
-  private static void advance(
-      Queue<Head> heads, int kind, Supplier<PeriodTotals.@Nullable Total> totals) {
-    PeriodTotals.Total next = totals.get();
-    if (next != null) {
-      heads.add(new Head(kind, next, totals));
-    }
-  }
-
-  /** The totals of the next period. */
-  private static List<Head> candidates(Queue<Head> heads) {
-    var candidates = new ArrayList<Head>();
-    while (!heads.isEmpty()
-        && (candidates.isEmpty() || heads.element().start() == candidates.get(0).start())) {
-      Head head = heads.remove();
-      candidates.add(head);
-      advance(heads, head.kind, head.rest);
-    }
-    return candidates;
-  }
-
-  private Optional<PeriodResult> choose(List<Head> candidates) {
-    // An open range ends with the data of any kind.
-    long start = Long.MAX_VALUE;
-    long end = Long.MIN_VALUE;
-    for (Head head : candidates) {
-      start = Math.min(start, head.total.period().fromMicros());
-      end = Math.max(end, head.total.period().toMicros());
-    }
-    var period = new TimeRange(start, end);
-    List<Head> usable =
-        candidates.stream()
-            .filter(head -> !repeats(head))
-            .map(
-                head ->
-                    new Head(
-                        head.kind, new PeriodTotals.Total(head.total.summary(), period), head.rest))
-            .toList();
-    return usable.stream()
-        .reduce((best, next) -> next.total.rank() > best.total.rank() ? next : best)
-        .map(best -> result(wettest(best, usable), best.total.coverage()));
-  }
-
-  /** An incomplete total is a lower bound, which other reports of the same gauge can raise. */
-  private Head wettest(Head best, List<Head> others) {
-    Head wettest = best;
-    for (Head other : others) {
-      if (best.total.coverage() < 1
-          && other.total.overhang() == 0
-          && column(other).sensor() == column(best).sensor()
-          && other.total.millimetres() > wettest.total.millimetres() + ROUNDING) {
-        wettest = other;
+  private Supplier<@Nullable Summary> reconciled() {
+    var layers = new ArrayList<Reconciliation.Layer>();
+    for (Channel channel : channels) {
+      for (int i = 0; channel != null && i < channel.logs.length; i++) {
+        AmountLog amounts = channel.logs[i];
+        if (amounts != null) {
+          layers.add(new Reconciliation.Layer(amounts.read(), i, channel.repeats > 0));
+        }
       }
     }
-    return wettest;
+    Supplier<@Nullable Amount> amounts = Reconciliation.of(kinds, layers, periods);
+    var finished = new ArrayDeque<Summary>();
+    var totals = new PeriodTotals(kinds.size(), periods, finished::add);
+    return () -> {
+      while (finished.isEmpty()) {
+        Amount amount = amounts.get();
+        if (amount == null) {
+          totals.close();
+          break;
+        }
+        totals.add(amount);
+      }
+      return finished.poll();
+    };
   }
 
-  private Column column(Head head) {
-    return input.reports.kinds().get(head.kind);
-  }
-
-  private PeriodResult result(Head head, double coverage) {
-    if (!head.total.wet().isEmpty()) {
-      countedUntil = head.total.wet().toMicros();
-      countedKind = head.kind;
-    }
+  private PeriodResult result(PeriodTotals.Total total, Units.Conversion conversion) {
+    Summary summary = total.summary();
+    TimeRange period = periods.closed(summary.period(), summary.first(), summary.last());
+    Maximum report = greatestReport(summary.period());
     return new PeriodResult(
-        head.total.period(),
-        head.total.summary().values(),
-        coverage,
-        VariableNames.of(column(head)));
+        period,
+        input.request.computed().stream()
+            .mapToDouble(one -> value(one.measure(), total, report, conversion))
+            .toArray(),
+        total.coverage(period, periods),
+        VariableNames.of(kinds.get(total.kind())));
   }
 
-  /** Whether a total may contain what another kind contributed to the period before. */
-  private boolean repeats(Head head) {
-    TimeRange wet = head.total.wet();
-    return head.kind != countedKind
-        && !wet.isEmpty()
-        && wet.fromMicros() + Micros.length(head.total.period()) / 20 < countedUntil;
+  private @Nullable Maximum greatestReport(TimeRange period) {
+    Maximum greatest = null;
+    for (Channel channel : channels) {
+      Maximum one = channel == null || channel.maxima == null ? null : channel.maxima.of(period);
+      if (one != null && (greatest == null || one.millimetres() > greatest.millimetres())) {
+        greatest = one;
+      }
+    }
+    return greatest;
+  }
+
+  private double value(
+      Measure measure,
+      PeriodTotals.Total total,
+      @Nullable Maximum report,
+      Units.Conversion conversion) {
+    if (input.needsReportMaxima() && AmountInput.isMaximum(measure)) {
+      return report == null ? Double.NaN : value(measure, report, conversion);
+    }
+    return switch (measure) {
+      case SUM -> Digits.round(conversion.apply(total.millimetres()));
+      case TRACE -> total.trace();
+      case DAYS -> total.wetDays();
+      case MAX -> Digits.round(conversion.apply(total.wettestDay()));
+      case MAX_TIME -> total.wettestDayStart();
+      case MAX_HOURS -> hours(Math.min(Micros.DAY, periods.usualMicros()));
+      case COUNT -> (double) total.count();
+      case FIRST_TIME -> (double) total.summary().first();
+      case LAST_TIME -> (double) total.summary().last();
+      default -> Double.NaN;
+    };
+  }
+
+  private static double value(Measure measure, Maximum report, Units.Conversion conversion) {
+    return switch (measure) {
+      case MAX_TIME -> (double) report.time();
+      case MAX_HOURS -> hours(report.intervalMicros());
+      default ->
+          report.millimetres() == Amounts.TRACE
+              ? Trace.CODE.toDouble()
+              : Digits.round(conversion.apply(report.millimetres()));
+    };
+  }
+
+  private static double hours(long micros) {
+    return micros == 0 ? Double.NaN : Digits.round((double) micros / Micros.HOUR);
   }
 }

@@ -9,15 +9,28 @@ import org.mesohub.statistics.time.Periods;
 
 /** The statistics of one period that are computed from each day's minimum and maximum. */
 final class DailyExtremes {
+  /** Degrees Celsius; a higher base without a unit is more likely in degrees Fahrenheit. */
+  private static final double BASE_MAX = 30;
+
+  /** Which properties of a day a single report gives. A sample gives none. */
+  record Single(boolean minimum, boolean maximum, boolean mean) {}
+
   private final Periods periods;
   private final Units.Conversion conversion;
+  private final Single single;
   private final double heatingBase;
   private final double growingBase;
   private final double cap;
+
   private long dayEnd = Long.MIN_VALUE;
+  private int reports;
   private double min;
   private double max;
+
   private int days;
+  private int minimumDays;
+  private int maximumDays;
+  private int meanDays;
   private double minima;
   private double maxima;
   private double heating;
@@ -25,11 +38,16 @@ final class DailyExtremes {
   private double growing;
 
   DailyExtremes(
-      StatisticsRequest request, Periods periods, Units.Conversion conversion, String unit) {
+      StatisticsRequest request,
+      Periods periods,
+      Units.Conversion conversion,
+      String unit,
+      Single single) {
     this.periods = periods;
     this.conversion = conversion;
-    this.heatingBase = request.base(Measure.HDD).in(unit);
-    this.growingBase = request.base(Measure.GDD).in(unit);
+    this.single = single;
+    this.heatingBase = request.base(Measure.HDD).in(unit, BASE_MAX);
+    this.growingBase = request.base(Measure.GDD).in(unit, BASE_MAX);
     Threshold limit = request.cap();
     this.cap = limit == null ? Double.NaN : limit.in(unit);
     if (cap <= growingBase) {
@@ -38,30 +56,43 @@ final class DailyExtremes {
     }
   }
 
-  void add(long time, double value) {
+  /** A sample is both; a report of extremes may lack one, which is NaN. */
+  void add(long time, double low, double high) {
     if (time >= dayEnd) {
       endDay();
       dayEnd = periods.day(time).toMicros();
-      min = value;
-      max = value;
+      min = low;
+      max = high;
     }
-    min = Math.min(min, value);
-    max = Math.max(max, value);
+    reports++;
+    min = low < min || Double.isNaN(min) ? low : min;
+    max = high > max || Double.isNaN(max) ? high : max;
   }
 
   private void endDay() {
-    if (dayEnd == Long.MIN_VALUE) {
+    if (reports == 0) {
       return;
     }
+    boolean several = reports > 1;
+    reports = 0;
     dayEnd = Long.MIN_VALUE;
     double low = conversion.apply(min);
     double high = conversion.apply(max);
     days++;
-    minima += low;
-    maxima += high;
-    heating += Math.max(0, heatingBase - (low + high) / 2);
-    cooling += Math.max(0, (low + high) / 2 - heatingBase);
-    growing += Math.max(0, (clamped(low) + clamped(high)) / 2 - growingBase);
+    if (!Double.isNaN(low) && (several || single.minimum)) {
+      minimumDays++;
+      minima += low;
+    }
+    if (!Double.isNaN(high) && (several || single.maximum)) {
+      maximumDays++;
+      maxima += high;
+    }
+    if (!Double.isNaN(low + high) && (several || single.mean)) {
+      meanDays++;
+      heating += Math.max(0, heatingBase - (low + high) / 2);
+      cooling += Math.max(0, (low + high) / 2 - heatingBase);
+      growing += Math.max(0, (clamped(low) + clamped(high)) / 2 - growingBase);
+    }
   }
 
   /** The modified method limits both extremes to the range from base to cap. */
@@ -72,9 +103,12 @@ final class DailyExtremes {
   /** At the end of the period. */
   double value(Measure measure) {
     endDay();
+    if (measure.isDegreeDays() && meanDays == 0) {
+      return Double.NaN;
+    }
     return switch (measure) {
-      case MEAN_MIN -> minima / days;
-      case MEAN_MAX -> maxima / days;
+      case MEAN_MIN -> minima / minimumDays;
+      case MEAN_MAX -> maxima / maximumDays;
       case DAYS -> days;
       case HDD -> heating;
       case CDD -> cooling;
@@ -85,7 +119,11 @@ final class DailyExtremes {
 
   void clear() {
     dayEnd = Long.MIN_VALUE;
+    reports = 0;
     days = 0;
+    minimumDays = 0;
+    maximumDays = 0;
+    meanDays = 0;
     minima = 0;
     maxima = 0;
     heating = 0;

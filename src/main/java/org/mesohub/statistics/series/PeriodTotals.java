@@ -1,32 +1,35 @@
 package org.mesohub.statistics.series;
 
 import java.util.Arrays;
-import java.util.List;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Units;
-import org.mesohub.statistics.Measure;
-import org.mesohub.statistics.Statistic;
+import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
-/** Adds up the amounts of one kind of report by period. */
-final class PeriodTotals implements Amounts {
-  private final List<Statistic> statistics;
-  private final Units.Conversion conversion;
+/** Adds up amounts, which come in time order and do not overlap, by period. */
+final class PeriodTotals {
+  /** A spread amount that crosses a bound by less than this is not divided. */
+  private static final long EDGE = 15 * Micros.MINUTE;
+
   private final Periods periods;
-  private final SummaryStore.Log log;
+  private final Consumer<Summary> out;
+
+  /** By kind: the millimetres and the time that it contributes. */
+  private final double[] wetByKind;
+
+  private final long[] timeByKind;
+
   private TimeRange period = new TimeRange(0, Long.MIN_VALUE);
   private long count;
   private long first;
   private long last;
+  private long lastLength;
   private long covered;
-  private long wetStart = Long.MAX_VALUE;
-  private long wetEnd = Long.MIN_VALUE;
   private double millimetres;
   private boolean trace;
+
   private TimeRange day = period;
   private double dayTotal;
   private int wetDays;
@@ -36,46 +39,72 @@ final class PeriodTotals implements Amounts {
   /** Whether every amount of the period belongs to one day. */
   private boolean daily = true;
 
-  /** A finished period. */
-  record Total(Summary summary, TimeRange period) {
-    /** From the start of the first amount above zero to the end of the last. */
-    TimeRange wet() {
-      return new TimeRange(summary.timing()[1], summary.timing()[2]);
+  /** A finished period. Depths are in millimetres, and NaN stands for unknown. */
+  record Total(Summary summary) {
+    long count() {
+      return summary.timing()[0];
     }
 
-    /** Time outside the period that is in the total, beyond the hour by which reports may lag. */
-    long overhang() {
-      long before = period.fromMicros() - summary.first();
-      long after = summary.last() - period.toMicros();
-      long slack = Micros.HOUR + Micros.MINUTE;
-      return (before > slack ? before : 0) + (after > slack ? after : 0);
+    /** The kind of report that contributes most. */
+    int kind() {
+      return (int) summary.timing()[1];
     }
 
     double millimetres() {
-      return summary.timing()[3] / 1e3;
+      return summary.values()[0];
     }
 
-    double coverage() {
+    /** 1 if the period had only traces, else 0. */
+    double trace() {
+      return summary.values()[1];
+    }
+
+    double wetDays() {
+      return summary.values()[2];
+    }
+
+    double wettestDay() {
+      return summary.values()[3];
+    }
+
+    double wettestDayStart() {
+      return summary.values()[4];
+    }
+
+    /** Time outside the period that is in the total counts against it. */
+    double coverage(TimeRange period, Periods periods) {
+      long before = period.fromMicros() - summary.first();
+      long after = summary.last() - period.toMicros();
+      long overhang = (before > Micros.LAG ? before : 0) + (after > Micros.LAG ? after : 0);
+      long elapsed = periods.elapsed(period, summary.last(), summary.timing()[3]);
       return Digits.share(
-          (double) (summary.timing()[0] - overhang()) / (Micros.length(period) + overhang()));
-    }
-
-    /** Prefers reports that fit the period to more complete ones that straddle it. */
-    double rank() {
-      return coverage() - (double) overhang() / Micros.length(period);
+          (double) (summary.timing()[2] - overhang) / (double) (elapsed + overhang));
     }
   }
 
-  PeriodTotals(List<Statistic> statistics, String unit, Periods periods, SummaryStore.Log log) {
-    this.statistics = statistics;
-    this.conversion = Units.conversion("mm", unit);
+  PeriodTotals(int kinds, Periods periods, Consumer<Summary> out) {
     this.periods = periods;
-    this.log = log;
+    this.out = out;
+    this.wetByKind = new double[kinds];
+    this.timeByKind = new long[kinds];
   }
 
-  @Override
-  public void add(long start, long end, double amount) {
-    long anchor = Micros.anchor(start, end);
+  /** Only a spread amount is divided between periods. */
+  void add(Amount amount) {
+    long start = amount.start();
+    while (amount.spread() != null && start + EDGE < periods.range().toMicros()) {
+      long bound = periods.boundAfter(start + EDGE);
+      if (bound >= amount.end() - EDGE) {
+        break;
+      }
+      addWhole(amount.part(start, bound));
+      start = bound;
+    }
+    addWhole(start == amount.start() ? amount : amount.part(start, amount.end()));
+  }
+
+  private void addWhole(Amount amount) {
+    long anchor = Micros.anchor(amount.start(), amount.end());
     if (!periods.range().contains(anchor)) {
       return;
     }
@@ -83,21 +112,30 @@ final class PeriodTotals implements Amounts {
       close();
       period = periods.at(anchor);
     }
-    if (end - start > Micros.length(period) * 3 / 2) {
+    TimeRange spread = amount.isWet() ? amount.spread() : null;
+    long span = spread == null ? amount.length() : Micros.length(spread);
+    if (span > Micros.length(period) / 2 * 3) {
       return; // nobody knows in which period it fell
     }
-    covered += end - (count == 0 ? start : Math.max(start, last));
-    first = count++ == 0 ? start : first;
-    last = end;
-    if (amount == TRACE) {
-      trace = true;
-    } else if (amount != 0) {
-      millimetres += amount;
-      wetStart = Math.min(wetStart, start);
-      wetEnd = end;
-      addToDay(anchor, amount);
+    if (spread == null || contains(period.intersect(periods.range()), spread)) {
+      covered += amount.end() - (count == 0 ? amount.start() : Math.max(amount.start(), last));
     }
-    daily &= amount <= TRACE || end - start <= Micros.DAY * 3 / 2;
+    first = count++ == 0 ? amount.start() : first;
+    last = amount.end();
+    lastLength = amount.length();
+    timeByKind[amount.kind()] += lastLength;
+    trace |= amount.millimetres() == Amounts.TRACE;
+    if (amount.millimetres() != 0 && amount.millimetres() != Amounts.TRACE) {
+      millimetres += amount.millimetres();
+      wetByKind[amount.kind()] += amount.millimetres();
+      addToDay(anchor, amount.millimetres());
+      daily &= span <= Micros.DAY * 3 / 2;
+    }
+  }
+
+  private static boolean contains(TimeRange period, TimeRange spread) {
+    return spread.fromMicros() + EDGE >= period.fromMicros()
+        && spread.toMicros() - EDGE <= period.toMicros();
   }
 
   private void addToDay(long anchor, double amount) {
@@ -107,60 +145,44 @@ final class PeriodTotals implements Amounts {
       wetDays++;
     }
     dayTotal += amount;
-    if (Digits.round(dayTotal) > Digits.round(wettest)) {
+    if (dayTotal > wettest && Digits.round(dayTotal) > Digits.round(wettest)) {
       wettest = dayTotal;
       wettestStart = Math.max(day.fromMicros(), period.fromMicros());
     }
   }
 
-  private void close() {
+  /** Ends the open period. */
+  void close() {
     if (count == 0) {
       return;
     }
-    var values = new double[statistics.size()];
-    Arrays.setAll(values, i -> value(statistics.get(i).measure()));
-    log.append(
+    int kind = 0;
+    for (int other = 1; other < wetByKind.length; other++) {
+      int order = Double.compare(wetByKind[other], wetByKind[kind]);
+      kind = order > 0 || (order == 0 && timeByKind[other] > timeByKind[kind]) ? other : kind;
+    }
+    out.accept(
         new Summary(
             period,
             first,
             last,
             false,
-            new long[] {covered, wetStart, wetEnd, Math.round(millimetres * 1e3)},
-            values));
+            new long[] {count, kind, covered, lastLength},
+            new double[] {
+              millimetres,
+              trace && millimetres == 0 ? 1 : 0,
+              daily ? wetDays : Double.NaN,
+              daily ? wettest : Double.NaN,
+              daily && wettest > 0 ? (double) wettestStart : Double.NaN
+            }));
+    Arrays.fill(wetByKind, 0);
+    Arrays.fill(timeByKind, 0);
     count = 0;
     covered = 0;
-    wetStart = Long.MAX_VALUE;
-    wetEnd = Long.MIN_VALUE;
     millimetres = 0;
     trace = false;
     wetDays = 0;
     wettest = 0;
     daily = true;
-  }
-
-  private double value(Measure measure) {
-    return switch (measure) {
-      case SUM -> Digits.round(conversion.apply(millimetres));
-      case TRACE -> trace && millimetres == 0 ? 1 : 0;
-      case DAYS -> daily ? wetDays : Double.NaN;
-      case MAX -> daily ? Digits.round(conversion.apply(wettest)) : Double.NaN;
-      case MAX_TIME -> daily && wettest > 0 ? (double) wettestStart : Double.NaN;
-      case COUNT -> (double) count;
-      case FIRST_TIME -> (double) first;
-      case LAST_TIME -> (double) last;
-      default -> Double.NaN;
-    };
-  }
-
-  /** Supplies the totals in time order, then null. */
-  Supplier<@Nullable Total> finish() {
-    close();
-    Supplier<@Nullable Summary> summaries = log.read();
-    return () -> {
-      Summary next = summaries.get();
-      return next == null
-          ? null
-          : new Total(next, periods.closed(next.period(), next.first(), next.last()));
-    };
   }
 }

@@ -17,8 +17,8 @@ final class Scalars {
   private final Sums exact = new Sums();
   private @Nullable Percentiles percentiles;
   private long count;
-  private double min;
-  private double max;
+  private double min = Double.NaN;
+  private double max = Double.NaN;
   private long minTime;
   private long maxTime;
 
@@ -41,17 +41,8 @@ final class Scalars {
   void add(long time, double value) {
     if (count++ == 0) {
       origin = value;
-      min = Double.POSITIVE_INFINITY;
-      max = Double.NEGATIVE_INFINITY;
     }
-    if (value < min) {
-      min = value;
-      minTime = time;
-    }
-    if (value > max) {
-      max = value;
-      maxTime = time;
-    }
+    addExtremes(time, value, value);
     deviations += value - origin;
     squares += (value - origin) * (value - origin);
     if (percentiles != null) {
@@ -59,12 +50,24 @@ final class Scalars {
     }
   }
 
+  /** Candidates for the extremes alone; either may be NaN. */
+  void addExtremes(long time, double low, double high) {
+    if (low < min || Double.isNaN(min)) {
+      min = low;
+      minTime = time;
+    }
+    if (high > max || Double.isNaN(max)) {
+      max = high;
+      maxTime = time;
+    }
+  }
+
   double value(Statistic statistic) {
     return switch (statistic.measure()) {
       case MIN -> conversion.apply(min);
       case MAX -> conversion.apply(max);
-      case MIN_TIME -> (double) minTime;
-      case MAX_TIME -> (double) maxTime;
+      case MIN_TIME -> Double.isNaN(min) ? Double.NaN : (double) minTime;
+      case MAX_TIME -> Double.isNaN(max) ? Double.NaN : (double) maxTime;
       case SUM -> conversion.apply(sum());
       case MEAN -> conversion.apply(sum() / count);
       case STD -> conversion.apply(Math.sqrt(variance())) - conversion.apply(0);
@@ -90,6 +93,8 @@ final class Scalars {
 
   void clear() {
     count = 0;
+    min = Double.NaN;
+    max = Double.NaN;
     deviations = 0;
     squares = 0;
     exact.clear();

@@ -13,6 +13,9 @@ public interface Series {
   /** UCUM code of the results. */
   String unit();
 
-  /** The periods that have values, in time order. Once, after the last row. */
+  /** Processes the rows that are held back. Once, after the last row of all stations. */
+  default void end() {}
+
+  /** The periods that have values, in time order. Once, after {@link #end}. */
   Iterator<PeriodResult> finish();
 }

@@ -31,6 +31,11 @@ public interface SeriesInput {
 
   void read(ObservationBatch batch);
 
+  /** The amounts without a stated interval that it left out because they are impossible. */
+  default long removed() {
+    return 0;
+  }
+
   /** Starts the series of a station; null if these rows of it have no value. */
   @Nullable Series open(int from, int to, Supplier<Periods> periods, SummaryStore store);
 }

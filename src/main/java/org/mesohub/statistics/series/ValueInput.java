@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -18,24 +19,28 @@ import org.mesohub.query.derived.Derivation;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
+import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
 /** One quantity, with the companion of its subject and the marks of derived values. */
 final class ValueInput implements SeriesInput {
   final StatisticsRequest request;
   final QuantityCells cells;
+  final TableDates dates;
   private final Subject subject;
 
   /** Of the same level and sensor; the nearest interval first, as loggers sample directions. */
   private final List<QuantityCells> companions;
 
   private final int marksPosition;
+  private long[] scratchTimes = {};
   private ColumnVector.@Nullable Texts marks;
 
   ValueInput(StatisticsRequest request, Subject subject, QuantityCells cells, List<Column> header) {
     this.request = request;
     this.subject = subject;
     this.cells = cells;
+    this.dates = new TableDates(header);
     Column own = cells.column();
     boolean extremes = subject.kind() == Subject.Kind.DAILY_EXTREMES;
     this.companions =
@@ -78,6 +83,7 @@ final class ValueInput implements SeriesInput {
   @Override
   public void read(ObservationBatch batch) {
     cells.read(batch);
+    dates.read(batch);
     companions.forEach(companion -> companion.read(batch));
     marks = marksPosition < 0 ? null : (ColumnVector.Texts) batch.columns().get(marksPosition);
   }
@@ -126,7 +132,47 @@ final class ValueInput implements SeriesInput {
     if (stored == null && subject.kind() == Subject.Kind.DIRECTION && hasCalm(from, to)) {
       stored = cells.column().unit();
     }
-    return stored == null ? null : new ValueSeries(this, stored, periods.get(), store.new Log());
+    if (stored == null && subject.kind() == Subject.Kind.DAILY_EXTREMES) {
+      stored = companionUnit(from, to);
+    }
+    if (stored == null) {
+      return null;
+    }
+    Periods own = periods.get();
+    var byTime = new ValueSeries(this, stored, own, store.new Log(), false);
+    int first = IntStream.range(from, to).filter(hasValue(stored)).findFirst().orElse(from);
+    return cells.column().intervalSeconds() == 0
+            && own.usualMicros() >= 23 * Micros.HOUR
+            && dates.times()[first] % Micros.DAY == 0
+        ? new DatedSeries(
+            this, own, byTime, new ValueSeries(this, stored, own, store.new Log(), true))
+        : byTime;
+  }
+
+  /** Which rows of the current batch have a value, or one of the daily extremes. */
+  IntPredicate hasValue(String unit) {
+    IntPredicate own = cells.in(unit)::isPresent;
+    if (subject.kind() != Subject.Kind.DAILY_EXTREMES) {
+      return own;
+    }
+    IntToDoubleFunction minima = companion(unit);
+    return own.or(row -> !Double.isNaN(minima.applyAsDouble(row)));
+  }
+
+  /** An array as long as the current batch, shared by the series. */
+  long[] scratchTimes() {
+    int rows = cells.times().length;
+    scratchTimes = scratchTimes.length < rows ? new long[rows] : scratchTimes;
+    return scratchTimes;
+  }
+
+  /** Whether each value is the highest of its time. */
+  boolean holdsMaxima() {
+    return subject.variable().matches(".*_(maximum|of_gust)|peak_wind_speed");
+  }
+
+  boolean holdsMinima() {
+    return subject.variable().endsWith("_minimum");
   }
 
   /** A calm may come without a direction. */

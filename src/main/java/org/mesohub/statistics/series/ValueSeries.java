@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Compass;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.query.derived.Derived;
@@ -39,16 +40,24 @@ final class ValueSeries implements Series {
   private final Scalars scalars;
   private final @Nullable DailyExtremes days;
   private final @Nullable WindVectors wind;
+  private final @Nullable TimeWeights weights;
   private @Nullable String speedUnit;
   private TimeRange period = new TimeRange(0, Long.MIN_VALUE);
   private boolean derived;
 
-  ValueSeries(ValueInput input, String storedUnit, Periods periods, SummaryStore.Log log) {
+  /** Reports of the open period that have only one of the daily extremes. */
+  private long halves;
+
+  /**
+   * @param dated whether each value is that of a whole date
+   */
+  ValueSeries(
+      ValueInput input, String storedUnit, Periods periods, SummaryStore.Log log, boolean dated) {
     StatisticsRequest request = input.request;
     Column column = input.cells.column();
     long interval = column.intervalSeconds() * Micros.SECOND;
     this.input = input;
-    this.kind = input.subject().kind();
+    this.kind = Compass.isDirection(column) ? Subject.Kind.DIRECTION : input.subject().kind();
     this.storedUnit = storedUnit;
     this.unit = request.units().unit(Derived.unitVariable(column.variable()), storedUnit);
     this.conversion = Units.conversion(storedUnit, unit);
@@ -57,9 +66,16 @@ final class ValueSeries implements Series {
     this.shift = -Micros.anchor(-interval, 0);
     this.times = new ReportTimes(request.cadence(), interval);
     this.scalars = new Scalars(request, conversion);
+    this.weights = request.has(one -> one == Measure.TIME_WEIGHTED_MEAN) ? new TimeWeights() : null;
+    boolean both = kind == Subject.Kind.DAILY_EXTREMES;
+    var single =
+        new DailyExtremes.Single(
+            both || input.holdsMinima(),
+            both || input.holdsMaxima(),
+            both || dated || interval >= 23 * Micros.HOUR);
     this.days =
         request.has(Measure::isDaily)
-            ? new DailyExtremes(request, periods, conversion, unit)
+            ? new DailyExtremes(request, periods, conversion, unit, single)
             : null;
     this.wind =
         kind == Subject.Kind.DIRECTION
@@ -70,7 +86,11 @@ final class ValueSeries implements Series {
 
   @Override
   public void add(int from, int to) {
-    long[] time = input.cells.times();
+    add(input.cells.times(), from, to);
+  }
+
+  /** With other times for the rows of the batch. */
+  void add(long[] time, int from, int to) {
     ColumnVector.Decimals cells = input.cells.in(storedUnit);
     int end = firstAt(time, from, to, periods.range().toMicros());
     int start = firstAt(time, from, end, periods.range().fromMicros());
@@ -122,7 +142,10 @@ final class ValueSeries implements Series {
   private void addValue(long time, double value) {
     scalars.add(time, value);
     if (days != null) {
-      days.add(time - shift, value);
+      days.add(time - shift, value, value);
+    }
+    if (weights != null) {
+      weights.add(time, value);
     }
   }
 
@@ -142,10 +165,20 @@ final class ValueSeries implements Series {
     IntToDoubleFunction minima = input.companion(storedUnit);
     for (int row = from; row < to; row++) {
       double minimum = minima.applyAsDouble(row);
-      if (maxima.isPresent(row) && !Double.isNaN(minimum)) {
-        times.add(time[row]);
-        addValue(time[row], minimum);
-        addValue(time[row], QuantityCells.value(maxima, row));
+      double maximum = QuantityCells.value(maxima, row);
+      if (Double.isNaN(minimum) && Double.isNaN(maximum)) {
+        continue;
+      }
+      times.add(time[row]);
+      if (Double.isNaN(minimum + maximum)) {
+        halves++;
+        scalars.addExtremes(time[row], minimum, maximum);
+      } else {
+        scalars.add(time[row], minimum);
+        scalars.add(time[row], maximum);
+      }
+      if (days != null) {
+        days.add(time[row] - shift, minimum, maximum);
       }
     }
   }
@@ -155,9 +188,17 @@ final class ValueSeries implements Series {
       return;
     }
     List<Statistic> statistics = input.request.computed();
-    var values = new double[statistics.size()];
-    Arrays.setAll(values, i -> Digits.round(value(statistics.get(i))));
+    // The statistics, then the share of the reports' values that are present.
+    var values = new double[statistics.size() + 1];
+    for (int i = 0; i < statistics.size(); i++) {
+      values[i] = Digits.round(value(statistics.get(i)));
+    }
+    values[statistics.size()] = 1 - (double) halves / 2 / (double) times.count();
     log.append(new Summary(period, times.first(), times.last(), derived, times.drain(), values));
+    halves = 0;
+    if (weights != null) {
+      weights.clear();
+    }
     derived = false;
     scalars.clear();
     if (days != null) {
@@ -182,12 +223,19 @@ final class ValueSeries implements Series {
     if (days != null && measure.isDaily()) {
       return days.value(measure);
     }
+    if (weights != null && measure == Measure.TIME_WEIGHTED_MEAN) {
+      return conversion.apply(weights.mean());
+    }
     return measure == Measure.COUNT ? (double) times.count() : scalars.value(statistic);
   }
 
   @Override
   public long bytes() {
     return BYTES + times.bytes() + scalars.bytes() + (wind == null ? 0 : wind.bytes());
+  }
+
+  String storedUnit() {
+    return storedUnit;
   }
 
   @Override
@@ -209,10 +257,14 @@ final class ValueSeries implements Series {
     long cadence = times.cadence(gaps);
     TimeRange closed = periods.closed(summary.period(), summary.first(), summary.last() + cadence);
     long covered = summary.last() - summary.first() + cadence - gaps.uncovered(cadence);
-    long length = Micros.length(closed);
+    long length = periods.elapsed(closed, summary.last() + cadence, 0);
     // Less than half an interval is jitter or a clock change, and no missing report.
     double coverage = 2 * (length - covered) < cadence ? 1 : (double) covered / length;
+    int width = summary.values().length - 1;
     return new PeriodResult(
-        closed, summary.values(), Digits.share(coverage), summary.derived() ? "derived" : "");
+        closed,
+        Arrays.copyOf(summary.values(), width),
+        Digits.share(coverage * summary.values()[width]),
+        summary.derived() ? "derived" : "");
   }
 }

@@ -13,6 +13,9 @@ public final class Micros {
   public static final long HOUR = 60 * MINUTE;
   public static final long DAY = 24 * HOUR;
 
+  /** How far a day's reports may be from its bounds, as on summer time, and still fit it. */
+  public static final long LAG = HOUR + MINUTE;
+
   private Micros() {}
 
   /** The clock time in a zone, to the second. */

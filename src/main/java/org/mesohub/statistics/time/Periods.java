@@ -5,6 +5,7 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.YearMonth;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -21,6 +22,8 @@ public final class Periods {
   private final TimeRange range;
   private final boolean fromStart;
   private final LocalDate firstDate;
+  private boolean zoneStated;
+  private long now = Long.MAX_VALUE;
 
   /**
    * Times that are far from a clock change, in which days start {@link #dayOffset} after 00 UTC.
@@ -39,7 +42,57 @@ public final class Periods {
     this.dayStart = dayStart;
     this.range = range;
     this.fromStart = hasStart() && (fromStart || !fitsCalendar());
+    this.zoneStated = !zone.normalized().equals(ZoneOffset.UTC);
     this.firstDate = this.fromStart ? date(range.fromMicros()) : calendarOrigin();
+  }
+
+  /**
+   * Completes the construction.
+   *
+   * @param stated whether the user chose the zone; without this call, UTC is taken as a default
+   * @param nowMicros where the future begins
+   */
+  public Periods asRequested(boolean stated, long nowMicros) {
+    zoneStated |= stated;
+    now = nowMicros;
+    return this;
+  }
+
+  /** Whether the zone is the station's, and not merely the default. */
+  public boolean isZoneStated() {
+    return zoneStated;
+  }
+
+  /** The approximate length of a period. */
+  public long usualMicros() {
+    return every.unit() == Every.Unit.ALL ? Micros.length(range) : every.seconds() * Micros.SECOND;
+  }
+
+  /**
+   * The length of a period without its future, and without the time for which no report is due yet.
+   *
+   * @param dataEnd the time up to which its data reaches
+   * @param interval from then until the next report
+   */
+  public long elapsed(TimeRange period, long dataEnd, long interval) {
+    if (!period.contains(now)) {
+      return Micros.length(period);
+    }
+    long end = now - dataEnd <= interval ? dataEnd : now;
+    return Math.max(1, Math.min(end, period.toMicros()) - period.fromMicros());
+  }
+
+  /** The next bound of a period or of the range; the time must precede the end of the range. */
+  public long boundAfter(long time) {
+    return time < range.fromMicros()
+        ? range.fromMicros()
+        : Math.min(at(time).toMicros(), range.toMicros());
+  }
+
+  /** The day that stands for a daily table's date, given as its 00 UTC: the one with its noon. */
+  public TimeRange dayOfDate(long midnightUtc) {
+    LocalDate date = LocalDate.ofEpochDay(Math.floorDiv(midnightUtc, Micros.DAY));
+    return day(start(dayStart.isAfter(LocalTime.NOON) ? date.minusDays(1) : date));
   }
 
   private boolean fitsCalendar() {

@@ -1,18 +1,26 @@
 package org.mesohub.web.mesonet;
 
+import java.time.LocalTime;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
-import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
+import org.mesohub.statistics.precipitation.Amount;
+import org.mesohub.statistics.precipitation.Reconciliation;
 import org.mesohub.statistics.precipitation.ReportDecoder;
 import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.statistics.time.Every;
+import org.mesohub.statistics.time.Periods;
 import org.mesohub.web.Site;
 
 /** {@code precip=1}: amounts without overlap, and their running sum, replace the reports. */
@@ -43,12 +51,12 @@ record PrecipitationSeries(TimeRange range) implements Product {
 
   @Override
   public Series observations(MesonetRequest request, Site site, Series series) {
-    if (!(best(request, site, series) instanceof ColumnVector.Decimals reports)) {
+    double[] amounts = amounts(site, series, series.inputs().vectors(request.checks()));
+    if (Arrays.stream(amounts).allMatch(Double::isNaN)) {
       return series.retainTimes(range::contains);
     }
     String unit = PrecipitationWindow.unit(request.units());
     Units.Conversion conversion = Units.conversion("mm", unit);
-    double[] amounts = amounts(site, series, reports);
     var sums = new double[series.rows];
     double sum = 0;
     for (int row = 0; row < series.rows; row++) {
@@ -67,48 +75,54 @@ record PrecipitationSeries(TimeRange range) implements Product {
         new Sensor(name, 1, true, column), Series.decimals(column, values, series.rows));
   }
 
-  /** The kind of report behind the total of the range, or else the first that occurs in it. */
-  private @Nullable ColumnVector best(MesonetRequest request, Site site, Series series) {
-    List<ColumnVector> kinds =
-        series.inputs().vectors(request.checks()).stream()
-            .filter(
-                kind ->
-                    IntStream.range(0, series.rows)
-                        .anyMatch(row -> kind.isPresent(row) && range.contains(series.time[row])))
-            .toList();
-    if (kinds.isEmpty()) {
-      return null;
-    }
-    var totals =
-        new PrecipitationWindow(range.fromMicros(), range.toMicros() - 1, 0, 0)
-            .totals(site, series.batch(site, kinds), request.units());
-    return totals.isEmpty() ? kinds.get(0) : PrecipitationTotals.basis(totals.get(0), kinds);
-  }
-
   /** Millimetres by row; NaN where a row closes no amount of the range. */
-  private double[] amounts(Site site, Series series, ColumnVector.Decimals reports) {
+  private double[] amounts(Site site, Series series, List<ColumnVector> kinds) {
+    var ownRows = new HashMap<Amount, Integer>();
+    var layers = new ArrayList<Reconciliation.Layer>();
+    for (int kind = 0; kind < kinds.size(); kind++) {
+      layers.addAll(layers(site, series, (ColumnVector.Decimals) kinds.get(kind), kind, ownRows));
+    }
+    // Hours, so that a daily total fills gaps but does not replace the reports of its day.
+    Supplier<@Nullable Amount> merged =
+        Reconciliation.of(
+            kinds.stream().map(ColumnVector::column).toList(),
+            layers,
+            new Periods(Every.parse("hour"), Times.zone(site), LocalTime.MIDNIGHT, range, false));
     var amounts = new double[series.rows];
     Arrays.fill(amounts, Double.NaN);
-    Column kind = reports.column();
-    // Increments give one amount each, which in a daily table ends after its row.
-    boolean increments =
-        kind.variable().equals(PlainNames.PRECIPITATION) && kind.intervalSeconds() == 0;
-    var reported = IntStream.range(0, series.rows).filter(reports::isPresent).iterator();
+    for (Amount amount; (amount = merged.get()) != null; ) {
+      int row = ownRows.getOrDefault(amount, rowFrom(series, amount.end()));
+      if (amount.end() > range.fromMicros()
+          && range.contains(amount.end())
+          && range.contains(series.time[row])) {
+        amounts[row] = amount.measured() + (Double.isNaN(amounts[row]) ? 0 : amounts[row]);
+      }
+    }
+    return amounts;
+  }
+
+  /** The first row from a time on, or else the last. */
+  private static int rowFrom(Series series, long time) {
+    int found = Arrays.binarySearch(series.time, 0, series.rows, time);
+    return Math.min(series.rows - 1, found < 0 ? -found - 1 : found);
+  }
+
+  /**
+   * @param ownRows receives the row of each amount that has no stated interval; in a daily table,
+   *     it ends after its row
+   */
+  private static List<Reconciliation.Layer> layers(
+      Site site,
+      Series series,
+      ColumnVector.Decimals reports,
+      int kind,
+      Map<Amount, Integer> ownRows) {
+    var amounts = new ArrayList<Amount>();
     ReportDecoder decoder =
         ReportDecoder.of(
-            kind,
+            reports.column(),
             Times.zone(site),
-            (start, end, amount) -> {
-              int row =
-                  increments
-                      ? reported.nextInt()
-                      : Arrays.binarySearch(series.time, 0, series.rows, end);
-              if (end > range.fromMicros()
-                  && range.contains(end)
-                  && range.contains(series.time[row])) {
-                amounts[row] = amount + (Double.isNaN(amounts[row]) ? 0 : amounts[row]);
-              }
-            });
+            (start, end, depth) -> amounts.add(new Amount(start, end, depth, kind, null)));
     for (int row = 0; row < series.rows; row++) {
       if (reports.isPresent(row)) {
         decoder.add(
@@ -116,6 +130,19 @@ record PrecipitationSeries(TimeRange range) implements Product {
       }
     }
     decoder.finish();
-    return amounts;
+    if (reports.column().intervalSeconds() == 0 && !Reports.isCounter(reports.column())) {
+      var rows = IntStream.range(0, series.rows).filter(reports::isPresent).iterator();
+      amounts.forEach(amount -> ownRows.put(amount, rows.nextInt()));
+    }
+    var byClass = new HashMap<Integer, ArrayDeque<Amount>>();
+    amounts.forEach(
+        one ->
+            byClass
+                .computeIfAbsent(
+                    Reconciliation.lengthClass(one.length()), absent -> new ArrayDeque<>())
+                .add(one));
+    return byClass.entrySet().stream()
+        .map(one -> new Reconciliation.Layer(one.getValue()::poll, one.getKey(), false))
+        .toList();
   }
 }

@@ -190,7 +190,7 @@ record PrecipitationTotals(
   }
 
   /** The kind of report that a total is made of. */
-  static ColumnVector basis(SeriesStatistics.Period total, List<ColumnVector> kinds) {
+  private static ColumnVector basis(SeriesStatistics.Period total, List<ColumnVector> kinds) {
     return kinds.stream()
         .filter(kind -> VariableNames.of(kind.column()).equals(total.row().basis()))
         .findFirst()

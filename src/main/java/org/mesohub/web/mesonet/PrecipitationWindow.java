@@ -24,13 +24,14 @@ record PrecipitationWindow(long start, long end, int hours, int months) {
     return units.of(VariableDictionary.variable(PlainNames.PRECIPITATION).orElseThrow());
   }
 
-  /** The intervals that have reports, each from the kind of report that covers it best. */
+  /** The intervals that have reports, each from all kinds of them. */
   List<SeriesStatistics.Period> totals(Site site, ObservationBatch reports, MesonetUnits units) {
     String every = months > 0 ? months + "months" : hours > 0 ? hours + "h" : "all";
     ZoneId zone = zone(site);
     var options = SeriesStatistics.options(new TimeRange(start, end), every, zone, STATISTICS);
     options.variables = List.of(Subject.PRECIPITATION);
     options.units = PlainNames.PRECIPITATION + "=" + unit(units);
+    options.zone = zone.equals(Times.UTC) ? "" : options.zone; // not known to be the station's
     options.fromStart = true;
     options.dayStarts =
         Times.at(start, zone).toLocalTime().truncatedTo(ChronoUnit.MINUTES).toString();

@@ -17,6 +17,9 @@ import org.mesohub.web.table.TableColumn;
 
 /** Statistics as a table, with the same columns in every format and on the command line. */
 public final class StatisticsTable {
+  /** Comes unasked with {@code max}, and so last, where it moves no other column. */
+  private static final String MAX_HOURS = "max_hours";
+
   private final List<Field> fields = new ArrayList<>();
 
   /** A column of statistics. */
@@ -40,7 +43,7 @@ public final class StatisticsTable {
         time(
             statistics.get(i).name,
             row -> Double.isNaN(row.values()[at]) ? Cells.Times.MISSING : (long) row.values()[at]);
-      } else {
+      } else if (!statistics.get(i).name.equals(MAX_HOURS)) {
         number(statistics.get(i).name, row -> row.values()[at]);
       }
     }
@@ -49,6 +52,10 @@ public final class StatisticsTable {
     time("start", row -> row.range().fromMicros());
     time("end", row -> row.range().toMicros());
     text("zone", StatisticsRow::zone);
+    int hours = statistics.indexOf(new Heading(MAX_HOURS, false));
+    if (hours >= 0) {
+      number(MAX_HOURS, row -> row.values()[hours]);
+    }
   }
 
   public List<TableColumn> columns() {

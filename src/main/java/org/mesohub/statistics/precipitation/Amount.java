@@ -1,0 +1,36 @@
+package org.mesohub.statistics.precipitation;
+
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.TimeRange;
+
+/**
+ * What fell after {@code start} and up to {@code end}, in microseconds since 1970.
+ *
+ * @param millimetres {@link Amounts#TRACE} for a trace
+ * @param kind the position of its kind of report in {@link Reports#kinds}
+ * @param spread if this is an estimated share of a longer report: the time within which the shares
+ *     add up to what was measured; else null
+ */
+@Internal(shared = true)
+public record Amount(
+    long start, long end, double millimetres, int kind, @Nullable TimeRange spread) {
+  public long length() {
+    return end - start;
+  }
+
+  public boolean isWet() {
+    return millimetres > Amounts.TRACE;
+  }
+
+  /** Millimetres, with a trace as zero. */
+  public double measured() {
+    return isWet() ? millimetres : 0;
+  }
+
+  /** The share of a part of its time. */
+  public Amount part(long from, long to) {
+    double share = isWet() ? millimetres * (double) (to - from) / (double) length() : millimetres;
+    return new Amount(from, to, share, kind, spread);
+  }
+}

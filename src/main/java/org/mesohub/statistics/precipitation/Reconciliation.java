@@ -1,0 +1,268 @@
+package org.mesohub.statistics.precipitation;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.statistics.time.Micros;
+import org.mesohub.statistics.time.Periods;
+
+/**
+ * Merges a station's kinds of reports into one sequence of amounts without overlap, so that every
+ * period is totalled from the same amounts. Starting from the shortest, each layer is laid over the
+ * result so far: a report fills the gaps between the amounts inside it, and corrects them if it is
+ * the better source. Supplies amounts in time order, then null. Not thread-safe.
+ */
+@Internal(shared = true)
+public final class Reconciliation implements Supplier<@Nullable Amount> {
+  /** Millimetres by which totals of the same precipitation may differ. */
+  private static final double ROUNDING = 0.05;
+
+  /** How much later than a longer report the last one that it includes may be made. */
+  private static final long LATE = 5 * Micros.MINUTE;
+
+  /** Routine reports precede the full hour, and the end of the day, by up to this time. */
+  private static final long EARLY = 10 * Micros.MINUTE;
+
+  /** The upper limits of the classes of length, in minutes, between the usual intervals. */
+  private static final int[] CLASS_LIMITS = {7, 20, 90, 270, 540, 1_080, 2_160};
+
+  public static final int LENGTH_CLASSES = CLASS_LIMITS.length + 1;
+
+  /**
+   * The amounts of one kind of report and one {@link #lengthClass}, in time order and then null.
+   *
+   * @param rolling whether the kind repeats a long total at short intervals
+   */
+  @Internal(shared = true)
+  public record Layer(Supplier<@Nullable Amount> amounts, int lengthClass, boolean rolling) {}
+
+  private final List<Column> kinds;
+  private final Periods periods;
+  private final Supplier<@Nullable Amount> shorter;
+  private final Layer longer;
+  private final Deque<Amount> ready = new ArrayDeque<>();
+  private @Nullable Amount next;
+  private @Nullable Amount report;
+
+  /** The latest of the shorter amounts before the current report. */
+  private @Nullable Amount previous;
+
+  private long lastEnd = Long.MIN_VALUE;
+
+  private Reconciliation(
+      List<Column> kinds, Periods periods, Supplier<@Nullable Amount> shorter, Layer longer) {
+    this.kinds = kinds;
+    this.periods = periods;
+    this.shorter = shorter;
+    this.longer = longer;
+    this.next = shorter.get();
+    this.report = longer.amounts.get();
+  }
+
+  /** A kind's lengths vary: a counter's step across an outage may contain other reports. */
+  public static int lengthClass(long micros) {
+    int found = 0;
+    while (found < CLASS_LIMITS.length && micros > CLASS_LIMITS[found] * Micros.MINUTE) {
+      found++;
+    }
+    return found;
+  }
+
+  /**
+   * @param kinds {@link Reports#kinds}
+   * @param layers in the order of their kinds
+   */
+  public static Supplier<@Nullable Amount> of(
+      List<Column> kinds, List<Layer> layers, Periods periods) {
+    Supplier<@Nullable Amount> merged = null;
+    for (Layer layer :
+        layers.stream().sorted(Comparator.comparingInt(Layer::lengthClass)).toList()) {
+      merged = merged == null ? layer.amounts : new Reconciliation(kinds, periods, merged, layer);
+    }
+    return merged == null ? () -> null : merged;
+  }
+
+  @Override
+  public @Nullable Amount get() {
+    while (ready.isEmpty() && (next != null || report != null)) {
+      Amount over = report;
+      if (over == null || (next != null && instant(next) < over.start())) {
+        previous = take();
+        emit(previous);
+      } else {
+        var inside = new ArrayList<Amount>();
+        while (next != null && instant(next) < over.end()) {
+          inside.add(take());
+        }
+        lay(over, inside).forEach(this::emit);
+        previous = inside.isEmpty() ? previous : inside.get(inside.size() - 1);
+        report = longer.amounts.get();
+      }
+    }
+    return ready.poll();
+  }
+
+  private Amount take() {
+    Amount taken = Objects.requireNonNull(next);
+    next = shorter.get();
+    return taken;
+  }
+
+  private void emit(Amount amount) {
+    ready.add(amount);
+    lastEnd = Math.max(lastEnd, amount.end());
+  }
+
+  /** The instant that decides which longer report includes an amount. */
+  private static long instant(Amount amount) {
+    return Micros.anchor(amount.start(), amount.end()) - Math.min(LATE, amount.length() / 5);
+  }
+
+  /** The amounts that replace those inside a longer report. */
+  private List<Amount> lay(Amount over, List<Amount> inside) {
+    long slack = Math.max(over.length() / 24, Math.min(EARLY, over.length() / 6));
+    if (straddles(previous, over, slack)
+        || straddles(next, over, slack)
+        || inside.stream().anyMatch(one -> straddles(one, over, slack))) {
+      return inside;
+    }
+    long start = Math.max(over.start(), lastEnd);
+    long end = next == null ? over.end() : Math.min(over.end(), next.start());
+    if (start >= end) {
+      return inside;
+    }
+    boolean summary = isDailySummary(over);
+    boolean touches =
+        (previous != null && previous.kind() != over.kind() && previous.end() >= over.start())
+            || (next != null && next.kind() != over.kind() && next.start() <= over.end());
+    boolean whole = start - over.start() <= slack && over.end() - end <= slack;
+    if (inside.isEmpty() && whole && (!touches || fitsDay(over))) {
+      return List.of(whole(over, start, end));
+    }
+    int order = inside.stream().mapToInt(one -> compare(over, one)).max().orElse(1);
+    boolean corrects = whole && over.length() <= periods.usualMicros() * 3 / 2 && order <= 0;
+    if (corrects && summary && fitsDay(over)) {
+      return List.of(whole(over, start, end));
+    }
+    double known = inside.stream().mapToDouble(Amount::measured).sum();
+    double remainder = over.measured() - known;
+    List<TimeRange> gaps = gaps(start, end, inside);
+    if (!gaps.isEmpty() && remainder >= -ROUNDING) {
+      return filled(over, inside, gaps, remainder > ROUNDING ? remainder : 0);
+    }
+    if (!corrects || Math.abs(remainder) <= ROUNDING) {
+      return inside;
+    }
+    if (known == 0) {
+      return List.of(whole(over, start, end));
+    }
+    return summary || order < 0 ? filled(over, scaled(over, inside, known), gaps, 0) : inside;
+  }
+
+  /** Whether an unknown part of an amount is in a report. */
+  private static boolean straddles(@Nullable Amount amount, Amount over, long slack) {
+    if (amount == null || !amount.isWet() || amount.kind() == over.kind()) {
+      return false;
+    }
+    long shared = Math.min(amount.end(), over.end()) - Math.max(amount.start(), over.start());
+    return shared > slack && amount.length() - shared > slack;
+  }
+
+  /**
+   * Negative if the first is the better source: the first gauge, and an amount before a counter.
+   */
+  private int compare(Amount first, Amount second) {
+    return Reports.AUTHORITY.compare(kinds.get(first.kind()), kinds.get(second.kind()));
+  }
+
+  /** Observers and archives correct these, and leave the hours as they were reported. */
+  private boolean isDailySummary(Amount amount) {
+    return !longer.rolling
+        && !Reports.isCounter(kinds.get(amount.kind()))
+        && Math.abs(amount.length() - Micros.DAY) <= Micros.HOUR;
+  }
+
+  /** Whether an amount is that of a requested day, which may be on summer time. */
+  private boolean fitsDay(Amount amount) {
+    TimeRange day = periods.day(Micros.anchor(amount.start(), amount.end()));
+    return Math.abs(amount.start() - day.fromMicros()) <= Micros.LAG
+        && Math.abs(amount.end() - day.toMicros()) <= Micros.LAG;
+  }
+
+  /** A report as one amount, which joins the amounts beside it. */
+  private Amount whole(Amount over, long start, long end) {
+    long early = Math.min(EARLY, over.length() / 100);
+    long to = next != null && next.start() <= end + early ? next.start() : end;
+    long from =
+        lastEnd >= start - early ? lastEnd : start - Math.min(early, Math.max(0, over.end() - to));
+    return new Amount(from, to, over.millimetres(), over.kind(), null);
+  }
+
+  private static List<TimeRange> gaps(long start, long end, List<Amount> inside) {
+    var gaps = new ArrayList<TimeRange>();
+    long from = start;
+    for (Amount amount : inside) {
+      if (amount.start() > from) {
+        gaps.add(new TimeRange(from, amount.start()));
+      }
+      from = Math.max(from, amount.end());
+    }
+    if (end > from) {
+      gaps.add(new TimeRange(from, end));
+    }
+    return gaps;
+  }
+
+  /** Divides a remainder among the gaps by their length. */
+  private List<Amount> filled(
+      Amount over, List<Amount> inside, List<TimeRange> gaps, double remainder) {
+    var all = new ArrayList<>(inside);
+    double length = (double) gaps.stream().mapToLong(Micros::length).sum();
+    boolean trace =
+        over.millimetres() == Amounts.TRACE
+            && inside.stream().allMatch(one -> one.millimetres() == 0);
+    for (TimeRange gap : gaps) {
+      if (remainder == 0
+          && lastEnd == Long.MIN_VALUE
+          && !inside.isEmpty()
+          && gap.toMicros() == inside.get(0).start()) {
+        continue; // a dry time before the first of the shorter reports would only add periods
+      }
+      all.add(
+          new Amount(
+              gap.fromMicros(),
+              gap.toMicros(),
+              trace ? Amounts.TRACE : remainder * (double) Micros.length(gap) / length,
+              over.kind(),
+              new TimeRange(gaps.get(0).fromMicros(), gaps.get(gaps.size() - 1).toMicros())));
+    }
+    all.sort(Comparator.comparingLong(Amount::end));
+    return all;
+  }
+
+  /** The amounts, in their proportions, with the total of a report: an estimate within its time. */
+  private static List<Amount> scaled(Amount over, List<Amount> inside, double known) {
+    return inside.stream()
+        .map(
+            one ->
+                one.isWet()
+                    ? new Amount(
+                        one.start(),
+                        one.end(),
+                        over.isWet()
+                            ? one.millimetres() * over.millimetres() / known
+                            : over.millimetres(),
+                        over.kind(),
+                        new TimeRange(over.start(), over.end()))
+                    : one)
+        .toList();
+  }
+}

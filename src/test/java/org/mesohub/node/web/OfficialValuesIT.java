@@ -1,0 +1,172 @@
+package org.mesohub.node.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.NamedCsvRecord;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.SharedData;
+import org.mesohub.node.HttpProbe;
+import org.mesohub.node.NodeFixture;
+import org.tukaani.xz.XZInputStream;
+
+/** Statistics of stations' files against NOAA's own figures. */
+class OfficialValuesIT {
+  private static NodeFixture node;
+  private static HttpProbe http;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) {
+    node = new NodeFixture(folder);
+    http = new HttpProbe(node.port());
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private static String official(String name) throws IOException {
+    try (var in = new XZInputStream(Files.newInputStream(SharedData.file("official/" + name)))) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  private static List<NamedCsvRecord> rows(String csv) {
+    return CsvReader.builder().ofNamedCsvRecord(csv).stream().toList();
+  }
+
+  private static void put(String options, String file) {
+    http.send(
+            http.request("/observations?" + options)
+                .POST(HttpRequest.BodyPublishers.ofString(file)))
+        .expect(200);
+  }
+
+  private static Map<String, NamedCsvRecord> stats(String query) {
+    var byPeriod = new TreeMap<String, NamedCsvRecord>();
+    rows(http.get("/stats.csv?" + query).expect(200).text())
+        .forEach(row -> byPeriod.put(row.getField("period"), row));
+    return byPeriod;
+  }
+
+  private static double number(NamedCsvRecord row, String name) {
+    String text = row.getField(name).strip();
+    return text.equals("T") ? 0 : Double.parseDouble(text);
+  }
+
+  @Test
+  void atlantaHasTheRainOfItsSummaries() throws IOException {
+    String file = official("atlanta_lcd_2020.csv.xz");
+    put("zone=America/New_York&network=lcd", file);
+    String rain = "network=lcd&var=precipitation&zone=America/New_York";
+    Map<String, NamedCsvRecord> days = stats(rain);
+    List<String> header = List.of(file.substring(0, file.indexOf('\n')).split(",", -1));
+    int summaries = 0;
+    for (var row : CsvReader.builder().ofCsvRecord(file)) {
+      if (row.getField(2).strip().equals("SOD")) {
+        String total = row.getField(header.indexOf("DailyPrecipitation"));
+        NamedCsvRecord day = days.get(row.getField(1).substring(0, 10));
+        assertThat(List.of(number(day, "sum"), number(day, "trace"), number(day, "coverage")))
+            .as(row.getField(1))
+            .isEqualTo(
+                total.equals("T") ? List.of(0d, 1d, 1d) : List.of(Double.valueOf(total), 0d, 1d));
+        summaries++;
+      }
+    }
+    assertThat(summaries).isGreaterThan(50);
+
+    NamedCsvRecord january = stats(rain + "&every=month").get("2020-01");
+    assertThat(number(january, "sum")).isEqualTo(8.01); // MonthlyTotalLiquidPrecipitation
+    assertThat(number(january, "coverage")).isEqualTo(1);
+    for (String zone : List.of("America/New_York", "UTC")) {
+      assertThat(
+              stats("network=lcd&var=precipitation&to=2020-02&zone=" + zone).values().stream()
+                  .mapToDouble(day -> number(day, "sum"))
+                  .sum())
+          .as(zone)
+          .isCloseTo(8.01, within(1e-5));
+    }
+    String v2 = "/v2/stations/precip?stid=72219013874&units=english&start=202001010500";
+    assertThat(
+            new JsonObject(http.get(v2 + "&end=202002010500").text())
+                .getJsonArray("STATION")
+                .getJsonObject(0)
+                .getJsonObject("OBSERVATIONS")
+                .getDouble("total_precip_value_1"))
+        .isEqualTo(8.01);
+  }
+
+  @Test
+  void theReportsOfJfkGiveItsDailyValues() throws IOException {
+    put("zone=UTC&network=iem", official("jfk_iem_asos_2020.csv.xz"));
+    Map<String, NamedCsvRecord> ghcn =
+        rows(official("jfk_ghcn_daily_1990.csv.xz")).stream()
+            .collect(Collectors.toMap(row -> row.getField("DATE"), row -> row));
+    String days = "network=iem&zone=-05:00&from=2019-11-01&to=2020-12-30&var=";
+
+    var off = new ArrayList<String>();
+    int exact = 0;
+    for (var day : stats(days + "precipitation").entrySet()) {
+      double error =
+          Math.abs(number(day.getValue(), "sum") - number(ghcn.get(day.getKey()), "PRCP"));
+      exact += error < 0.005 ? 1 : 0;
+      if (error > 0.0201 && number(day.getValue(), "coverage") == 1) {
+        off.add(day.getKey());
+      }
+    }
+    // 0.10 in fell between the routine report at 23:51 and midnight.
+    assertThat(off).containsExactly("2020-06-04", "2020-06-05");
+    assertThat(exact).isGreaterThanOrEqualTo(402);
+
+    Map<String, NamedCsvRecord> extremes = stats(days + "daily_temperature");
+    long equal =
+        extremes.entrySet().stream()
+            .filter(day -> number(day.getValue(), "max") == number(ghcn.get(day.getKey()), "TMAX"))
+            .filter(day -> number(day.getValue(), "min") == number(ghcn.get(day.getKey()), "TMIN"))
+            .count();
+    assertThat(extremes).hasSize(398); // the days whose report has the group
+    assertThat(100 * equal).isGreaterThanOrEqualTo(95L * extremes.size());
+  }
+
+  @Test
+  void aDailyTableKeepsItsDatesWhateverTheZoneOfItsPut() {
+    put("zone=Asia/Tokyo", "network,station,date,tmax_c,rain_mm\nt,DAILY,2021-07-01,35,9\n");
+    for (String variable : List.of("precipitation", "daily_temperature")) {
+      assertThat(stats("station=DAILY&zone=America/Denver&var=" + variable))
+          .containsOnlyKeys("2021-07-01");
+    }
+  }
+
+  @Test
+  void anArchiveHourWithoutAnAmountIsDryIfItsMetarSaysSo() {
+    String row =
+        "USW00099999|2025-10-01T%1$02d:51:00|%2$s||METAR KXXX 01%1$02d51Z 00000KT 10SM CLR 10/05 A3000 RMK AO2%3$s\n";
+    put(
+        "network=ghcnh",
+        "STATION|DATE|precipitation|precipitation_Measurement_Code|REM\n"
+            + IntStream.range(0, 24)
+                .mapToObj(
+                    hour -> row.formatted(hour, hour == 12 ? "2.5" : "", hour < 6 ? " PNO" : ""))
+                .collect(Collectors.joining()));
+    NamedCsvRecord day = stats("network=ghcnh&var=precipitation").get("2025-10-01");
+    assertThat(List.of(day.getField("sum"), day.getField("unit"), day.getField("coverage")))
+        .containsExactly("2.5", "mm", "0.75");
+  }
+}
