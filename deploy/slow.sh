@@ -9,7 +9,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 install_missing
 install_windninja
-install_forged parquet bin/python MESOHUB_PARQUET_PYTHON python=3.12 polars pyarrow fsspec aiohttp requests
+install_parquet_readers
 install_forged spark bin/python MESOHUB_SPARK_PYTHON python=3.12 pyspark
 install_forged jdk21 bin/java '' openjdk=21
 install_breakers

@@ -148,6 +148,11 @@ install_erddapy() {
     python=3.12 erddapy xarray netcdf4 openapi-core=0.22 openapi-spec-validator requests metpy
 }
 
+# The readers of Parquet and Arrow: pyarrow, polars and DuckDB.
+install_parquet_readers() {
+  install_forged parquet bin/python MESOHUB_PARQUET_PYTHON python=3.12 polars pyarrow python-duckdb fsspec aiohttp requests
+}
+
 # The JavaScript clients of src/test/clients, in the versions of its lock file.
 install_js_clients() {
   local home="$PWD/target/tools/js-clients"

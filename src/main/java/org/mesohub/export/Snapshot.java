@@ -18,6 +18,12 @@ import org.mesohub.observation.TimeRange;
 /** The days of a cluster at one commit. */
 public record Snapshot(String cluster, long commit, NavigableMap<LocalDate, DayState> days) {
   /**
+   * Raise it when equal rows give other types or values in a file. The next run then rewrites all
+   * months, since readers cannot combine files of different types.
+   */
+  private static final int FILE_REVISION = 2;
+
+  /**
    * @param version commit of the last change
    * @param fingerprint equal only for equal rows
    */
@@ -62,6 +68,7 @@ public record Snapshot(String cluster, long commit, NavigableMap<LocalDate, DayS
   public String basis(TimeRange range, String options, ExportSchema schema) {
     MessageDigest digest = Sha256.newDigest();
     String query = range.fromMicros() + " " + range.toMicros() + " " + options + schema.types();
+    digest.update((byte) FILE_REVISION);
     digest.update(query.getBytes(StandardCharsets.UTF_8));
     days(range)
         .values()

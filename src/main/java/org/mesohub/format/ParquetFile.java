@@ -25,10 +25,14 @@ import org.apache.parquet.format.DictionaryPageHeader;
 import org.apache.parquet.format.FieldRepetitionType;
 import org.apache.parquet.format.FileMetaData;
 import org.apache.parquet.format.KeyValue;
+import org.apache.parquet.format.LogicalType;
+import org.apache.parquet.format.MicroSeconds;
 import org.apache.parquet.format.PageHeader;
 import org.apache.parquet.format.PageType;
 import org.apache.parquet.format.RowGroup;
 import org.apache.parquet.format.SchemaElement;
+import org.apache.parquet.format.TimeUnit;
+import org.apache.parquet.format.TimestampType;
 import org.apache.parquet.format.TypeDefinedOrder;
 import org.jspecify.annotations.Nullable;
 import shaded.parquet.org.apache.thrift.TBase;
@@ -176,7 +180,7 @@ public final class ParquetFile {
     var header = new PageHeader().setType(PageType.DATA_PAGE);
     header.setData_page_header(
         new DataPageHeader(count, chunk.dictionary() == null ? PLAIN : RLE_DICTIONARY, RLE, RLE));
-    return page(header, body.array(), out);
+    return page(header, body.toBytes(), out);
   }
 
   /** Appends a page; returns its uncompressed length, including its header. */
@@ -213,7 +217,15 @@ public final class ParquetFile {
   private static SchemaElement describe(Field field) {
     var element = new SchemaElement(field.name()).setRepetition_type(FieldRepetitionType.OPTIONAL);
     return switch (field.type()) {
-      case TIME -> element.setType(INT64).setConverted_type(ConvertedType.TIMESTAMP_MICROS);
+      // DuckDB and polars take the converted type alone as a local time.
+      case TIME ->
+          element
+              .setType(INT64)
+              .setConverted_type(ConvertedType.TIMESTAMP_MICROS)
+              .setLogicalType(
+                  LogicalType.TIMESTAMP(
+                      new TimestampType(
+                          /* isAdjustedToUTC= */ true, TimeUnit.MICROS(new MicroSeconds()))));
       case FLOAT -> element.setType(FLOAT);
       case DOUBLE -> element.setType(DOUBLE);
       case TEXT -> element.setType(BYTE_ARRAY).setConverted_type(ConvertedType.UTF8);

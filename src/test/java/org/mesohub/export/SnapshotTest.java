@@ -3,10 +3,15 @@ package org.mesohub.export;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.mesohub.hash.Sha256;
 import org.mesohub.observation.TimeRange;
 
 class SnapshotTest {
@@ -30,6 +35,15 @@ class SnapshotTest {
     assertThat(snapshot("b", 5, 3, 5).conflict(manifest)).get().asString().contains("cluster a");
     assertThat(snapshot("a", 4, 3, 4).conflict(manifest)).get().asString().contains("commit 5");
     assertThat(snapshot("a", 9, 4, 9).conflict(manifest)).get().asString().contains("2018-03-30");
+  }
+
+  @Test
+  void filesWhoseTimesHaveNoZoneAreOutOfDate() {
+    var schema = new ExportSchema(List.of(), Set.of());
+    byte[] firstRevision = ("0 1 options" + schema.types()).getBytes(StandardCharsets.UTF_8);
+
+    assertThat(snapshot("a", 5).basis(new TimeRange(0, 1), "options", schema))
+        .isNotEqualTo(HexFormat.of().formatHex(Sha256.newDigest().digest(firstRevision)));
   }
 
   @Test

@@ -45,6 +45,19 @@ public final class ClientPrograms {
     return run(folder, command(python, SCRIPTS.resolve(script), arguments));
   }
 
+  /** Runs a script in the Python that has pyarrow, polars and DuckDB, and returns its output. */
+  public static String parquetPython(Path folder, String script, String... arguments)
+      throws IOException {
+    String variable = "MESOHUB_PARQUET_PYTHON";
+    Path python =
+        Path.of(System.getenv().getOrDefault(variable, "target/tools/parquet/bin/python"))
+            .toAbsolutePath();
+    assumeTrue(
+        Files.isExecutable(python),
+        "no Python with pyarrow, polars and DuckDB: name one in " + variable);
+    return run(folder, command(python, SCRIPTS.resolve(script), arguments));
+  }
+
   /** The command of a script that imports the packages of {@code package-lock.json}. */
   public static String[] javaScript(Path folder, String script, String... arguments)
       throws IOException {

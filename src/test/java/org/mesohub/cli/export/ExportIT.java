@@ -137,6 +137,8 @@ class ExportIT {
   void everyKindOfValueIsExactInEveryUnit() throws Exception {
     put(ALL_KINDS);
     assertExport("3 written");
+    assertThat(DuckDb.value("SELECT typeof(time) FROM " + DuckDb.dataSet(out)))
+        .isEqualTo("TIMESTAMP WITH TIME ZONE");
     assertThat(
             DuckDb.query(
                 "SELECT typeof(TMPF) a, typeof(\"wind_speed[m/s]\") b FROM " + DuckDb.dataSet(out)))

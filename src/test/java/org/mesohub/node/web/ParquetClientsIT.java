@@ -1,7 +1,6 @@
 package org.mesohub.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,23 +17,12 @@ import org.mesohub.proto.v1.QueryRequest;
 class ParquetClientsIT {
   @Test
   void theyReadTheValuesOfTheSourceFile(@TempDir Path folder) throws Exception {
-    Path python =
-        Path.of(
-                System.getenv()
-                    .getOrDefault("MESOHUB_PARQUET_PYTHON", "target/tools/parquet/bin/python"))
-            .toAbsolutePath();
     Path source = SharedData.file("1.mesowest.out.gz");
-    assumeTrue(
-        Files.isExecutable(python), "no Python with polars, pyarrow and fsspec at " + python);
     try (var node = new NodeFixture(folder.resolve("data"))) {
       node.put(Files.readAllBytes(source));
       String output =
-          ClientPrograms.run(
-              folder,
-              python.toString(),
-              ClientPrograms.SCRIPTS.resolve("parquet_readers.py").toString(),
-              "http://127.0.0.1:" + node.port(),
-              source.toString());
+          ClientPrograms.parquetPython(
+              folder, "parquet_readers.py", "http://127.0.0.1:" + node.port(), source.toString());
       String rows = ": " + node.count(QueryRequest.newBuilder()) + " rows";
       assertThat(output)
           .contains("polars read" + rows, "polars scan" + rows, "pyarrow ranges" + rows);
