@@ -11,7 +11,7 @@ import org.mesohub.Internal;
  */
 @Internal(shared = true)
 public final class Trace {
-  /** The code in millimetres, centimetres and inches. */
+  /** The code in every unit but metres of water or ice. */
   public static final Decimal CODE = new Decimal(1, 4);
 
   /** Above every code. */
@@ -19,7 +19,7 @@ public final class Trace {
 
   /**
    * Each unit's code, then the codes of other units converted as amounts, which older exports have.
-   * Numbers that an instrument may report are left out: 0.001 mm, and 0.0001 m.
+   * Numbers that an instrument may report are left out: 0.001 mm, and 0.0001 m of water.
    */
   private static final Map<String, Trace> BY_UNIT =
       Map.of(
@@ -27,6 +27,9 @@ public final class Trace {
           "cm", new Trace(CODE, "0.000254", "0.00001"),
           "[in_i]", new Trace(CODE, "0.000004", "0.000039"),
           "m", new Trace(new Decimal(1, 7), "0.00000254", "0.000001"));
+
+  /** Snow, unlike water, is not measured to 0.0001 m. */
+  private static final Trace SNOW_METRES = new Trace(CODE, "0.00000254", "0.000001", "0.0000001");
 
   private final Decimal code;
 
@@ -43,12 +46,15 @@ public final class Trace {
   }
 
   /** The trace of a column; null unless it holds depths of precipitation, snow or ice. */
-  public static @Nullable Trace of(Column column) {
-    return of(column.variable(), column.unit());
+  public static @Nullable Trace of(@Nullable Column column) {
+    return column == null ? null : of(column.variable(), column.unit());
   }
 
   /** As {@link #of(Column)}, for a variable in a unit. */
   public static @Nullable Trace of(String variable, String unit) {
+    if (unit.equals("m") && variable.contains("snow")) {
+      return SNOW_METRES;
+    }
     return occursIn(variable) ? BY_UNIT.get(unit) : null;
   }
 
@@ -70,6 +76,11 @@ public final class Trace {
     return code;
   }
 
+  /** Whether values between two bounds may include a trace; false for NaN. */
+  public boolean mayLieIn(double min, double max) {
+    return max > 0 && min < LIMIT;
+  }
+
   /** Whether a value, which may have been a float, is a trace. */
   public boolean matches(double value) {
     if (value > 0 && value < LIMIT) {
@@ -86,5 +97,15 @@ public final class Trace {
   public boolean matches(long unscaled, int state) {
     // Every code has at least the decimals of CODE, which few measurements have.
     return state >= CODE.state() && unscaled > 0 && matches(Decimal.toDouble(unscaled, state));
+  }
+
+  /** Whether a row has a trace. */
+  public boolean matches(ColumnVector cells, int row) {
+    if (cells instanceof ColumnVector.Decimals decimals) {
+      return matches(decimals.unscaled()[row], decimals.states()[row]);
+    }
+    return cells instanceof ColumnVector.Floats floats
+        && floats.isPresent(row)
+        && matches(floats.values()[row]);
   }
 }

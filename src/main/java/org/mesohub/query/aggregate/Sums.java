@@ -4,20 +4,27 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Trace;
 
 /**
  * The count and exact sum of each group's decimals. A sum is a long at the largest scale seen; what
- * would overflow it is carried in a {@link BigDecimal}. Not thread-safe.
+ * would overflow it is carried in a {@link BigDecimal}. If the column is given, a {@link Trace}
+ * adds nothing to an amount, and a sum of only traces and zeros is a trace. Not thread-safe.
  */
 public final class Sums {
   private static final int GROUP_BYTES = 2 * Long.BYTES + 1;
   private static final int CARRY_BYTES = 160;
 
   private final Map<Integer, BigDecimal> carries = new HashMap<>();
+  private final IntFunction<@Nullable Trace> traceOfGroup;
   private long[] counts;
   private long[] sums;
   private byte[] scales;
@@ -28,9 +35,27 @@ public final class Sums {
 
   /** With room for some groups. */
   public Sums(int groups) {
+    this(groups, group -> null);
+  }
+
+  private Sums(int groups, IntFunction<@Nullable Trace> traceOfGroup) {
+    this.traceOfGroup = traceOfGroup;
     counts = new long[groups];
     sums = new long[groups];
     scales = new byte[groups];
+  }
+
+  /** For the values of a column, if they have one, with room for some groups. */
+  @Internal(shared = true)
+  public static Sums of(@Nullable Column column, int groups) {
+    Trace trace = Trace.of(column);
+    return new Sums(groups, group -> trace);
+  }
+
+  /** With one group for each column. */
+  @Internal
+  public static Sums perColumn(List<Column> columns) {
+    return new Sums(columns.size(), group -> Trace.of(columns.get(group)));
   }
 
   /**
@@ -40,6 +65,11 @@ public final class Sums {
    */
   public void add(int group, byte[] states, long[] unscaled, int from, int to) {
     reserve(group);
+    Trace trace = traceOfGroup.apply(group);
+    if (trace != null) {
+      addAmounts(group, trace, states, unscaled, from, to);
+      return;
+    }
     if (sums[group] == 0 && from < to && states[from] >= 0) {
       scales[group] = (byte) Math.max(scales[group], CellState.scale(states[from]));
     }
@@ -64,6 +94,34 @@ public final class Sums {
     }
     add(group, states, unscaled, from, to);
     counts[group] = count;
+  }
+
+  private void addAmounts(
+      int group, Trace trace, byte[] states, long[] unscaled, int from, int to) {
+    int count = 0;
+    for (int row = from; row < to; row++) {
+      if (states[row] >= 0) {
+        count++;
+        if (unscaled[row] != 0) {
+          addTerm(group, trace, unscaled[row], CellState.scale(states[row]));
+        }
+      }
+    }
+    counts[group] += count;
+  }
+
+  /** Adds a value or a partial sum, either of which may be a trace. */
+  private void addTerm(int group, @Nullable Trace trace, long unscaled, int scale) {
+    if (trace != null && trace.matches(unscaled, scale)) {
+      if (sums[group] == 0) {
+        add(group, trace.code().unscaled(), trace.code().scale());
+      }
+      return;
+    }
+    if (trace != null && unscaled != 0 && trace.matches(sums[group], scales[group])) {
+      sums[group] = 0;
+    }
+    add(group, unscaled, scale);
   }
 
   /** Adds values up to the first that has another scale or overflows, and returns its row. */
@@ -141,7 +199,8 @@ public final class Sums {
       if (from < other.counts.length && (other.counts[from] > 0 || other.sums[from] != 0)) {
         reserve(groups[from]);
         counts[groups[from]] += other.counts[from];
-        add(groups[from], other.sums[from], other.scales[from]);
+        addTerm(
+            groups[from], traceOfGroup.apply(groups[from]), other.sums[from], other.scales[from]);
       }
     }
     other.carries.forEach((from, value) -> carry(groups[from], value));
@@ -154,7 +213,7 @@ public final class Sums {
   public void merge(int group, long count, long unscaled, int scale, @Nullable BigDecimal carried) {
     reserve(group);
     counts[group] += count;
-    add(group, unscaled, scale);
+    addTerm(group, traceOfGroup.apply(group), unscaled, scale);
     if (carried != null) {
       carry(group, carried);
     }
@@ -168,6 +227,13 @@ public final class Sums {
   /** The scale of {@link #unscaled}. */
   public byte scale(int group) {
     return scales[group];
+  }
+
+  /** Whether an added group has a trace and no amount. */
+  @Internal(shared = true)
+  public boolean isTrace(int group) {
+    Trace trace = traceOfGroup.apply(group);
+    return trace != null && trace.matches(sums[group], scales[group]);
   }
 
   /** The part of a sum that overflowed; null for none. */

@@ -95,7 +95,7 @@ public final class GridSummer {
     if (step != null) {
       complete.add(step);
     }
-    step = new Step(station, timeMicros, new Sums(grid.quantities().size()), new ArrayList<>());
+    step = new Step(station, timeMicros, Sums.perColumn(grid.quantities()), new ArrayList<>());
     open = step;
     return step;
   }

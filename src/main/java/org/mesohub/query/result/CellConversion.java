@@ -38,12 +38,13 @@ public final class CellConversion {
           values[row] = (float) conversion.apply(floats.values()[row]);
         }
       }
-      return new ColumnVector.Floats(target, rows, floats.states(), values);
+      return TraceCells.restore(
+          cells, new ColumnVector.Floats(target, rows, floats.states(), values));
     }
     var decimals = (ColumnVector.Decimals) cells;
     return conversion.isIdentity()
         ? new ColumnVector.Decimals(target, rows, decimals.states(), decimals.unscaled())
-        : converted(decimals, rows, target, conversion, missing);
+        : TraceCells.restore(cells, converted(decimals, rows, target, conversion, missing));
   }
 
   private static ColumnVector converted(

@@ -136,7 +136,7 @@ public final class PartialSums {
     var vectors = new ArrayList<ColumnVector>(columns.size());
     for (ColumnVector column : rows.columns()) {
       var cells = (ColumnVector.Decimals) column;
-      var sums = new Sums(runs);
+      var sums = Sums.of(cells.column(), runs);
       var states = new byte[runs];
       var digits = new long[runs];
       var counts = new long[runs];

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Trace;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.aggregate.GroupBy;
 import org.mesohub.query.aggregate.TimeKey;
@@ -26,6 +28,11 @@ final class SeriesSums {
   private final int[] stored;
   private final int[] returned;
   private final ConvertedSum[] sums;
+
+  /** By quantity: its trace in the stored unit, and in the unit of the sums. */
+  private final @Nullable Trace[] storedTraces;
+
+  private final @Nullable Trace[] shownTraces;
   private final TimeKey time;
   private final GroupBy buckets;
   private final SeriesSources sources;
@@ -59,7 +66,11 @@ final class SeriesSums {
     this.stored = plan.stored;
     this.returned = returned;
     this.sums = new ConvertedSum[quantities];
+    this.storedTraces = new Trace[quantities];
+    this.shownTraces = new Trace[quantities];
     for (int i = 0; i < quantities; i++) {
+      shownTraces[i] = Trace.of(plan.hint.quantities().get(i));
+      storedTraces[i] = shownTraces[i] == null ? null : Trace.of(tile.columns.get(stored[i]));
       sums[i] =
           new ConvertedSum(
               tile.columns.get(stored[i]).unit(), plan.hint.quantities().get(i).unit());
@@ -118,19 +129,40 @@ final class SeriesSums {
       ConvertedSum sum = sums[i];
       TileBlock own = cells[i];
       sum.clear();
+      int traces = 0;
       for (int row = from, end; own != null && row < to; row = end) {
         runs[i] = own.runAt(row, runs[i]);
         end = Math.min(to, own.runEnd(runs[i]));
         byte state = own.runState(runs[i]);
-        if (state >= 0 && !sum.add(own.values(), row, end, CellState.scale(state))) {
+        int trace = firstTrace(storedTraces[i], own.values(), state, row, end);
+        if (state >= 0
+            && trace > row
+            && !sum.add(own.values(), row, trace, CellState.scale(state))) {
           return false;
         }
+        if (trace < end) {
+          traces++;
+          end = trace + 1;
+        }
       }
-      states[i][rows] = sum.state();
-      digits[i][rows] = sum.unscaled();
-      counts[i][rows] = sum.count();
+      Trace shown = shownTraces[i];
+      Decimal code = shown != null && traces > 0 && sum.unscaled() == 0 ? shown.code() : null;
+      states[i][rows] = code == null ? sum.state() : (byte) code.state();
+      digits[i][rows] = code == null ? sum.unscaled() : code.unscaled();
+      counts[i][rows] = (long) sum.count() + traces;
     }
     return true;
+  }
+
+  /** The first row of a run of one state that has a trace; {@code to} for none. */
+  private static int firstTrace(
+      @Nullable Trace trace, long[] values, byte state, int from, int to) {
+    for (int row = from; trace != null && state >= 0 && row < to; row++) {
+      if (trace.matches(values[row], state)) {
+        return row;
+      }
+    }
+    return to;
   }
 
   private void grow() {

@@ -8,6 +8,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.QuantityIndex;
+import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 
@@ -94,6 +95,11 @@ final class ColumnMatcher {
       byte state = vector.states()[row];
       if (stateIn < 0 || state < 0) {
         return stateIn == CellState.MISSING && state == CellState.MISSING;
+      }
+      boolean isTraceIn = Trace.is(in.column(), value(in, inRow));
+      boolean isTrace = Trace.is(vector.column(), value(vector, row));
+      if (isTraceIn || isTrace) {
+        return isTraceIn == isTrace;
       }
       if (conversion.apply(0.0) == 0 && (isPlainZero(in, inRow) || isPlainZero(vector, row))) {
         return value(in, inRow) == value(vector, row);
