@@ -1,6 +1,10 @@
 package org.mesohub.observation;
 
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import org.mesohub.Internal;
 
 /** A calm has no direction, although sources report one, usually 0. */
 public final class Calms {
@@ -15,5 +19,25 @@ public final class Calms {
   /** The variable whose zero makes a direction meaningless; empty for other variables. */
   public static String speedOf(String direction) {
     return SPEEDS.getOrDefault(direction, "");
+  }
+
+  /**
+   * The columns whose zero makes the values of a column meaningless: the speeds of the same level
+   * and sensor. The first that has a value in a row decides. The nearest interval comes first,
+   * because loggers sample the direction but average the speed.
+   */
+  @Internal(shared = true)
+  public static List<Column> speedsOf(Column direction, Collection<Column> columns) {
+    return columns.stream()
+        .filter(
+            other ->
+                other.variable().equals(speedOf(direction.variable()))
+                    && other.kind() != ValueKind.TEXT
+                    && other.level().equals(direction.level())
+                    && other.sensor() == direction.sensor())
+        .sorted(
+            Comparator.comparingInt(
+                other -> Math.abs(other.intervalSeconds() - direction.intervalSeconds())))
+        .toList();
   }
 }

@@ -1,24 +1,13 @@
 package org.mesohub.query.aggregate;
 
 import java.util.Arrays;
+import org.mesohub.observation.Compass;
 import org.mesohub.observation.Decimal;
 
 /** The mean direction of each group, as that of the sum of unit vectors. Not thread-safe. */
 public final class Directions {
-  private static final int FULL_CIRCLE = 360;
-
   /** Per group: count, sum of cosines, sum of sines. */
   public static final int PARTS = 3;
-
-  /** Of whole degrees, which most sources report. */
-  private static final double[] COSINES = new double[FULL_CIRCLE + 1];
-
-  private static final double[] SINES = new double[FULL_CIRCLE + 1];
-
-  static {
-    Arrays.setAll(COSINES, degrees -> Math.cos(Math.toRadians(degrees)));
-    Arrays.setAll(SINES, degrees -> Math.sin(Math.toRadians(degrees)));
-  }
 
   private double[] sums = {};
 
@@ -28,11 +17,9 @@ public final class Directions {
     for (int row = from; row < to; row++) {
       if (states[row] >= 0) {
         double degrees = Decimal.toDouble(unscaled[row], states[row]);
-        int whole = (int) degrees;
-        boolean known = whole == degrees && whole >= 0 && whole <= FULL_CIRCLE;
         sums[at]++;
-        sums[at + 1] += known ? COSINES[whole] : Math.cos(Math.toRadians(degrees));
-        sums[at + 2] += known ? SINES[whole] : Math.sin(Math.toRadians(degrees));
+        sums[at + 1] += Compass.north(degrees);
+        sums[at + 2] += Compass.east(degrees);
       }
     }
   }
@@ -69,14 +56,10 @@ public final class Directions {
     return sums[PARTS * group + part];
   }
 
-  /** Degrees from 0 to 360; NaN for a group without values. */
+  /** As {@link Compass#mean}. */
   public double mean(int group) {
     int at = PARTS * group;
-    if (at >= sums.length || sums[at] == 0) {
-      return Double.NaN;
-    }
-    double degrees = Math.toDegrees(Math.atan2(sums[at + 2], sums[at + 1]));
-    return degrees < 0 ? degrees + FULL_CIRCLE : degrees;
+    return at < sums.length ? Compass.mean(sums[at + 2], sums[at + 1], sums[at]) : Double.NaN;
   }
 
   /** Heap in use. */

@@ -3,7 +3,7 @@ package org.mesohub.query.aggregate;
 import java.util.Arrays;
 import java.util.function.LongUnaryOperator;
 
-/** Groups by a time bucket. */
+/** Groups by a bucket of times, or of other values that are ordered as longs. */
 public final class TimeKey extends GroupKey {
   private final LongUnaryOperator bucketOf;
   private final LongUnaryOperator lastOf;
@@ -15,6 +15,11 @@ public final class TimeKey extends GroupKey {
 
   private long last;
   private long bucket;
+
+  /** Rows known to share a bucket: a run is asked for again wherever a later key cuts it. */
+  private int runFrom;
+
+  private int runTo;
 
   /**
    * @param bucketOf the bucket of a time in microseconds, by which groups are also sorted; every
@@ -36,19 +41,23 @@ public final class TimeKey extends GroupKey {
   /** Sets the column of the current batch; its times may be in any order. */
   public void read(long[] timeMicros) {
     this.timeMicros = timeMicros;
+    runTo = 0;
   }
 
   @Override
   int runEnd(int from, int to) {
     long[] times = timeMicros;
     long own = bucket(times[from]);
-    for (int row = from + 1; row < to; row++) {
+    int row = from >= runFrom && from < runTo ? Math.min(runTo, to) : from + 1;
+    for (; row < to; row++) {
       long time = times[row];
       if ((time < first || time > last) && !extend(time, own)) {
-        return row;
+        break;
       }
     }
-    return to;
+    runFrom = from;
+    runTo = row;
+    return row;
   }
 
   private long bucket(long time) {

@@ -1,16 +1,14 @@
 package org.mesohub.statistics.series;
 
-import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Compass;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.WindRose;
 
 /** The wind of one period. A calm has no direction, and is a zero vector. */
 final class WindVectors {
-  /** A mean vector shorter than this is rounding noise of winds that cancel. */
-  private static final double NOISE = 1e-9;
-
-  private final WindRose rose;
-  private final long[] cells;
+  private final @Nullable RoseCounts rose;
   private boolean undirected;
   private long calms;
   private long directions;
@@ -20,9 +18,11 @@ final class WindVectors {
   private double east;
   private double north;
 
-  WindVectors(WindRose rose) {
-    this.rose = rose;
-    this.cells = new long[rose.cells()];
+  /**
+   * @param rose null if none is requested
+   */
+  WindVectors(@Nullable WindRose rose) {
+    this.rose = rose == null ? null : new RoseCounts(rose);
   }
 
   /** Either may be NaN. */
@@ -33,12 +33,14 @@ final class WindVectors {
     } else if (Double.isNaN(degrees)) {
       undirected = true;
     } else {
-      double sine = Math.sin(Math.toRadians(degrees));
-      double cosine = Math.cos(Math.toRadians(degrees));
+      double sine = Compass.east(degrees);
+      double cosine = Compass.north(degrees);
       directions++;
       unitEast += sine;
       unitNorth += cosine;
-      cells[rose.cell(degrees, Digits.round(speed))]++;
+      if (rose != null) {
+        rose.add(degrees, Digits.round(speed));
+      }
       if (!Double.isNaN(speed)) {
         vectors++;
         east += speed * sine;
@@ -51,9 +53,9 @@ final class WindVectors {
     return switch (statistic.measure()) {
       case COUNT -> (double) directions;
       case CALMS -> (double) calms;
-      case ROSE -> (double) cells[(int) statistic.argument()];
-      case MEAN -> direction(unitEast, unitNorth);
-      case VECTOR_DIRECTION -> direction(east, north);
+      case ROSE -> Objects.requireNonNull(rose).count((int) statistic.argument());
+      case MEAN -> Compass.mean(unitEast, unitNorth, (double) directions);
+      case VECTOR_DIRECTION -> Compass.mean(east, north, (double) directions);
       // Without a vane only the calms are vectors.
       case VECTOR_SPEED ->
           undirected && directions == 0 ? Double.NaN : Math.hypot(east, north) / vectors;
@@ -61,17 +63,10 @@ final class WindVectors {
     };
   }
 
-  /** North is 360, as in reports. */
-  private double direction(double x, double y) {
-    if (Math.hypot(x, y) <= NOISE * directions) {
-      return Double.NaN;
-    }
-    double degrees = Math.toDegrees(Math.atan2(x, y));
-    return degrees < NOISE ? degrees + 360 : degrees;
-  }
-
   void clear() {
-    Arrays.fill(cells, 0);
+    if (rose != null) {
+      rose.clear();
+    }
     undirected = false;
     calms = 0;
     directions = 0;
@@ -83,6 +78,6 @@ final class WindVectors {
   }
 
   long bytes() {
-    return (long) Long.BYTES * cells.length;
+    return rose == null ? 0 : rose.bytes();
   }
 }

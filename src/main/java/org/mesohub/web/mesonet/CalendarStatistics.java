@@ -19,14 +19,14 @@ import org.mesohub.web.Site;
  *
  * @param period {@code day} or {@code month}
  * @param last the first date of the last period, in a zone
- * @param clockKey changes whenever {@code recent} means other periods in some zone
+ * @param nowMicros rounded down to a minute
  */
 record CalendarStatistics(
     String period,
     long periods,
     Function<ZoneId, LocalDate> last,
     List<String> statistics,
-    String clockKey)
+    long nowMicros)
     implements Product.Summary {
   private static final List<String> ALL = List.of("min", "max", "mean", "count");
   private static final int RECENT_MAX = 3_660;
@@ -44,6 +44,7 @@ record CalendarStatistics(
           "statistic: '%s' is not one of min, max, mean, count, all".formatted(name));
     }
     List<String> statistics = named.isEmpty() || named.contains("all") ? ALL : named;
+    long minute = nowMicros - Math.floorMod(nowMicros, Times.MINUTE);
     if (params.has("recent")) {
       return new CalendarStatistics(
           period,
@@ -53,13 +54,13 @@ record CalendarStatistics(
             return period.equals("day") ? today : today.withDayOfMonth(1);
           },
           statistics,
-          Long.toString(nowMicros / (15 * Times.MINUTE)));
+          minute);
     }
     LocalDate start = date(params, "start", period);
     LocalDate end = date(params, "end", period);
     Products.refuse(end.isBefore(start), "end: it is before start; swap the two");
     return new CalendarStatistics(
-        period, unit(period).between(start, end) + 1, zone -> end, statistics, "");
+        period, unit(period).between(start, end) + 1, zone -> end, statistics, minute);
   }
 
   private static LocalDate date(Params params, String name, String period) {
@@ -82,6 +83,11 @@ record CalendarStatistics(
     LocalDate end = last.apply(zone).plus(1, unit(period));
     return new TimeRange(
         Times.start(end.minus(periods, unit(period)), zone), Times.start(end, zone));
+  }
+
+  /** Changes with the clock until all periods are over, as their coverage does. */
+  String clockKey() {
+    return nowMicros < range().toMicros() ? Long.toString(nowMicros) : "";
   }
 
   /** Contains the range of every zone. */
@@ -114,7 +120,7 @@ record CalendarStatistics(
     var json = new JsonMembers();
     for (int i = 0; i < series.sensors.size(); i++) {
       var options = SeriesStatistics.options(in(zone), period, zone, statistics);
-      var results = SeriesStatistics.of(site, series, i, request.checks(), options);
+      var results = SeriesStatistics.of(site, series, i, request.checks(), options, nowMicros);
       if (!results.isEmpty()) {
         json.json(
             series.sensors.get(i).series(), JsonMembers.array(results.stream().map(this::json)));

@@ -53,6 +53,7 @@ public final class MesonetAnswer {
   /** Complete stations that wait for their turn in an ordered response. */
   private final Map<StationKey, Series> waiting = new LinkedHashMap<>();
 
+  private List<Column> header = List.of();
   private List<Sensor> sensors = List.of();
   private @Nullable Channels channels;
   private @Nullable Channels positions;
@@ -113,6 +114,7 @@ public final class MesonetAnswer {
             .filter(request.product()::shows)
             .toList();
     requested.forEach(sensor -> units.put(sensor.name(), sensor.unitLabel()));
+    header = columns;
     inputs = new Inputs(request, columns, requested);
     sensors = Stream.concat(requested.stream(), inputs.sensors().stream()).toList();
     channels = Channels.withPlainNames(columns, sensors.stream().map(Sensor::column).toList());
@@ -191,6 +193,12 @@ public final class MesonetAnswer {
         series.evidence.add(HighFrequencyReports.evidence(batch, row));
       }
       failures.mark(series, batch, row);
+      for (int i = 0; (readsExtremes || periods > 0) && i < requested; i++) {
+        int source = wanted.source(i, batch, row);
+        if (source >= 0) {
+          series.setInterval(i, header.get(source).intervalSeconds());
+        }
+      }
     }
     // Inputs count against the memory budget, but do not shorten the longest series.
     if (cells > CELLS_MAX * (1 + sensors.size()) / (1 + requested)) {

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.JsonText;
+import org.mesohub.observation.Compass;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
@@ -55,8 +56,8 @@ record MinMax(int days, long nowMicros, String dayZone, String timeZone) {
     for (int i = 0; i < series.sensors.size(); i++) {
       Sensor sensor = series.sensors.get(i);
       var options = SeriesStatistics.options(range, "day", zone, STATISTICS);
-      var periods = SeriesStatistics.of(site, series, i, request.checks(), options);
-      if (periods.isEmpty() || SeriesStatistics.isDirection(sensor.column().variable())) {
+      var periods = SeriesStatistics.of(site, series, i, request.checks(), options, nowMicros);
+      if (periods.isEmpty() || Compass.isDirection(sensor.column())) {
         continue;
       }
       var json = new JsonMembers();

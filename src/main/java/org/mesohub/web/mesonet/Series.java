@@ -34,6 +34,9 @@ final class Series {
   /** Bits of {@link Checks.Check} by sensor and row; null while none of its values failed. */
   private final byte[] @Nullable [] failures;
 
+  /** By sensor and row, the interval of a value that a substitute supplied; null while none did. */
+  private final int[] @Nullable [] intervals;
+
   /** By row; filled only for {@code hfmetars=0}. */
   final List<HighFrequencyReports.Evidence> evidence = new ArrayList<>();
 
@@ -53,6 +56,7 @@ final class Series {
     this.unscaled = new long[sensors.size()][time.length];
     this.texts = new String[sensors.size()][];
     this.failures = new byte[sensors.size()][];
+    this.intervals = new int[sensors.size()][];
   }
 
   /** Rows of these times, which have no values yet. */
@@ -77,6 +81,7 @@ final class Series {
       selected.unscaled[i] = unscaled[from];
       selected.texts[i] = texts[from];
       selected.failures[i] = failures[from];
+      selected.intervals[i] = intervals[from];
     }
     return selected;
   }
@@ -194,6 +199,10 @@ final class Series {
       if (failed != null && to < failed.length) {
         failed[to] = (byte) failures(i, from);
       }
+      int[] seconds = intervals[i];
+      if (seconds != null && to < seconds.length) {
+        seconds[to] = intervalSeconds(i, from);
+      }
     }
   }
 
@@ -259,6 +268,24 @@ final class Series {
     if (isMissing) {
       states[sensor][rows - 1] = CellState.MISSING;
     }
+  }
+
+  /** Records that a column with an interval supplied a value of the last row. */
+  void setInterval(int sensor, int seconds) {
+    int[] own = intervals[sensor];
+    if (own == null || own.length < rows) {
+      own = own == null ? new int[time.length] : Arrays.copyOf(own, time.length);
+      intervals[sensor] = own;
+    }
+    own[rows - 1] = seconds;
+  }
+
+  /** The interval over which a value was measured; 0 for an instant. */
+  int intervalSeconds(int sensor, int row) {
+    int[] own = intervals[sensor];
+    return own == null || row >= own.length
+        ? sensors.get(sensor).column().intervalSeconds()
+        : own[row];
   }
 
   LatestValues.Value value(int sensor, int row) {

@@ -2,10 +2,15 @@ package org.mesohub.web.mesonet;
 
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Compass;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
@@ -16,11 +21,16 @@ import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workspace;
+import org.mesohub.statistics.time.Micros;
 import org.mesohub.web.Site;
+import org.mesohub.web.table.Cells;
 
 /** Runs the statistics engine over the buffered rows of one station. */
 final class SeriesStatistics {
   private static final List<String> OF_DIRECTIONS = List.of("mean", "count");
+
+  /** A clock by which every period is over. */
+  static final long NO_FUTURE = TimeRange.ALL.toMicros();
 
   /** The result of one period. */
   record Period(List<String> names, StatisticsRow row) {
@@ -58,8 +68,7 @@ final class SeriesStatistics {
   private SeriesStatistics() {}
 
   static boolean isDirection(String variable) {
-    return variable.endsWith("_from_direction")
-        && VariableDictionary.variable(variable).isPresent();
+    return Compass.isDirection(Column.decimal(variable, 0, "deg"));
   }
 
   static StatisticsOptions options(
@@ -74,32 +83,103 @@ final class SeriesStatistics {
 
   /** The periods in which a sensor has values; none for text. Completes the options. */
   static List<Period> of(
-      Site site, Series series, int sensor, Checks checks, StatisticsOptions options) {
-    Column column = series.sensors.get(sensor).column();
-    if (column.kind() == ValueKind.TEXT || !series.has(sensor)) {
+      Site site,
+      Series series,
+      int sensor,
+      Checks checks,
+      StatisticsOptions options,
+      long nowMicros) {
+    Column own = series.sensors.get(sensor).column();
+    if (own.kind() == ValueKind.TEXT || !series.has(sensor)) {
       return List.of();
     }
-    var vectors = new ArrayList<ColumnVector>();
     ColumnVector.Decimals cells = series.vector(sensor, checks.removedBits());
-    if (isDirection(column.variable())) {
+    int[] intervals =
+        IntStream.range(0, series.rows)
+            .filter(cells::isPresent)
+            .map(row -> series.intervalSeconds(sensor, row))
+            .distinct()
+            .toArray();
+    Column column = subject(own, intervals.length == 1 ? intervals[0] : own.intervalSeconds());
+    var vectors = new ArrayList<ColumnVector>();
+    if (Compass.isDirection(own)) {
       options.statistics = OF_DIRECTIONS;
-      vectors.addAll(series.inputs().vectors(checks));
-    } else {
-      // A file's own variable may have a name that the engine reserves, such as rain.
-      column = Column.decimal("sensor_value", column.intervalSeconds(), column.unit());
+      if (column.variable().equals(own.variable())) {
+        vectors.addAll(series.inputs().vectors(checks));
+      }
     }
     vectors.add(new ColumnVector.Decimals(column, series.rows, cells.states(), cells.unscaled()));
     options.variables = List.of(column.variable());
-    return run(options, series.batch(site, vectors));
+    ObservationBatch rows = series.batch(site, vectors);
+    return intervals.length > 1
+        ? runAnchored(options, rows, row -> series.intervalSeconds(sensor, row), nowMicros)
+        : run(options, rows, nowMicros);
+  }
+
+  /** A file's own variable is renamed, because the engine reserves names such as rain. */
+  private static Column subject(Column own, int intervalSeconds) {
+    if (!Compass.isDirection(own)) {
+      return Column.decimal("sensor_value", intervalSeconds, "");
+    }
+    boolean known = VariableDictionary.variable(own.variable()).isPresent();
+    String variable = known ? own.variable() : "wind_from_direction";
+    return new Column(variable, own.level(), own.sensor(), intervalSeconds, own.unit(), own.kind());
+  }
+
+  /**
+   * For values of several intervals under one name: each is taken as an instant at its {@link
+   * Micros#anchor}, and the times in the result are those of the rows again.
+   */
+  private static List<Period> runAnchored(
+      StatisticsOptions options,
+      ObservationBatch rows,
+      IntUnaryOperator intervalSeconds,
+      long nowMicros) {
+    long[] times = rows.timeMicros();
+    var byAnchor = new TreeMap<Long, Integer>();
+    for (int row = 0; row < rows.rows(); row++) {
+      long start = times[row] - intervalSeconds.applyAsInt(row) * Micros.SECOND;
+      long anchor = Micros.anchor(start, times[row]);
+      while (byAnchor.putIfAbsent(anchor, row) != null) {
+        anchor--;
+      }
+    }
+    int[] order = byAnchor.values().stream().mapToInt(Integer::intValue).toArray();
+    long[] anchors = byAnchor.keySet().stream().mapToLong(Long::longValue).toArray();
+    List<ColumnVector> columns = rows.columns().stream().map(one -> gather(one, order)).toList();
+    var anchored =
+        new ObservationBatch(order.length, rows.stations(), rows.station(), anchors, columns);
+    List<Period> periods = run(options, anchored, nowMicros);
+    for (Period period : periods) {
+      double[] values = period.row.values();
+      for (int i = 0; i < period.names.size(); i++) {
+        if (period.names.get(i).endsWith("_time") && !Double.isNaN(values[i])) {
+          values[i] = (double) times[order[Arrays.binarySearch(anchors, (long) values[i])]];
+        }
+      }
+    }
+    return periods;
+  }
+
+  private static ColumnVector gather(ColumnVector vector, int[] rows) {
+    var all = new Cells.Numbers(vector.states(), ((ColumnVector.Decimals) vector).unscaled());
+    var picked = (Cells.Numbers) all.gather(rows, rows.length);
+    return new ColumnVector.Decimals(
+        vector.column(), rows.length, picked.states(), picked.unscaled());
   }
 
   static List<Period> run(StatisticsOptions options, ObservationBatch rows) {
+    return run(options, rows, NO_FUTURE);
+  }
+
+  static List<Period> run(StatisticsOptions options, ObservationBatch rows, long nowMicros) {
     if (rows.rows() == 0 || options.selection.range().intersect(TimeRange.ALL).isEmpty()) {
       return List.of();
     }
     List<Column> header = rows.columns().stream().map(ColumnVector::column).toList();
     var aggregation =
-        new Aggregation(new StatisticsRequest(options, 0), header, List.of(), new InMemory());
+        new Aggregation(
+            new StatisticsRequest(options, nowMicros), header, List.of(), new InMemory());
     aggregation.add(rows);
     return aggregation.next(Integer.MAX_VALUE).stream()
         .map(row -> new Period(options.statistics, row))

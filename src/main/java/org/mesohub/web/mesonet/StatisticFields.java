@@ -41,7 +41,9 @@ record StatisticFields(Set<String> wanted) {
     List<String> names =
         ALL.stream().filter(one -> wanted.contains(one) || one.equals("count")).toList();
     var options = SeriesStatistics.options(TimeRange.ALL, "all", Times.UTC, names);
-    for (var period : SeriesStatistics.of(site, series, sensor, request.checks(), options)) {
+    for (var period :
+        SeriesStatistics.of(
+            site, series, sensor, request.checks(), options, SeriesStatistics.NO_FUTURE)) {
       for (String name : names) {
         double value = period.get(name);
         switch (name) {

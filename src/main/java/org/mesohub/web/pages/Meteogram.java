@@ -324,22 +324,6 @@ public final class Meteogram {
     }
   }
 
-  /** A calm has no direction, although sources report one. */
-  private void clearCalms(Column direction, double[] directions) {
-    table.columns().stream()
-        .filter(
-            column ->
-                column.variable().equals("wind_speed")
-                    && column.level().equals(direction.level())
-                    && column.sensor() == direction.sensor()
-                    && column.intervalSeconds() == direction.intervalSeconds())
-        .findFirst()
-        .or(() -> best("wind_speed"))
-        .map(table::numbers)
-        .ifPresent(
-            speeds -> Arrays.setAll(directions, i -> speeds[i] == 0 ? Double.NaN : directions[i]));
-  }
-
   /** Where the wind blows to. */
   private void arrows(Graphics2D to, Axis x, double middle) {
     Optional<Column> from = best("wind_from_direction");
@@ -347,7 +331,6 @@ public final class Meteogram {
       return;
     }
     double[] directions = table.numbers(from.get());
-    clearCalms(from.get(), directions);
     var arrow = new Path2D.Double();
     arrow.moveTo(0, -5.5);
     arrow.lineTo(0, 5.5);

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
+import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -22,9 +23,9 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 
 /**
- * The rows of one station with their quantities side by side, without values that cannot be right.
- * Of very many rows those stay that a picture of the whole time needs. Used by one thread at a
- * time.
+ * The rows of one station with their quantities side by side, without impossible values and the
+ * directions of calms. Of very many rows those stay that a picture of the whole time needs. Used by
+ * one thread at a time.
  */
 public final class SeriesTable {
   private static final Doubts NONE = new Doubts(Set.of(), Set.of());
@@ -88,6 +89,7 @@ public final class SeriesTable {
         }
       }
     }
+    targets.forEach(target -> clearCalms(target, times.size() - batch.rows()));
     seen += batch.rows();
     if (seen > ROWS_MAX) {
       throw InvalidQueryException.tooLarge(
@@ -97,6 +99,24 @@ public final class SeriesTable {
     if (times.size() > HELD_MAX) {
       thin();
     }
+  }
+
+  private void clearCalms(Column direction, int from) {
+    List<Column> speeds = Calms.speedsOf(direction, targets);
+    for (int row = from; !speeds.isEmpty() && row < times.size(); row++) {
+      for (Column speed : speeds) {
+        if (values(speed).get(row) instanceof Double value) {
+          if (value == 0) {
+            values(direction).set(row, null);
+          }
+          break;
+        }
+      }
+    }
+  }
+
+  private List<@Nullable Object> values(Column column) {
+    return cells.getOrDefault(column, List.of());
   }
 
   /** Leaves half of what may be held, at most. */
@@ -170,7 +190,7 @@ public final class SeriesTable {
 
   /** Numbers of a column, NaN where there is none. */
   public double[] numbers(Column column) {
-    return cells.getOrDefault(column, List.of()).stream()
+    return values(column).stream()
         .mapToDouble(value -> value instanceof Double number ? number : Double.NaN)
         .toArray();
   }
@@ -193,7 +213,7 @@ public final class SeriesTable {
       out.append(separator);
       describe(column, out);
       out.append(",\"values\":");
-      array(out, cells.getOrDefault(column, List.of()), SeriesTable::json);
+      array(out, values(column), SeriesTable::json);
       out.append(",\"refused\":");
       array(out, refused(column), row -> Integer.toString(row));
       out.append('}');

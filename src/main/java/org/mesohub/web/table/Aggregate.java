@@ -1,21 +1,22 @@
 package org.mesohub.web.table;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.Decimal;
-import org.mesohub.web.table.Grouping.Group;
+import org.mesohub.observation.Compass;
+import org.mesohub.query.aggregate.Directions;
+import org.mesohub.query.aggregate.GroupBy;
+import org.mesohub.query.aggregate.Sums;
+import org.mesohub.web.table.TableColumn.Source;
 
 /**
- * One row for each group: of other columns the mean, the sum or the number of values. Means of
- * directions are those of vectors. Texts stay where they are the same in the whole group.
+ * One row for each group, with the mean, the exact sum or the count of each other column.
+ * Directions are averaged as vectors. A text stays if it is the same in the whole group.
  */
 public final class Aggregate implements Spillable {
   /** What is computed. */
@@ -25,201 +26,219 @@ public final class Aggregate implements Spillable {
     COUNT
   }
 
-  /** Angles that are no directions, beside those that end in {@link #SPREAD}. */
-  private static final Set<String> POSITION = Set.of("latitude", "longitude");
+  private record Summed(int column, Sums sums) {}
 
-  private static final String SPREAD = "_standard_deviation";
+  private record Directed(int column, Directions directions) {}
 
   private final Kind kind;
   private final List<TableColumn> columns;
   private final List<Grouping.Key> keys;
-  private final boolean[] isKey;
-  private final boolean[] isDirection;
   private final Held held;
   private final Grouping grouping;
-  private final Map<Group, Integer> places = new HashMap<>();
-
-  /** By row of the result: count, sum and, of directions, the second component, by column. */
-  private final List<double[]> sums = new ArrayList<>();
+  private final List<Summed> summed = new ArrayList<>();
+  private final List<Directed> directed = new ArrayList<>();
+  private final List<Integer> texts = new ArrayList<>();
 
   Aggregate(String name, Kind kind, List<TableColumn> columns, List<Grouping.Key> keys) {
     this.kind = kind;
     this.columns = columns;
     this.keys = keys;
     this.held = new Held(columns, name);
-    this.grouping = new Grouping(keys);
-    this.isKey = new boolean[columns.size()];
-    keys.forEach(key -> isKey[key.index()] = true);
-    this.isDirection = new boolean[columns.size()];
-    for (int i = 0; i < isDirection.length; i++) {
-      isDirection[i] = isDirection(kind, columns.get(i));
+    this.grouping = new Grouping(columns, keys);
+    List<Integer> keyColumns = keys.stream().map(Grouping.Key::index).toList();
+    for (int i = 0; i < columns.size(); i++) {
+      if (keyColumns.contains(i)) {
+        continue;
+      }
+      Column quantity = columns.get(i).quantity();
+      if (columns.get(i).type() == TableColumn.Type.TEXT) {
+        texts.add(i);
+      } else if (kind == Kind.MEAN && quantity != null && Compass.isDirection(quantity)) {
+        directed.add(new Directed(i, new Directions()));
+      } else {
+        summed.add(new Summed(i, new Sums()));
+      }
     }
   }
 
-  /** Whether a column is averaged as vectors. */
-  static boolean isDirection(Kind kind, TableColumn column) {
-    Column quantity = column.quantity();
-    return kind == Kind.MEAN
-        && quantity != null
-        && quantity.unit().equals("deg")
-        && !POSITION.contains(quantity.variable())
-        && !quantity.variable().endsWith(SPREAD);
+  /**
+   * Whether {@link #add} also takes partial sums: rows with a further column of counts for each
+   * column of values.
+   */
+  boolean takesPartialSums() {
+    return directed.isEmpty()
+        && keys.stream().filter(key -> columns.get(key.index()).source() == Source.TIME).count() < 2
+        && summed.stream().allMatch(one -> columns.get(one.column).source() == Source.VALUE)
+        && summed.size() == columns.stream().filter(c -> c.source() == Source.VALUE).count();
   }
 
   @Override
   public void add(Rows rows) {
-    for (int row = 0; row < rows.count(); row++) {
-      int known = held.rows();
-      int place = place(rows, row);
-      add(rows, row, place, place < known);
+    GroupBy groups = grouping.read(rows);
+    var values = new Cells.Numbers[summed.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = Grouping.numbers(rows.cells().get(summed.get(i).column), rows.count());
     }
-  }
-
-  /** The result row of an input row, which is created if its group is new. */
-  private int place(Rows rows, int row) {
-    Group group = grouping.of(rows, row);
-    Integer known = places.get(group);
-    int place = known == null ? held.add(rows, row) : known;
-    if (known == null) {
-      places.put(group, place);
-      sums.add(new double[3 * columns.size()]);
-    }
-    held.mergeCredits(place, rows, row);
-    return place;
-  }
-
-  private void add(Rows rows, int row, int place, boolean again) {
-    double[] sum = sums.get(place);
-    for (int i = 0; i < columns.size(); i++) {
-      Cells cells = rows.cells().get(i);
-      if (isKey[i]) {
-        continue;
+    List<Cells> counts = rows.cells().subList(columns.size(), rows.cells().size());
+    for (int from = 0, to; from < rows.count(); from = to) {
+      to = groups.runEnd(from, rows.count());
+      int group = groups.group(from);
+      if (group == held.rows()) {
+        held.add(rows, from);
       }
-      if (columns.get(i).type() == TableColumn.Type.TEXT) {
-        if (again && !held.text(place, i).equals(cells.text(row))) {
-          held.clear(place, i);
+      for (int i = 0; i < values.length; i++) {
+        Sums sums = summed.get(i).sums;
+        if (counts.isEmpty()) {
+          sums.add(group, values[i].states(), values[i].unscaled(), from, to);
+        } else {
+          long[] each = ((Cells.Numbers) counts.get(i)).unscaled();
+          sums.add(group, values[i].states(), values[i].unscaled(), each, from, to);
         }
-        continue;
       }
-      double value = cells.number(row);
-      if (Double.isNaN(value)) {
-        continue;
+      if (!directed.isEmpty() || !texts.isEmpty() || !rows.credits().isEmpty()) {
+        addOthers(group, rows, from, to);
       }
-      sum[3 * i]++;
-      if (isDirection[i]) {
-        sum[3 * i + 1] += Math.cos(Math.toRadians(value));
-        sum[3 * i + 2] += Math.sin(Math.toRadians(value));
-      } else {
-        sum[3 * i + 1] += value;
+    }
+  }
+
+  private void addOthers(int group, Rows rows, int from, int to) {
+    for (Directed one : directed) {
+      var angles = (Cells.Numbers) rows.cells().get(one.column);
+      one.directions.add(group, angles.states(), angles.unscaled(), from, to);
+    }
+    for (int column : texts) {
+      var cells = (Cells.Texts) rows.cells().get(column);
+      for (int row = from; row < to; row++) {
+        if ((row == from || cells.codes[row] != cells.codes[row - 1])
+            && !held.text(group, column).equals(cells.text(row))) {
+          held.clear(group, column);
+        }
+      }
+    }
+    if (!rows.credits().isEmpty()) {
+      for (int row = from; row < to; row++) {
+        held.mergeCredits(group, rows, row);
       }
     }
   }
 
   @Override
   public long cells() {
-    return 4 * held.cells(); // with three sums for each
+    long bytes = grouping.bytes();
+    for (Summed one : summed) {
+      bytes += one.sums.bytes();
+    }
+    for (Directed one : directed) {
+      bytes += one.directions.bytes();
+    }
+    return held.cells() + bytes / CELL_BYTES;
   }
 
   @Override
   public Rows finish() {
-    for (int place = 0; place < held.rows(); place++) {
-      for (int i = 0; i < columns.size(); i++) {
-        TableColumn.Type type = columns.get(i).type();
-        if (type == TableColumn.Type.TEXT) {
-          continue;
-        }
-        double value = isKey[i] ? keyed(held.number(place, i), i) : computed(sums.get(place), i);
-        if (type == TableColumn.Type.TIME) {
-          held.setMicros(
-              place, i, Double.isNaN(value) ? Cells.Times.MISSING : Math.round(value * 1e6));
-        } else {
-          held.set(place, i, value);
-        }
+    for (int group = 0; group < held.rows(); group++) {
+      for (Summed one : summed) {
+        finish(group, one.column, one.sums);
+      }
+      for (Directed one : directed) {
+        held.set(group, one.column, one.directions.mean(group));
       }
     }
-    return RowOrder.sort(held.rowsHeld(), keys, false);
+    // A column that is in several keys shows the first.
+    var shown = new HashSet<Integer>();
+    for (Grouping.Key key : keys) {
+      if (shown.add(key.index())) {
+        roundDown(key);
+      }
+    }
+    return grouping.sorted(held.rowsHeld());
   }
 
-  /** The start of the group, where values are rounded. */
-  private double keyed(double value, int column) {
-    Grouping.Key key = keys.stream().filter(one -> one.index() == column).findFirst().orElseThrow();
-
-    return key.rounding() == null || Double.isNaN(value)
-        ? value
-        : key.rounding().floor().applyAsDouble(value);
+  private void finish(int group, int column, Sums sums) {
+    long count = sums.count(group);
+    if (columns.get(column).type() == TableColumn.Type.TIME) {
+      held.setMicros(group, column, count == 0 ? Cells.Times.MISSING : meanMicros(sums, group));
+    } else if (kind == Kind.COUNT) {
+      held.set(group, column, Numbers.quotient(count, 0, 1));
+    } else if (count == 0) {
+      held.set(group, column, Double.NaN);
+    } else if (sums.carried(group) == null) {
+      long divisor = kind == Kind.SUM ? 1 : count;
+      held.set(group, column, Numbers.quotient(sums.unscaled(group), sums.scale(group), divisor));
+    } else {
+      boolean isSum = kind == Kind.SUM;
+      held.set(group, column, isSum ? sums.sum(group) : sums.mean(group, Numbers.DIGITS));
+    }
   }
 
-  private double computed(double[] sum, int i) {
-    double count = sum[3 * i];
-    if (kind == Kind.COUNT) {
-      return count;
-    }
-    if (count == 0) {
-      return Double.NaN;
-    }
-    if (!isDirection[i]) {
-      return kind == Kind.SUM ? sum[3 * i + 1] : sum[3 * i + 1] / count;
-    }
-    double degrees = Math.toDegrees(Math.atan2(sum[3 * i + 2], sum[3 * i + 1]));
-    return degrees < 0 ? degrees + 360 : degrees;
+  private static long meanMicros(Sums sums, int group) {
+    return sums.sum(group)
+        .divide(BigDecimal.valueOf(sums.count(group)), 0, RoundingMode.HALF_UP)
+        .longValueExact();
   }
 
-  /** The result is sorted by the keys as they are shown, in which distinct groups may be equal. */
+  /** Replaces the value of each group's first row by the start of its bucket. */
+  private void roundDown(Grouping.Key key) {
+    Rounding rounding = key.rounding();
+    for (int group = 0; rounding != null && group < held.rows(); group++) {
+      double value = held.number(group, key.index());
+      if (Double.isNaN(value)) {
+        continue;
+      }
+      double start = rounding.floor().applyAsDouble(value);
+      if (columns.get(key.index()).type() == TableColumn.Type.TIME) {
+        held.setMicros(group, key.index(), Math.round(start * 1e6));
+      } else {
+        held.set(group, key.index(), start);
+      }
+    }
+  }
+
   @Override
   public List<Grouping.Key> keys() {
-    return keys.stream()
-        .map(key -> new Grouping.Key(key.index(), new Rounding(value -> shown(key, value), 0)))
-        .toList();
-  }
-
-  private double shown(Grouping.Key key, double value) {
-    double start = keyed(value, key.index());
-    double shown;
-    if (columns.get(key.index()).type() == TableColumn.Type.TIME) {
-      shown = Math.round(start * 1e6) / 1e6;
-    } else {
-      BigDecimal digits = Numbers.rounded(start);
-      shown = Decimal.toDouble(digits.unscaledValue().longValue(), digits.scale());
-    }
-    return key.rounding() == null ? shown : key.rounding().floor().applyAsDouble(shown);
+    return keys;
   }
 
   @Override
   public Combining combining() {
-    return kind == Kind.COUNT ? Combining.MERGE : Combining.REPLAY;
+    return directed.isEmpty() ? Combining.MERGE : Combining.REPLAY;
   }
 
   @Override
   public Rows state() {
     var more = new ArrayList<Cells>();
-    for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i).type() == TableColumn.Type.TEXT) {
-        more.add(held.uncleared(i));
-      } else if (!isKey[i]) {
-        IntStream.range(3 * i, 3 * i + 3)
-            .mapToObj(part -> StateCells.ofDoubles(held.rows(), place -> sums.get(place)[part]))
-            .forEach(more::add);
-      }
+    summed.forEach(one -> more.addAll(StateCells.ofSums(held.rows(), one.sums)));
+    for (Directed one : directed) {
+      IntStream.range(0, Directions.PARTS)
+          .mapToObj(
+              part -> StateCells.ofDoubles(held.rows(), group -> one.directions.part(group, part)))
+          .forEach(more::add);
     }
-    return RowOrder.sort(held.rowsHeld().with(more), keys(), false);
+    texts.forEach(column -> more.add(held.uncleared(column)));
+    return grouping.sorted(held.rowsHeld().with(more));
   }
 
   @Override
   public void merge(Rows state) {
-    var groups = new int[state.count()];
-    Arrays.setAll(groups, row -> place(state, row));
+    int[] groups = grouping.of(state);
+    for (int row = 0; row < groups.length; row++) {
+      if (groups[row] == held.rows()) {
+        held.add(state, row);
+      }
+      held.mergeCredits(groups[row], state, row);
+    }
     Iterator<Cells> more = state.cells().listIterator(columns.size());
-    for (int i = 0; i < columns.size(); i++) {
-      if (columns.get(i).type() == TableColumn.Type.TEXT) {
-        StateCells.mergeTexts(state.cells().get(i), more.next(), groups, held, i);
-      } else if (!isKey[i]) {
-        for (int part = 3 * i; part < 3 * i + 3; part++) {
-          Cells values = more.next();
-          for (int row = 0; row < groups.length; row++) {
-            sums.get(groups[row])[part] += StateCells.doubleAt(values, row);
-          }
+    summed.forEach(one -> StateCells.mergeSums(more, groups, one.sums));
+    for (Directed one : directed) {
+      for (int part = 0; part < Directions.PARTS; part++) {
+        Cells values = more.next();
+        for (int row = 0; row < groups.length; row++) {
+          one.directions.merge(groups[row], part, StateCells.doubleAt(values, row));
         }
       }
+    }
+    for (int column : texts) {
+      StateCells.mergeTexts(state.cells().get(column), more.next(), groups, held, column);
     }
   }
 }

@@ -1,12 +1,17 @@
 package org.mesohub.web.table;
 
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
+import org.mesohub.query.aggregate.GroupBy;
+import org.mesohub.query.aggregate.GroupKey;
+import org.mesohub.query.aggregate.TextKey;
+import org.mesohub.query.aggregate.TimeKey;
 
-/** Which rows belong together: those that agree in some columns, rounded where that is said. */
+/** Finds the runs of rows that agree in some columns, each of which may be rounded. */
 final class Grouping {
   /**
    * A column by which rows are grouped or sorted.
@@ -17,35 +22,111 @@ final class Grouping {
   record Key(int index, @Nullable Rounding rounding) {}
 
   private final List<Key> keys;
-  private final List<Map<String, Integer>> texts;
+  private final List<GroupKey> parts = new ArrayList<>();
+  private final GroupBy groups;
 
-  /** What a row has in the columns of the keys; texts by number. */
-  record Group(List<Long> parts) {}
-
-  Grouping(List<Key> keys) {
+  Grouping(List<TableColumn> columns, List<Key> keys) {
     this.keys = keys;
-    this.texts =
-        keys.stream().map(key -> (Map<String, Integer>) new HashMap<String, Integer>()).toList();
+    for (Key key : keys) {
+      parts.add(
+          switch (columns.get(key.index()).type()) {
+            case TEXT -> new TextKey();
+            case TIME -> timeKey(key.rounding());
+            case NUMBER -> new TimeKey(LongUnaryOperator.identity());
+          });
+    }
+    this.groups = new GroupBy(parts);
   }
 
-  Group of(Rows rows, int row) {
-    var parts = new Long[keys.size()];
-    for (int i = 0; i < parts.length; i++) {
-      Cells cells = rows.cells().get(keys.get(i).index());
-      if (cells instanceof Cells.Texts) {
-        Map<String, Integer> known = texts.get(i);
-        parts[i] = (long) known.computeIfAbsent(cells.text(row), text -> known.size());
+  /** The start of the group of a number, or of a time in seconds; NaN for a missing one. */
+  static double value(Key key, Cells cells, int row) {
+    return start(key.rounding(), cells.number(row));
+  }
+
+  private static double start(@Nullable Rounding rounding, double value) {
+    return rounding == null || Double.isNaN(value) ? value : rounding.floor().applyAsDouble(value);
+  }
+
+  /** A long that sorts like a number; NaN comes last. */
+  static long sortable(double value) {
+    long bits = Double.doubleToLongBits(value + 0.0);
+    return bits < 0 ? bits ^ Long.MAX_VALUE : bits;
+  }
+
+  static TimeKey timeKey(@Nullable Rounding rounding) {
+    return new TimeKey(buckets(rounding), ends(rounding));
+  }
+
+  private static LongUnaryOperator buckets(@Nullable Rounding rounding) {
+    return micros ->
+        sortable(start(rounding, micros == Cells.Times.MISSING ? Double.NaN : micros / 1e6));
+  }
+
+  /** The last microsecond of each bucket. */
+  private static LongUnaryOperator ends(@Nullable Rounding rounding) {
+    return micros ->
+        rounding == null || micros == Cells.Times.MISSING
+            ? micros
+            : (long) (rounding.next(micros / 1e6) * 1e6 - 1);
+  }
+
+  /** Makes some rows the current batch of the result. */
+  GroupBy read(Rows rows) {
+    for (int i = 0; i < parts.size(); i++) {
+      Key key = keys.get(i);
+      Cells cells = rows.cells().get(key.index());
+      if (cells instanceof Cells.Texts texts) {
+        ((TextKey) parts.get(i)).read(texts.codes, texts.dictionary);
+      } else if (cells instanceof Cells.Times times) {
+        ((TimeKey) parts.get(i)).read(times.micros());
       } else {
-        parts[i] = Double.doubleToLongBits(value(keys.get(i), cells, row) + 0.0);
+        var starts = new long[rows.count()];
+        Arrays.setAll(starts, row -> sortable(value(key, cells, row)));
+        ((TimeKey) parts.get(i)).read(starts);
       }
     }
-    return new Group(Arrays.asList(parts));
+    return groups;
   }
 
-  static double value(Key key, Cells cells, int row) {
-    double value = cells.number(row);
-    return key.rounding() == null || Double.isNaN(value)
-        ? value
-        : key.rounding().floor().applyAsDouble(value);
+  /** The group of each row; groups are numbered in the order in which they first occur. */
+  int[] of(Rows rows) {
+    read(rows);
+    var numbers = new int[rows.count()];
+    for (int from = 0, to; from < numbers.length; from = to) {
+      to = groups.runEnd(from, numbers.length);
+      Arrays.fill(numbers, from, to, groups.group(from));
+    }
+    return numbers;
+  }
+
+  /** The rows of all groups, by group number, in the order of their keys. */
+  Rows sorted(Rows rows) {
+    return rows.gather(groups.sorted(), rows.count());
+  }
+
+  List<Key> keys() {
+    return keys;
+  }
+
+  /** As {@link RowFunction#cells}, with some held rows, each of which has room for its group. */
+  long cells(Held held, long moreBytes) {
+    return Math.max(held.cells(), (bytes() + moreBytes) / RowFunction.CELL_BYTES);
+  }
+
+  long bytes() {
+    return groups.bytes();
+  }
+
+  /** Numbers as they are, and times as whole microseconds. */
+  static Cells.Numbers numbers(Cells cells, int rows) {
+    if (cells instanceof Cells.Numbers numbers) {
+      return numbers;
+    }
+    var times = (Cells.Times) cells;
+    var states = new byte[rows];
+    for (int row = 0; row < rows; row++) {
+      states[row] = times.has(row) ? 0 : CellState.MISSING;
+    }
+    return new Cells.Numbers(states, times.micros());
   }
 }

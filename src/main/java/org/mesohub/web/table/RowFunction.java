@@ -5,11 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.mesohub.observation.CellState;
 import org.mesohub.query.aggregate.Extremes;
-import org.mesohub.web.table.Grouping.Group;
 
 /**
  * Makes of all rows of a table others; keeps what it needs of them. Used by one thread at a time.
@@ -49,36 +50,36 @@ public interface RowFunction {
     var held = new Held(columns, "distinct()");
     List<Grouping.Key> all =
         IntStream.range(0, columns.size()).mapToObj(i -> new Grouping.Key(i, null)).toList();
-    var grouping = new Grouping(all);
-    Map<Group, Integer> seen = new HashMap<>();
+    var grouping = new Grouping(columns, all);
     return of(
         all,
-        held::cells,
+        () -> grouping.cells(held, 0),
         rows -> {
-          for (int row = 0; row < rows.count(); row++) {
-            Integer first = seen.putIfAbsent(grouping.of(rows, row), held.rows());
-            if (first == null) {
+          int[] groups = grouping.of(rows);
+          for (int row = 0; row < groups.length; row++) {
+            if (groups[row] == held.rows()) {
               held.add(rows, row);
             } else {
-              held.mergeCredits(first, rows, row);
+              held.mergeCredits(groups[row], rows, row);
             }
           }
         },
-        () -> RowOrder.sort(held.rowsHeld(), all, false));
+        () -> grouping.sorted(held.rowsHeld()));
   }
 
   /** The first rows of each group, in the order in which they come. */
   static RowFunction limited(
       String name, List<TableColumn> columns, List<Grouping.Key> keys, int limit) {
     var held = new Held(columns, name);
-    var grouping = new Grouping(keys);
-    Map<Group, Integer> counts = new HashMap<>();
+    var grouping = new Grouping(columns, keys);
+    Map<Integer, Integer> counts = new HashMap<>();
     return of(
         keys,
-        held::cells,
+        () -> grouping.cells(held, 0),
         rows -> {
-          for (int row = 0; row < rows.count(); row++) {
-            if (counts.merge(grouping.of(rows, row), 1, Integer::sum) <= limit) {
+          int[] groups = grouping.of(rows);
+          for (int row = 0; row < groups.length; row++) {
+            if (counts.merge(groups[row], 1, Integer::sum) <= limit) {
               held.add(rows, row);
             }
           }
@@ -99,18 +100,13 @@ public interface RowFunction {
       boolean least,
       boolean greatest) {
     var wanted = new ArrayList<RowFunction>();
-    boolean byRuns = RunGrouping.supports(columns, keys);
+    Function<Rows, Cells.Numbers> values =
+        rows -> Grouping.numbers(rows.cells().get(last), rows.count());
     if (least) {
-      wanted.add(
-          byRuns
-              ? new RunExtreme(name, columns, keys, Extremes.minimum(), last)
-              : new Best(name, columns, keys, (rows, row) -> -order(rows, last, row), last));
+      wanted.add(new RunExtreme(name, columns, keys, Extremes.minimum(), values));
     }
     if (greatest) {
-      wanted.add(
-          byRuns
-              ? new RunExtreme(name, columns, keys, Extremes.maximum(), last)
-              : new Best(name, columns, keys, (rows, row) -> order(rows, last, row), last));
+      wanted.add(new RunExtreme(name, columns, keys, Extremes.maximum(), values));
     }
     if (wanted.size() == 1) {
       return wanted.get(0);
@@ -133,10 +129,6 @@ public interface RowFunction {
         });
   }
 
-  private static double order(Rows rows, int column, int row) {
-    return rows.cells().get(column).number(row);
-  }
-
   /** Of each group and each start of an interval the row nearest to it. */
   static RowFunction closest(
       String name,
@@ -147,15 +139,27 @@ public interface RowFunction {
     var nearest = new Rounding(rounding::nearest, rounding.step());
     var all = new ArrayList<>(keys);
     all.add(new Grouping.Key(last, nearest));
-    return new Best(
+    return new RunExtreme(
         name,
         columns,
         all,
-        (rows, row) -> {
-          double value = order(rows, last, row);
-          return -Math.abs(value - nearest.floor().applyAsDouble(value));
-        },
-        last);
+        Extremes.minimum(),
+        rows -> distances(rows.cells().get(last), rows.count(), rounding));
+  }
+
+  /** Numbers that sort like the distance of each value from the nearest start of an interval. */
+  private static Cells.Numbers distances(Cells cells, int rows, Rounding rounding) {
+    var states = new byte[rows];
+    var distances = new long[rows];
+    for (int row = 0; row < rows; row++) {
+      if (cells.has(row)) {
+        double value = cells.number(row);
+        distances[row] = Grouping.sortable(Math.abs(value - rounding.nearest(value)));
+      } else {
+        states[row] = CellState.MISSING;
+      }
+    }
+    return new Cells.Numbers(states, distances);
   }
 
   private static RowFunction of(

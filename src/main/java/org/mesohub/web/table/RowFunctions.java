@@ -82,16 +82,16 @@ public final class RowFunctions {
             name, columns, keys(name, columns, arguments.subList(0, last)), key.index(), rounding);
       }
       case "orderByMean" -> {
-        return aggregate(name, Aggregate.Kind.MEAN, columns, keys(name, columns, arguments));
+        return new Aggregate(name, Aggregate.Kind.MEAN, columns, keys(name, columns, arguments));
       }
       case "orderBySum" -> {
         List<Key> keys = keys(name, columns, arguments);
         demandNoTime(name, columns, keys);
-        return aggregate(name, Aggregate.Kind.SUM, columns, keys);
+        return new Aggregate(name, Aggregate.Kind.SUM, columns, keys);
       }
       case "orderByCount" -> {
         List<Key> keys = keys(name, columns, arguments);
-        return aggregate(name, Aggregate.Kind.COUNT, counted(columns, keys), keys);
+        return new Aggregate(name, Aggregate.Kind.COUNT, counted(columns, keys), keys);
       }
       default -> throw new InvalidQueryException(name + ": no such function");
     }
@@ -105,7 +105,7 @@ public final class RowFunctions {
    */
   public static ScanHint.@Nullable Sums partialSums(
       String name, List<TableColumn> columns, List<String> arguments) {
-    if (!(of(name, columns, arguments) instanceof RunAggregate function)) {
+    if (!(of(name, columns, arguments) instanceof Aggregate function)) {
       return null;
     }
     List<Column> quantities =
@@ -124,19 +124,12 @@ public final class RowFunctions {
             : new ScanHint.Sums(
                 quantities,
                 arguments.get(i),
-                () -> RunGrouping.timeKey(key.rounding()),
+                () -> Grouping.timeKey(key.rounding()),
                 key.rounding().gridHours() * HOUR_MICROS);
       }
     }
     return new ScanHint.Sums(
         quantities, "", () -> new TimeKey(any -> 0, any -> Long.MAX_VALUE), Day.MICROS);
-  }
-
-  private static RowFunction aggregate(
-      String name, Aggregate.Kind kind, List<TableColumn> columns, List<Key> keys) {
-    return RunGrouping.supports(columns, keys)
-        ? new RunAggregate(name, kind, columns, keys)
-        : new Aggregate(name, kind, columns, keys);
   }
 
   /**

@@ -1,27 +1,31 @@
 package org.mesohub.web.table;
 
 import java.util.List;
+import java.util.function.Function;
 import org.mesohub.query.aggregate.Extremes;
 import org.mesohub.query.aggregate.GroupBy;
 
-/** The row of each group with the extreme value, as {@link Best} finds it, but run by run. */
+/** The row of each group with the extreme value, the later of equal ones. */
 final class RunExtreme implements Spillable {
   private final Held held;
-  private final RunGrouping grouping;
+  private final Grouping grouping;
   private final Extremes extremes;
-  private final int compared;
+  private final Function<Rows, Cells.Numbers> compared;
 
   /** The table's time column; -1 if it has none. */
   private final int time;
 
+  /**
+   * @param compared the value of each row; rows without one are dropped
+   */
   RunExtreme(
       String name,
       List<TableColumn> columns,
       List<Grouping.Key> keys,
       Extremes extremes,
-      int compared) {
+      Function<Rows, Cells.Numbers> compared) {
     this.held = new Held(columns, name);
-    this.grouping = new RunGrouping(columns, keys);
+    this.grouping = new Grouping(columns, keys);
     this.extremes = extremes;
     this.compared = compared;
     this.time = columns.stream().map(TableColumn::type).toList().indexOf(TableColumn.Type.TIME);
@@ -30,7 +34,7 @@ final class RunExtreme implements Spillable {
   @Override
   public void add(Rows rows) {
     GroupBy groups = grouping.read(rows);
-    Cells.Numbers values = RunGrouping.numbers(rows.cells().get(compared), rows.count());
+    Cells.Numbers values = compared.apply(rows);
     long[] times = time < 0 ? null : ((Cells.Times) rows.cells().get(time)).micros();
     for (int from = 0, to; from < rows.count(); from = to) {
       to = groups.runEnd(from, rows.count());
@@ -50,10 +54,9 @@ final class RunExtreme implements Spillable {
     }
   }
 
-  /** A held row is counted with room for its group. */
   @Override
   public long cells() {
-    return Math.max(held.cells(), (grouping.bytes() + extremes.bytes()) / CELL_BYTES);
+    return grouping.cells(held, extremes.bytes());
   }
 
   @Override

@@ -2,7 +2,7 @@
 
 import uPlot from "./uplot.js";
 import { CROSS, RING, drawArrows, drawSpans, drawSymbols } from "./chart-marks.js";
-import { COVERAGE_MIN } from "./statistics.js";
+import { COVERAGE_MIN, dueUntil } from "./statistics.js";
 import { DAY, MONTHS, localDate, localTime } from "./time.js";
 import { percent, quantity } from "./widgets.js";
 import { h, number, unit } from "./words.js";
@@ -173,10 +173,10 @@ function drawMarks(plot, { traces, series = [] }, range) {
 }
 
 /** @type {(series: Period[], range: Range) => [number, number][]} */
-function incompleteSpans(series, { from, to }) {
+function incompleteSpans(series, range) {
   const complete = series.filter(({ coverage }) => coverage >= COVERAGE_MIN);
-  return [from, ...complete.map(({ end }) => end)]
-    .map((start, i) => /** @type {[number, number]} */ ([start, complete[i]?.start ?? to]))
+  return [range.from, ...complete.map(({ end }) => end)]
+    .map((start, i) => /** @type {[number, number]} */ ([start, complete[i]?.start ?? dueUntil(range)]))
     .filter(([start, end]) => start < end);
 }
 

@@ -24,7 +24,7 @@ export async function windRose(station, context) {
   const counts = COMPASS.map((point) => speeds.map((speed) => stat[`rose_${point}_${speed}`] ?? 0));
   const bySector = counts.map(sum);
   const calms = stat.calms ?? 0;
-  const total = sum(bySector) + calms;
+  const total = Math.round(sum(bySector)) + calms; // a report may be shared between sectors
   const most = Math.max(...bySector);
   const classes = speeds.map((speed, i) => `${i + 1 < speeds.length ? `${speed}–${speeds[i + 1]}` : `≥ ${speed}`} ${unit(wind.unit)}`);
   return [

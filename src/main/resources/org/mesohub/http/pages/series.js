@@ -22,7 +22,7 @@ export const PRECIPITATION = "lwe_thickness_of_precipitation_amount";
 export async function reports(station, { range, units, signal, peers }) {
   const series = await askPartial("pages/series", { station: station.key, to: iso(range.to), hours: String((range.to - range.from) / HOUR), units }, signal);
   peers.push(...series.peers);
-  return withoutCalmDirections(series);
+  return series;
 }
 
 /** @type {(a: Quantity, b: Quantity) => boolean} */
@@ -33,15 +33,6 @@ export const sameSensor = (a, b) => a.interval === b.interval && a.level === b.l
  * @type {(series: Series, column: Column, id: string) => Column | undefined}
  */
 export const companion = (series, column, id) => series.columns.find((other) => other.variable === id && sameSensor(other, column)) ?? mainColumn(series, id);
-
-/** @type {(series: Series) => Series} */
-function withoutCalmDirections(series) {
-  const columns = series.columns.map((column) => {
-    const speed = column.variable === "wind_from_direction" && companion(series, column, "wind_speed");
-    return speed ? { ...column, values: column.values.map((direction, row) => (speed.values[row] === 0 ? null : direction)) } : column;
-  });
-  return { ...series, columns };
-}
 
 /**
  * The column of a variable with the most values; a daily mean only if there is no other.

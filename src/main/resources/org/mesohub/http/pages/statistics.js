@@ -1,7 +1,7 @@
 /** A client of /stats. */
 
 import { Refused, fetched } from "./ask.js";
-import { iso, parseTime } from "./time.js";
+import { HOUR, iso, parseTime } from "./time.js";
 
 /** A period with less coverage is marked as incomplete. */
 export const COVERAGE_MIN = 0.8;
@@ -91,10 +91,19 @@ export function mainSeries(periods, id) {
 }
 
 /**
- * The share of a range that a series covers.
+ * The end of the part of a range whose reports are due. Those of the last hour may be under way.
+ * @param {import("./range.js").Range} range
+ */
+export const dueUntil = ({ from, to }) => Math.min(to + 1, Math.max(from + 1, Math.floor(Date.now() / 1000) - HOUR));
+
+/**
+ * The share of a range that a series covers. The future is not missing.
  * @type {(series: Period[], range: import("./range.js").Range) => number}
  */
-export const coverageOf = (series, { from, to }) => Math.min(1, sum(series.map(({ coverage, start, end }) => coverage * (end - start))) / (to + 1 - from));
+export function coverageOf(series, range) {
+  const until = dueUntil(range);
+  return Math.min(1, sum(series.map(({ coverage, start, end }) => coverage * Math.max(0, Math.min(end, until) - start))) / (until - range.from));
+}
 
 /**
  * The variables that are amounts of precipitation, which /stats totals as `precipitation`.
