@@ -17,11 +17,11 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Selection;
 import org.mesohub.statistics.Aggregation;
+import org.mesohub.statistics.PeriodAnchor;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workspace;
-import org.mesohub.statistics.time.Micros;
 import org.mesohub.web.Site;
 import org.mesohub.web.table.Cells;
 
@@ -128,7 +128,7 @@ final class SeriesStatistics {
 
   /**
    * For values of several intervals under one name: each is taken as an instant at its {@link
-   * Micros#anchor}, and the times in the result are those of the rows again.
+   * PeriodAnchor}, and the times in the result are those of the rows again.
    */
   private static List<Period> runAnchored(
       StatisticsOptions options,
@@ -138,8 +138,7 @@ final class SeriesStatistics {
     long[] times = rows.timeMicros();
     var byAnchor = new TreeMap<Long, Integer>();
     for (int row = 0; row < rows.rows(); row++) {
-      long start = times[row] - intervalSeconds.applyAsInt(row) * Micros.SECOND;
-      long anchor = Micros.anchor(start, times[row]);
+      long anchor = PeriodAnchor.of(times[row], intervalSeconds.applyAsInt(row));
       while (byAnchor.putIfAbsent(anchor, row) != null) {
         anchor--;
       }
