@@ -30,7 +30,7 @@ final class SeriesStatistics {
   private static final List<String> OF_DIRECTIONS = List.of("mean", "count");
 
   /** A clock by which every period is over. */
-  static final long NO_FUTURE = TimeRange.ALL.toMicros();
+  static final long NO_FUTURE = Long.MAX_VALUE;
 
   /** The result of one period. */
   record Period(List<String> names, StatisticsRow row) {
