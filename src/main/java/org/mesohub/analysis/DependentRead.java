@@ -102,17 +102,7 @@ record DependentRead(
     @Override
     public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
       Derivation derive = derivation;
-      return derive == null
-          ? rows.next(encode)
-          : rows.next(
-              batch ->
-                  encode.apply(
-                      new AnswerBatch(
-                          derive.apply(batch.rows()),
-                          batch.flags(),
-                          batch.origins(),
-                          batch.origin(),
-                          batch.sources())));
+      return rows.next(derive == null ? encode : batch -> encode.apply(derive.select(batch)));
     }
 
     @Override

@@ -1,10 +1,16 @@
 package org.mesohub.analysis;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.api.AnswerStream;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
@@ -12,6 +18,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.Condition;
 import org.mesohub.query.Query;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.query.derived.Derived;
@@ -20,12 +27,64 @@ import org.mesohub.query.derived.Derived;
 public final class DerivedReads {
   private DerivedReads() {}
 
-  /** As {@link NodeApi#prepare}, to which it is equal without variables to derive. */
+  /**
+   * As {@link NodeApi#prepare}, but it derives variables, and fails for a condition on an unknown
+   * name. Conditions on {@code derived} variables see their derived values. Call it on a Vert.x
+   * context.
+   */
   public static Future<PreparedRead> prepare(
       NodeApi node, Query query, boolean latest, List<Derived> derived) {
-    if (derived.isEmpty()) {
-      return node.prepare(query, latest);
+    Context context = Vertx.currentContext();
+    return StoredNames.demandKnown(node, query, derived)
+        .compose(
+            known -> {
+              if (derived.isEmpty()) {
+                return node.prepare(query, latest);
+              }
+              List<Condition> later = Derivation.conditions(query, derived);
+              if (later.isEmpty()) {
+                return derive(node, query, latest, derived, List.of());
+              }
+              return derive(node, query, false, derived, List.of(later, latest, query.limit()))
+                  .map(rows -> new FilteredRead(rows, latest, query.limit(), context));
+            });
+  }
+
+  /** As {@link NodeApi#count}, with the conditions of {@link #prepare}. Ignores the limit. */
+  @Internal(shared = true)
+  public static Future<NodeApi.Counted> count(NodeApi node, Query query, List<Derived> derived) {
+    List<Derived> tested =
+        Derivation.conditions(query, derived).stream()
+            .flatMap(condition -> Derived.testedBy(condition).stream())
+            .distinct()
+            .toList();
+    if (tested.isEmpty()) {
+      return StoredNames.demandKnown(node, query, tested)
+          .compose(known -> node.count(query.selection(), query.asOfCommit(), query.quality()));
     }
+    Query keys = query.toBuilder().variables(Query.KEYS_ONLY).limit(0).build();
+    return prepare(node, keys, false, tested)
+        .compose(read -> read.begin().andThen(begun -> read.close()))
+        .compose(DerivedReads::count);
+  }
+
+  private static Future<NodeApi.Counted> count(AnswerStream result) {
+    var rows = new AtomicLong();
+    return FilteredRead.first(
+            result,
+            batch -> {
+              rows.addAndGet(batch.rows().rows());
+              return Optional.empty();
+            })
+        .map(end -> new NodeApi.Counted(rows.get(), result.header().commit(), result.peers()))
+        .andThen(done -> result.close());
+  }
+
+  /**
+   * @param applied what else is applied to the rows, for the cache key
+   */
+  private static Future<PreparedRead> derive(
+      NodeApi node, Query query, boolean latest, List<Derived> derived, List<?> applied) {
     Query input = Derivation.inputQuery(query, derived);
     Future<Listed<NodeApi.StationInfo>> listed =
         derived.stream().anyMatch(Derived::needsElevation)
@@ -34,7 +93,8 @@ public final class DerivedReads {
     return listed.compose(
         stations -> {
           Map<StationKey, Double> elevations = elevations(stations.items());
-          String variant = DependentRead.hash(Stream.of(query.variables(), derived, elevations));
+          String variant =
+              DependentRead.hash(Stream.of(query.variables(), derived, elevations, applied));
           return node.prepare(input, latest)
               .map(
                   rows ->

@@ -3,6 +3,7 @@ package org.mesohub.api;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.query.VariableNames;
 import org.mesohub.station.Located;
 
 /**
@@ -13,7 +14,7 @@ import org.mesohub.station.Located;
  * @param states states or provinces
  * @param countries country codes
  * @param name part of the station's or the network's name
- * @param variables dictionary ids; a station must have values of all
+ * @param variables dictionary ids or common names; a station must have values of all
  * @param unplaced only stations that have rows but no position
  */
 public record StationSearch(
@@ -56,7 +57,12 @@ public record StationSearch(
   public boolean matches(NodeApi.StationInfo station) {
     return isIn(states, station.state())
         && isIn(countries, station.country())
-        && station.variables().containsAll(variables)
+        && variables.stream()
+            .allMatch(
+                name ->
+                    station.variables().contains(name)
+                        || VariableNames.common(name).stream()
+                            .anyMatch(station.variables()::contains))
         && (!unplaced || (station.rows() > 0 && !station.hasPosition()))
         && (name.isEmpty() || containsName(station.name()) || containsName(station.networkName()))
         && isNear(station);

@@ -6,12 +6,11 @@ import java.util.List;
  * A comparison of a variable with constants. Rows where the variable has no value do not match,
  * whatever the operator.
  *
- * @param variable a source's name ({@code TMPF}, number in that source's unit) or dictionary id
- *     (number in the dictionary's unit); one that tells an interval ({@code P24I}) stands for
- *     values of that interval only
+ * @param variable a dictionary id, a source's name ({@code TMPF}) or the name of a user's own
+ *     column; one that implies an interval ({@code P24I}) stands for values of that interval only
  * @param values decimal numbers as text, or texts for text variables; exactly one unless {@code op}
  *     is IN
- * @param unit unit of the values, empty for the one the name implies
+ * @param unit unit of the values, empty for the one that the name implies; see {@link Conditions}
  */
 public record Condition(String variable, Op op, List<String> values, String unit) {
   /** Operators; numbers compare by value. */

@@ -1,6 +1,7 @@
 package org.mesohub.query;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +38,17 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
       String part = parts[i].strip();
       int equals = part.indexOf('=');
       if (equals > 0) {
-        Variable variable = VariableResolver.resolve(part.substring(0, equals).strip()).variable();
-        byVariable.put(variable.id(), unit(variable, part.substring(equals + 1).strip()));
+        String name = part.substring(0, equals).strip();
+        String unit = part.substring(equals + 1).strip();
+        List<String> common = VariableNames.common(name);
+        Variable variable =
+            VariableResolver.resolve(common.isEmpty() ? name : common.get(0)).variable();
+        byVariable.put(variable.id(), unit(variable, unit));
+        for (String id : common) {
+          if (Units.convertible(VariableResolver.resolve(id).variable().unit(), variable.unit())) {
+            byVariable.put(id, unit(variable, unit));
+          }
+        }
       } else if (i == 0) {
         system = system(part);
       } else {

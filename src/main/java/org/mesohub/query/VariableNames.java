@@ -1,14 +1,26 @@
 package org.mesohub.query;
 
+import java.util.List;
 import java.util.Optional;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.filter.CommonNames;
 import org.mesohub.query.filter.VariableResolver;
 
 /** The names of variables in requests and tables. */
 public final class VariableNames {
   private VariableNames() {}
+
+  /**
+   * The variables that a common name such as {@code rain} or {@code temp} stands for, the principal
+   * one first; empty for any other name.
+   */
+  @Internal(shared = true)
+  public static List<String> common(String name) {
+    return CommonNames.variables(name);
+  }
 
   /** Resolves a dictionary id, which may end in an interval, or a source's name. */
   public static Optional<Named> find(String name) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
@@ -13,7 +14,8 @@ import org.mesohub.query.filter.VariableResolver;
 /**
  * Reads conditions written by people: {@code NAME OP VALUE UNIT}, such as {@code TMPF>80}, {@code
  * air_temperature >= 26.7 Cel}, {@code DRCT in (90, 180)} or {@code present_weather_text = RA}. The
- * unit may be left out or stand in brackets.
+ * unit may be left out or stand in brackets. A name that the dictionary lacks is taken for that of
+ * a user's own column; it needs quotes only if it contains an operator.
  */
 public final class WhereParser {
   /** Longest text accepted; there is no use for more. */
@@ -21,7 +23,7 @@ public final class WhereParser {
 
   private static final Pattern PARTS =
       Pattern.compile(
-          "\\s*([^\\s=!<>(),]+)\\s*(==|=|!=|<=|>=|<|>|(?<=\\s)[iI][nN](?=[\\s(]))(.*)",
+          "(\"[^\"]+\"\\s*+|'[^']+'\\s*+|[^=!<>]+?)(==|=|!=|<=|>=|<|>|(?<=\\s)[iI][nN](?=\\s*+\\(|\\s[^=!<>]*+$))(.*)",
           Pattern.DOTALL);
 
   private static final Pattern LIST = Pattern.compile("\\s*\\(([^()]*)\\)(.*)", Pattern.DOTALL);
@@ -31,6 +33,10 @@ public final class WhereParser {
           "\\s*([+-]?(?:[0-9]++\\.?[0-9]*+|\\.[0-9]+)(?:[eE][+-]?[0-9]{1,2})?)(?![0-9.])(.*)",
           Pattern.DOTALL);
 
+  /** A value that an own column equals is text, unless a space separates a number from its unit. */
+  private static final Pattern OWN_NUMBER =
+      Pattern.compile("\\s*+[+-]?(?:[0-9]++\\.?+[0-9]*+|\\.[0-9]++)\\s++[^\\s0-9]\\S*+");
+
   private WhereParser() {}
 
   /** The condition that a text says. Throws {@link InvalidQueryException}. */
@@ -39,34 +45,54 @@ public final class WhereParser {
       throw new InvalidQueryException(
           "condition of %d characters: the limit is %d".formatted(text.length(), CHARS_MAX));
     }
-    Matcher parts = PARTS.matcher(text);
+    Matcher parts = PARTS.matcher(text.strip());
     if (!parts.matches()) {
       throw new InvalidQueryException(
           "condition '%s': write NAME OPERATOR VALUE with one of = != < <= > >= in, as in TMPF>80"
               .formatted(text.strip()));
     }
-    Named named = VariableResolver.resolveInCondition(parts.group(1));
+    String name = unquoted(parts.group(1));
+    Named named = VariableResolver.inCondition(name).orElse(null);
     Condition.Op op = op(parts.group(2));
     String rest = parts.group(3);
-    boolean isText = named.variable().kind() == ValueKind.TEXT;
     if (op == Condition.Op.IN) {
-      return list(text, parts.group(1), rest, isText);
+      return list(text, name, rest, named);
     }
     if (rest.isBlank()) {
       throw new InvalidQueryException(
           "condition '%s': there is no value after %s".formatted(text.strip(), parts.group(2)));
     }
-    if (isText) {
-      return new Condition(parts.group(1), op, List.of(unquoted(rest)), "");
-    }
     Matcher number = NUMBER.matcher(rest);
+    boolean equality = op == Condition.Op.EQ || op == Condition.Op.NE;
+    if (named == null ? equality && !OWN_NUMBER.matcher(rest).matches() : isText(named)) {
+      return new Condition(name, op, List.of(unquoted(rest)), "");
+    }
     if (!number.matches()) {
       throw notANumber(text, rest.strip());
     }
-    return new Condition(parts.group(1), op, List.of(number.group(1)), unit(text, number.group(2)));
+    return new Condition(name, op, List.of(number.group(1)), unit(text, number.group(2), named));
   }
 
-  private static Condition list(String text, String name, String rest, boolean isText) {
+  /** The text of a condition, without its unit. */
+  static String text(Condition condition) {
+    String values = String.join(",", condition.values());
+    return condition.variable()
+        + switch (condition.op()) {
+          case EQ -> "=" + values;
+          case NE -> "!=" + values;
+          case LT -> "<" + values;
+          case LE -> "<=" + values;
+          case GT -> ">" + values;
+          case GE -> ">=" + values;
+          case IN -> " in (" + values + ")";
+        };
+  }
+
+  private static boolean isText(Named named) {
+    return named.variable().kind() == ValueKind.TEXT;
+  }
+
+  private static Condition list(String text, String name, String rest, @Nullable Named named) {
     Matcher list = LIST.matcher(rest);
     if (!list.matches()) {
       throw new InvalidQueryException(
@@ -79,13 +105,13 @@ public final class WhereParser {
         throw new InvalidQueryException(
             "condition '%s': a value of the list is empty".formatted(text.strip()));
       }
-      if (!isText && Comparison.parse(value.strip()) == null) {
+      if (named != null && !isText(named) && Comparison.parse(value.strip()) == null) {
         throw notANumber(text, value.strip());
       }
-      values.add(isText ? unquoted(value) : value.strip());
+      values.add(unquoted(value));
     }
-    String unit = isText && list.group(2).isBlank() ? "" : unit(text, list.group(2));
-    return new Condition(name, Condition.Op.IN, List.copyOf(values), unit);
+    return new Condition(
+        name, Condition.Op.IN, List.copyOf(values), unit(text, list.group(2), named));
   }
 
   private static InvalidQueryException notANumber(String text, String value) {
@@ -106,17 +132,23 @@ public final class WhereParser {
     };
   }
 
-  /** A unit, bare or in brackets; UCUM codes such as {@code [degF]} have brackets of their own. */
-  private static String unit(String text, String rest) {
+  /**
+   * A unit, bare or in brackets; UCUM codes such as {@code [degF]} have brackets of their own. A
+   * user's own column may have any unit.
+   */
+  private static String unit(String text, String rest, @Nullable Named named) {
     String unit = rest.strip();
     if (unit.isEmpty() || Units.code(unit).isPresent()) {
       return unit;
     }
     if (unit.startsWith("[") && unit.endsWith("]")) {
       String inner = unit.substring(1, unit.length() - 1).strip();
-      if (Units.code(inner).isPresent()) {
+      if (named == null || Units.code(inner).isPresent()) {
         return inner;
       }
+    }
+    if (named == null) {
+      return unit;
     }
     throw new InvalidQueryException(
         "condition '%s': unknown unit '%s'; use a UCUM code such as Cel, [degF], m/s or mbar, or none"

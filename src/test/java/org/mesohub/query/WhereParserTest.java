@@ -25,6 +25,12 @@ class WhereParserTest {
         "air_temperature >= 80[degF]|air_temperature|GE|80|[degF]",
         "TMPF > 80 F|TMPF|GT|80|F",
         "PMSL > 1.013e3 hPa|PMSL|GT|1.013e3|hPa",
+        "Battery<11.8|Battery|LT|11.8|",
+        "Rain in gauge 2 >= 5mm|Rain in gauge 2|GE|5|mm",
+        "\"a<b\" > 400 [ppm]|a<b|GT|400|ppm",
+        "CO2 = 400 ppm|CO2|EQ|400|ppm",
+        "Status = low battery|Status|EQ|low battery|",
+        "Mast=10m|Mast|EQ|10m|",
         "wxcodes = RA SN|wxcodes|EQ|RA SN|",
         "wxcodes != \"RA\"|wxcodes|NE|RA|",
       })
@@ -50,7 +56,6 @@ class WhereParserTest {
       value = {
         "TMPF|condition 'TMPF': write NAME OPERATOR VALUE with one of = != < <= > >= in, as in TMPF>80",
         ">80|condition '>80': write NAME OPERATOR VALUE with one of = != < <= > >= in, as in TMPF>80",
-        "TMPX>80|unknown variable 'TMPX'; the nearest known names are TMPF, PMSL, DWPF",
         "TMPF>|condition 'TMPF>': there is no value after >",
         "TMPF>warm|condition 'TMPF>warm': 'warm' is not a number with an optional unit, such as 26.7 or 26.7 Cel",
         "TMPF>8.0.1|condition 'TMPF>8.0.1': '8.0.1' is not a number with an optional unit, such as 26.7 or 26.7 Cel",

@@ -1,9 +1,24 @@
 package org.mesohub.cli.option;
 
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.client.CallException;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.observation.Column;
 import org.mesohub.proto.v1.Condition;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.query.Conditions;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Query;
+import org.mesohub.query.UnitChoice;
 import org.mesohub.query.WhereParser;
+import org.mesohub.query.derived.Derived;
 
 /**
  * Conditions as typed: {@code TMPF>80}, {@code air_temperature <= 0 Cel}, {@code DRCT in (90,180)}.
@@ -11,12 +26,20 @@ import org.mesohub.query.WhereParser;
 public final class WhereArgument {
   private WhereArgument() {}
 
-  /**
-   * @throws CliException when it is not a condition on a known variable
-   */
+  /** As {@link #parse(String, String)} without a choice of units. */
   public static Condition parse(String text) {
+    return parse(text, "");
+  }
+
+  /**
+   * States the unit of bare numbers, so that a node of an older release reads them alike.
+   *
+   * @param units the value of {@code --units}
+   * @throws CliException when it is not a condition
+   */
+  public static Condition parse(String text, String units) {
     try {
-      var condition = WhereParser.parse(text);
+      var condition = Conditions.inUnits(WhereParser.parse(text), choice(units));
       return Condition.newBuilder()
           .setVariable(condition.variable())
           .setOp(Condition.Op.valueOf(condition.op().name()))
@@ -25,6 +48,75 @@ public final class WhereArgument {
           .build();
     } catch (InvalidQueryException e) {
       throw CliException.usage("--where: " + e.getMessage());
+    }
+  }
+
+  private static UnitChoice choice(String units) {
+    try {
+      return UnitChoice.parse(units);
+    } catch (InvalidQueryException e) {
+      return new UnitChoice(null, Map.of()); // the node refuses the request
+    }
+  }
+
+  /**
+   * Checks the conditions of a query before it is sent, and returns notes on those that may not
+   * mean what the user expects. The columns come from a read of their own, because a count, an
+   * empty result or one of other variables does not have them.
+   *
+   * @param query with conditions from {@link #parse(String, String)}; its variables and limit do
+   *     not matter
+   * @throws CliException for a name that no column has
+   */
+  public static List<String> check(NodeClient client, QueryRequest query) {
+    QueryRequest.Builder probe = query.toBuilder().clearCountOnly().clearVariables();
+    probe.getSelectionBuilder().clearWhere();
+    var where = new ArrayList<org.mesohub.query.Condition>();
+    var tested = new LinkedHashSet<String>();
+    for (Condition message : query.getSelection().getWhereList()) {
+      var condition =
+          new org.mesohub.query.Condition(
+              message.getVariable(),
+              org.mesohub.query.Condition.Op.valueOf(message.getOp().name()),
+              message.getValuesList(),
+              message.getUnit());
+      where.add(condition);
+      if (Conditions.isOwn(condition)) {
+        probe.getSelectionBuilder().addWhere(message);
+      }
+      Conditions.withImpliedUnit(condition).ifPresent(named -> tested.add(named.variable().id()));
+      if (!query.getDerive()) {
+        Derived.testedBy(condition).ifPresent(derived -> tested.add(derived.variable()));
+      }
+    }
+    if (tested.isEmpty() && probe.getSelection().getWhereCount() == 0) {
+      return List.of();
+    }
+    List<Column> columns =
+        columns(client, probe.addAllVariables(tested.isEmpty() ? Query.KEYS_ONLY : tested));
+    if (columns == null) {
+      return List.of();
+    }
+    var notes = new ArrayList<>(Conditions.unitNotes(where, columns));
+    columns.forEach(column -> tested.remove(column.variable()));
+    tested.stream()
+        .filter(variable -> Derived.named(variable).isPresent())
+        .forEach(variable -> notes.add(variable + " is not stored here; --derive computes it"));
+    return notes.stream().map(note -> "--where: " + note).toList();
+  }
+
+  /** Null after a failure that the query itself will report. */
+  private static @Nullable List<Column> columns(NodeClient client, QueryRequest.Builder probe) {
+    // With a limit of 1, the header has all columns of the chunks, not only the selection's.
+    try (var result =
+        QueryResultReader.open(
+            client, ObservationServiceGrpcClient.Query, probe.setLimit(2).build())) {
+      return result.columns();
+    } catch (CallException e) {
+      if (e.isRequestWrong() && String.valueOf(e.getMessage()).startsWith("unknown variable")) {
+        throw CliException.usage("--where: " + e.getMessage());
+      }
+      return null;
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerMerge.Order;
+import org.mesohub.query.Conditions;
 import org.mesohub.query.Query;
 import org.mesohub.query.VersionRead;
 import org.mesohub.routing.Copies;
@@ -68,13 +69,15 @@ public record FanOutPlan(
     return query.versions() != null
         || (order == Order.KEYS ? !overlap.unfiltered().isEmpty() : sharesNetwork)
         || (query.selection().bbox() != null && !soleSource)
+        || !query.selection().where().stream().allMatch(Conditions::isPortable)
         // A cluster rejects a variable that it has never stored, except in a version read.
         || query.variables().stream()
             .anyMatch(variable -> VariableDictionary.named(variable).isEmpty());
   }
 
   /** The version read that each cluster runs for a query. */
-  Query versions(Query query, Order order) {
+  Query versions(Query whole, Order order) {
+    Query query = portable(whole);
     if (order == Order.STATIONS || !query.selection().hasFilter()) {
       return query.asVersions(VersionRead.UNFILTERED);
     }
@@ -83,6 +86,20 @@ public record FanOutPlan(
       unfiltered.addAll(query.versions().unfiltered());
     }
     return query.asVersions(new VersionRead(List.copyOf(unfiltered)));
+  }
+
+  /** Leaves the conditions that are not portable to the merge, and reads their columns for it. */
+  private static Query portable(Query query) {
+    var variables = new LinkedHashSet<>(query.variables());
+    if (!variables.isEmpty()) {
+      query.selection().where().stream()
+          .filter(condition -> !Conditions.isPortable(condition))
+          .forEach(condition -> variables.addAll(Conditions.variables(condition)));
+    }
+    return query.toBuilder()
+        .selection(Conditions.portable(query.selection()))
+        .variables(List.copyOf(variables))
+        .build();
   }
 
   /** Returns this plan without the shares of some peers. */

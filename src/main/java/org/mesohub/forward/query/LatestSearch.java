@@ -24,6 +24,7 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerMerge;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.query.Conditions;
 import org.mesohub.query.LatestFold;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
@@ -89,7 +90,7 @@ final class LatestSearch {
    * deletion or another cluster's station list decides.
    */
   private Future<Void> bound(VersionMerge merge) {
-    Selection selection = query.selection();
+    Selection selection = Conditions.portable(query.selection());
     Map<StationKey, Long> unresolved = merge.unresolved();
     if (unresolved.isEmpty() || !selection.hasFilter()) {
       pending.putAll(unresolved);

@@ -8,6 +8,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.Shares;
+import org.mesohub.analysis.StoredNames;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NewRounds;
 import org.mesohub.api.NewRounds.Round;
@@ -54,6 +55,14 @@ final class FollowCall {
             .build();
     NodeApi reader = node.calledBy(call.caller());
     reader.checkAccess(query.selection());
+    StoredNames.demandKnown(reader, query, List.of())
+        .compose(known -> StoredNames.expand(reader, RequestCodec.inUnits(query)))
+        .map(resolved -> start(call, reader, resolved, request.getAfterCommit(), followers))
+        .onFailure(call::fail);
+  }
+
+  private static FollowCall start(
+      Call call, NodeApi reader, Query query, long afterCommit, Shares followers) {
     String caller = call.caller().name();
     if (!followers.tryTake(caller, 1)) {
       throw new ApiException(
@@ -63,14 +72,14 @@ final class FollowCall {
     }
     var follow =
         new FollowCall(
-            call,
-            new NewRounds(call.vertx(), reader, query, request.getAfterCommit(), call.caller()));
+            call, new NewRounds(call.vertx(), reader, query, afterCommit, call.caller()));
     Outbound.pumpLater(call, follow::next);
     call.cleanup(
         () -> {
           followers.give(caller, 1);
           follow.close();
         });
+    return follow;
   }
 
   private void close() {

@@ -10,9 +10,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.Shares;
 import org.mesohub.analysis.DerivedReads;
+import org.mesohub.analysis.StoredNames;
 import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
@@ -89,23 +91,33 @@ public final class ObservationReads {
   }
 
   void query(Call call, QueryRequest request) {
-    var query = RequestCodec.query(request);
+    var asked = RequestCodec.inUnits(RequestCodec.query(request));
     NodeApi node = reading(call, request.getMaxStalenessMs(), request.getScope());
-    List<Derived> derived = derived(query, request.getDerive());
     if (request.getCountOnly()) {
-      node.count(query.selection(), query.asOfCommit(), query.quality())
+      DerivedReads.count(node, asked, derived(asked, request.getDerive()))
           .onComplete(counted -> counted(call, counted), call::fail);
       return;
     }
-    answer(call, DerivedReads.prepare(node, query, false, derived));
+    answer(call, prepare(node, asked, false, request.getDerive()));
   }
 
+  private static Future<PreparedRead> prepare(
+      NodeApi node, Query asked, boolean latest, boolean derive) {
+    return StoredNames.expand(node, asked)
+        .compose(query -> DerivedReads.prepare(node, query, latest, derived(query, derive)));
+  }
+
+  /** The derivable variables that a query returns or tests. */
   private static List<Derived> derived(Query query, boolean derive) {
     if (!derive) {
       return List.of();
     }
     Derivation.check(query, List.of(Derived.values()));
-    return Derived.among(query.variables());
+    return Stream.concat(
+            Derived.among(query.variables()).stream(),
+            query.selection().where().stream().flatMap(one -> Derived.testedBy(one).stream()))
+        .distinct()
+        .toList();
   }
 
   void latest(Call call, LatestRequest request) {
@@ -115,13 +127,8 @@ public final class ObservationReads {
             .units(RequestCodec.units(request.getUnits()))
             .quality(RequestCodec.quality(request.getQuality()))
             .build();
-    answer(
-        call,
-        DerivedReads.prepare(
-            reading(call, request.getMaxStalenessMs(), request.getScope()),
-            query,
-            true,
-            derived(query, request.getDerive())));
+    NodeApi node = reading(call, request.getMaxStalenessMs(), request.getScope());
+    answer(call, prepare(node, RequestCodec.inUnits(query), true, request.getDerive()));
   }
 
   void follow(Call call, FollowRequest request) {

@@ -23,11 +23,13 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.Condition;
+import org.mesohub.query.Conditions;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.UnitChoice;
+import org.mesohub.query.VariableNames;
 
 /**
  * Validates {@code mesohub.v1} requests and converts them to domain values. A violation fails as
@@ -95,7 +97,10 @@ public final class RequestCodec {
     List<String> variables = new ArrayList<>();
     for (String name : variables(request.getVariablesList())) {
       variables.add(
-          VariableDictionary.named(name).map(named -> named.variable().id()).orElse(name));
+          VariableDictionary.named(name)
+              .filter(named -> VariableNames.common(name).isEmpty())
+              .map(named -> named.variable().id())
+              .orElse(name));
     }
     Circle near = request.getNear();
     try {
@@ -173,6 +178,15 @@ public final class RequestCodec {
         .deletions(request.getDeletions())
         .quality(quality(request.getQuality()))
         .build();
+  }
+
+  /**
+   * A client's query, with bare numbers in its units. Not for that of another cluster, whose
+   * conditions are final: an older release sends bare numbers that ignore the units.
+   */
+  public static Query inUnits(Query query) {
+    return query.of(
+        Conditions.inUnits(query.selection(), UnitChoice.parse(query.units())), query.limit());
   }
 
   public static Quality quality(org.mesohub.proto.v1.Quality quality) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
@@ -20,16 +21,19 @@ import org.mesohub.http.body.OptionSyntax;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
 import org.mesohub.web.Params;
 import org.mesohub.web.erddap.AllDatasets;
 import org.mesohub.web.erddap.Categories;
+import org.mesohub.web.erddap.DapText;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.DatasetList;
 import org.mesohub.web.erddap.ErrorText;
 import org.mesohub.web.erddap.FileType;
 import org.mesohub.web.erddap.HeaderText;
+import org.mesohub.web.erddap.OptionNames;
 import org.mesohub.web.erddap.TableRequest;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableWriter;
@@ -56,6 +60,12 @@ public record ErddapRoutes(MetadataCaches caches) {
   private static final class Syntax extends OptionSyntax.Dap {
     private static final Pattern TABLE =
         Pattern.compile("/erddap/tabledap/(?!index(\\.[^.]*)?$).*");
+
+    @Override
+    public Params parse(@Nullable String query) {
+      OptionNames.checkList(query);
+      return super.parse(query);
+    }
 
     @Override
     public String option(Exchange exchange, String name) {
@@ -202,6 +212,10 @@ public record ErddapRoutes(MetadataCaches caches) {
       return;
     }
     FileType format = FileType.parse(type);
+    if (!DapText.option(DapText.parts(exchange.request().query()), ".since").isEmpty()) {
+      throw new InvalidQueryException(
+          ".since: applies only to /events; select rows with a constraint such as time>=now-1hour");
+    }
     exchange.scope(); // rejects an invalid scope even where no cluster is queried
     FormulaGuard guard = exchange.formulaGuard();
     if (ofDatasets) {

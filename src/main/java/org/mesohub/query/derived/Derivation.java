@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
@@ -19,22 +20,29 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Channels;
 import org.mesohub.query.Condition;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
+import org.mesohub.query.Selection;
 import org.mesohub.query.UnitChoice;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Air.Input;
+import org.mesohub.query.filter.PredicateCompiler;
+import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.filter.VariableResolver;
+import org.mesohub.query.result.BatchHits;
 import org.mesohub.query.result.Projection;
+import org.mesohub.query.result.ResultBatches;
+import org.mesohub.query.result.SelectionVector;
 import org.mesohub.query.result.ValueChecks;
 
 /**
- * Fills derived variables into the rows of a result, wherever they were not observed. Immutable and
- * thread-safe.
+ * Fills derived variables into the rows of a result, wherever they were not observed, and evaluates
+ * the conditions on them. Immutable and thread-safe.
  */
 public final class Derivation {
   /** The last column: the variables of a row that were derived, separated by spaces. */
@@ -48,6 +56,7 @@ public final class Derivation {
   private final Channels inputCells;
   private final Channels observedCells;
   private final List<Column> columns;
+  private final RowPredicate predicate;
 
   /** Per column, its position among those that are read followed by those that are derived. */
   private final int[] positions;
@@ -72,6 +81,15 @@ public final class Derivation {
     List<Column> available =
         Stream.concat(header.stream().map(column -> replacement(column, targets)), targets.stream())
             .toList();
+    this.predicate =
+        PredicateCompiler.compile(
+            Selection.ALL.filteredBy(null, conditions(query, derived)),
+            Stream.concat(
+                    header.stream().filter(column -> replacement(column, targets).equals(column)),
+                    targets.stream())
+                .distinct()
+                .toList(),
+            box -> Set.of());
     Set<Column> shown = Projection.named(query.variables(), available);
     if (query.quality() == Quality.MARK) {
       shown.remove(Quality.FAILED_CHECKS);
@@ -89,28 +107,37 @@ public final class Derivation {
       throw new InvalidQueryException(
           "derive: a version may lack the inputs of its row; leave out history");
     }
-    for (Condition condition : query.selection().where()) {
-      if (Derived.named(condition.variable()).filter(derived::contains).isPresent()) {
-        throw new InvalidQueryException(
-            "where: a condition on %s would see only observed values; filter the result, or use a constraint of /erddap/tabledap with &.derive=true"
-                .formatted(condition.variable()));
-      }
-    }
   }
 
-  /** The query that also reads the inputs. Throws as {@link #check}. */
+  /** The conditions of a query that can be evaluated only after the derivation. */
+  @Internal(shared = true)
+  public static List<Condition> conditions(Query query, List<Derived> derived) {
+    return query.selection().where().stream()
+        .filter(condition -> Derived.isTested(condition, derived))
+        .toList();
+  }
+
+  /**
+   * The query that also reads the inputs. If there are {@link #conditions}, it has neither those
+   * nor a limit. Throws as {@link #check}.
+   */
   public static Query inputQuery(Query query, List<Derived> derived) {
     check(query, derived);
+    Selection selection = query.selection();
+    List<Condition> later = conditions(query, derived);
+    var where = new ArrayList<>(selection.where());
+    where.removeAll(later);
     var variables = new LinkedHashSet<>(query.variables());
+    later.forEach(one -> Derived.testedBy(one).map(Derived::variable).ifPresent(variables::add));
     for (Derived one : derived) {
       variables.addAll(one.inputVariables());
     }
-    return Query.builder(query.selection())
+    return Query.builder(selection.filteredBy(selection.bbox(), List.copyOf(where)))
         .variables(
             query.variables().isEmpty() || readsAll(derived) ? List.of() : List.copyOf(variables))
         .units(query.units())
         .asOfCommit(query.asOfCommit())
-        .limit(query.limit())
+        .limit(later.isEmpty() ? query.limit() : 0)
         .quality(query.quality())
         .hint(query.hint() instanceof ScanHint.Order ? query.hint() : ScanHint.BY_STATION)
         .build();
@@ -164,8 +191,40 @@ public final class Derivation {
     return columns;
   }
 
-  /** The rows with {@link #columns}. */
+  /** All rows, with {@link #columns}. */
   public ObservationBatch apply(ObservationBatch batch) {
+    return project(fill(batch));
+  }
+
+  /** The rows that satisfy the {@link #conditions}, with {@link #columns}; possibly none. */
+  @Internal(shared = true)
+  public AnswerBatch select(AnswerBatch batch) {
+    ObservationBatch filled = fill(batch.rows());
+    var all =
+        new AnswerBatch(
+            project(filled), batch.flags(), batch.origins(), batch.origin(), batch.sources());
+    if (predicate.isTrue()) {
+      return all;
+    }
+    var keep = new boolean[filled.rows()];
+    Arrays.fill(keep, true);
+    predicate.narrow(BatchHits.cells(filled), keep.length, keep);
+    int[] picks = SelectionVector.of(keep, keep.length);
+    return picks == null ? all : ResultBatches.gather(all, picks);
+  }
+
+  private ObservationBatch project(ObservationBatch filled) {
+    List<ColumnVector> available = filled.columns();
+    List<ColumnVector> vectors =
+        IntStream.concat(IntStream.of(positions), IntStream.of(available.size() - 1))
+            .mapToObj(available::get)
+            .toList();
+    return new ObservationBatch(
+        filled.rows(), filled.stations(), filled.station(), filled.timeMicros(), vectors);
+  }
+
+  /** The columns that were read, then the derived ones, then {@link #MARKS}. */
+  private ObservationBatch fill(ObservationBatch batch) {
     int rows = batch.rows();
     List<ColumnVector> given =
         inputCells.apply(padded(batch)).columns().stream()
@@ -189,12 +248,9 @@ public final class Derivation {
     }
     var available = new ArrayList<>(batch.columns());
     Stream.of(outputs).forEach(output -> available.add(output.vector(rows)));
-    List<ColumnVector> vectors =
-        Stream.concat(
-                IntStream.of(positions).mapToObj(available::get), Stream.of(marks.vector(rows)))
-            .toList();
+    available.add(marks.vector(rows));
     return new ObservationBatch(
-        rows, batch.stations(), batch.station(), batch.timeMicros(), vectors);
+        rows, batch.stations(), batch.station(), batch.timeMicros(), available);
   }
 
   /** Appends zeros to short decimals, because a converted value keeps only two more digits. */

@@ -5,9 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.Condition;
+import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Air.Input;
 
 /** The variables that can be derived. */
@@ -43,6 +46,19 @@ public enum Derived {
     return names.isEmpty()
         ? List.of(values())
         : names.stream().flatMap(name -> named(name).stream()).distinct().toList();
+  }
+
+  /** The variable that a condition tests, if it can be derived. */
+  @Internal(shared = true)
+  public static Optional<Derived> testedBy(Condition condition) {
+    List<String> common = VariableNames.common(condition.variable());
+    return named(common.isEmpty() ? condition.variable() : common.get(0));
+  }
+
+  /** Whether a condition tests one of some variables. */
+  @Internal(shared = true)
+  public static boolean isTested(Condition condition, List<Derived> derived) {
+    return testedBy(condition).filter(derived::contains).isPresent();
   }
 
   /** The variable whose choice of unit applies to one: wind components follow the speed. */

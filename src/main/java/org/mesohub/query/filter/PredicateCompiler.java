@@ -29,7 +29,8 @@ import org.mesohub.query.Selection;
  * everything else as doubles after conversion; a binary32 column of that unit is compared with the
  * float nearest to the constant, so that {@code 293.15} finds what is printed as 293.15. Under a
  * plain name, a substitute counts only in the rows whose value it supplies (see {@link
- * PlainNames}).
+ * PlainNames}). A name also stands for a user's own columns of exactly that name, whose stored unit
+ * is the default.
  */
 public final class PredicateCompiler {
   private PredicateCompiler() {}
@@ -51,14 +52,54 @@ public final class PredicateCompiler {
   }
 
   private static List<ColumnPredicate> compile(Condition condition, List<Column> columns) {
-    Named named = VariableResolver.resolveInCondition(condition.variable());
     checkCount(condition);
+    String name = condition.variable();
+    Named named = VariableResolver.inCondition(name).orElse(null);
+    var tests = new ArrayList<ColumnPredicate>();
+    if (named != null) {
+      tests.addAll(known(condition, named, columns));
+    }
+    if (named == null || !named.variable().id().equals(name)) {
+      addOwn(condition, columns.stream().filter(c -> c.variable().equals(name)).toList(), tests);
+    }
+    return tests;
+  }
+
+  /** Columns of one name may differ in kind and unit: it is an error if none can be compared. */
+  private static void addOwn(Condition condition, List<Column> own, List<ColumnPredicate> tests) {
+    InvalidQueryException refusal = null;
+    for (Column column : own) {
+      if (column.kind() != ValueKind.TEXT
+          && column.unit().isEmpty()
+          && !condition.unit().isEmpty()) {
+        throw new InvalidQueryException(
+            "condition on %s: a column of this name has no unit, so it cannot be compared in %s; give a bare number, without a choice of units"
+                .formatted(condition.variable(), condition.unit()));
+      }
+      try {
+        if (column.kind() == ValueKind.TEXT) {
+          addText(column, condition, textEquality(condition), tests);
+        } else {
+          var comparison = new Comparison(condition.op(), numbers(condition));
+          addNumber(column, unit(condition, column.unit()), comparison, tests);
+        }
+      } catch (InvalidQueryException e) {
+        refusal = e;
+      }
+    }
+    if (refusal != null && tests.isEmpty()) {
+      throw refusal;
+    }
+  }
+
+  private static List<ColumnPredicate> known(
+      Condition condition, Named named, List<Column> columns) {
     var tests = new ArrayList<ColumnPredicate>();
     if (named.variable().kind() == ValueKind.TEXT) {
       boolean equal = textEquality(condition);
       each(columns, named, c -> addText(c, condition, equal, tests));
     } else {
-      String unit = unit(condition, named);
+      String unit = unit(condition, named.column().unit());
       var comparison = new Comparison(condition.op(), numbers(condition));
       each(columns, named, c -> addNumber(c, unit, comparison, tests));
     }
@@ -160,9 +201,8 @@ public final class PredicateCompiler {
     };
   }
 
-  private static String unit(Condition condition, Named named) {
-    String implied = named.column().unit();
-    if (condition.unit().isEmpty()) {
+  private static String unit(Condition condition, String implied) {
+    if (condition.unit().isEmpty() || condition.unit().equals(implied)) {
       return implied;
     }
     String unit =

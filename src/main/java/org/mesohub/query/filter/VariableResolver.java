@@ -2,6 +2,7 @@ package org.mesohub.query.filter;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,11 +31,19 @@ public final class VariableResolver {
 
   private VariableResolver() {}
 
-  /** As {@link #resolve}, for a condition: its name may end in an interval. */
+  /** As {@link #inCondition}. Throws as {@link #resolve} for an unknown name. */
   public static Named resolveInCondition(String name) {
-    return VariableDictionary.named(name)
-        .or(() -> withInterval(name))
-        .orElseGet(() -> resolve(name));
+    return inCondition(name).orElseGet(() -> resolve(name));
+  }
+
+  /**
+   * Resolves the name in a condition, which may also be a common name or end in an interval. Empty
+   * if it can only be that of a user's own column.
+   */
+  public static Optional<Named> inCondition(String name) {
+    List<String> common = CommonNames.variables(name);
+    return VariableDictionary.named(common.isEmpty() ? name : common.get(0))
+        .or(() -> withInterval(name));
   }
 
   /** Resolves a dictionary id that ends in an interval. */
@@ -59,28 +68,54 @@ public final class VariableResolver {
   /** What a name stands for. Throws {@link InvalidQueryException} with the nearest known names. */
   public static Named resolve(String name) {
     return VariableDictionary.named(name)
-        .orElseThrow(
-            () ->
-                new InvalidQueryException(
-                    "unknown variable '%s'; the nearest known names are %s"
-                        .formatted(name, String.join(", ", nearest(name)))));
+        .orElseThrow(() -> new InvalidQueryException(unknown(name, List.of())));
   }
 
-  private static List<String> nearest(String name) {
-    var known = new ArrayList<String>();
+  /** The message for an unknown name, with the nearest of the dictionary and of some columns. */
+  public static String unknown(String name, List<Column> stored) {
+    var known = new LinkedHashSet<String>();
     VariableDictionary.mesowest().forEach(c -> known.add(VariableDictionary.label(c)));
     VariableDictionary.variables().stream().map(Variable::id).forEach(known::add);
-    return nearest(name, known);
+    stored.stream().map(Column::variable).forEach(known::add);
+    return "unknown variable '%s'; the nearest known names are %s"
+        .formatted(name, String.join(", ", nearest(name, List.copyOf(known))));
   }
 
-  /** The known texts with the fewest edits from one, case aside. */
+  /**
+   * The known texts that name the variable which a text means, then those with the fewest edits
+   * from it, case aside.
+   */
   public static List<String> nearest(String text, List<String> known) {
-    String folded =
-        text.substring(0, Math.min(text.length(), COMPARED_CHARS)).toLowerCase(Locale.ROOT);
+    String folded = fold(text);
+    var meant = new ArrayList<>(CommonNames.variables(text));
+    VariableDictionary.named(text).ifPresent(named -> meant.add(named.variable().id()));
     return known.stream()
-        .sorted(Comparator.comparingInt(k -> edits(folded, k.toLowerCase(Locale.ROOT))))
+        .sorted(
+            Comparator.<String>comparingInt(k -> rank(k, meant))
+                .thenComparingInt(k -> edits(folded, k.toLowerCase(Locale.ROOT))))
         .limit(SUGGESTIONS)
         .toList();
+  }
+
+  private static int rank(String name, List<String> meant) {
+    int index =
+        meant.isEmpty()
+            ? -1
+            : inCondition(name).map(named -> meant.indexOf(named.variable().id())).orElse(-1);
+    return index < 0 ? meant.size() : index;
+  }
+
+  /** Whether a text extends or abbreviates a name, or is one or two edits from it, case aside. */
+  public static boolean isMisspelling(String text, String name) {
+    String given = fold(text);
+    String right = fold(name);
+    return given.startsWith(right)
+        || (given.length() >= 4 && right.startsWith(given))
+        || edits(given, right) <= (right.length() < 5 ? 1 : 2);
+  }
+
+  private static String fold(String text) {
+    return text.substring(0, Math.min(text.length(), COMPARED_CHARS)).toLowerCase(Locale.ROOT);
   }
 
   /** Levenshtein distance, one row of the matrix at a time. */

@@ -72,6 +72,7 @@ public record TableRequest(
   public static TableRequest parse(
       Dataset dataset, List<TableColumn> known, @Nullable String query, long nowMicros) {
     List<String> parts = DapText.parts(query);
+    OptionNames.checkTable(parts);
     Quality quality = quality(DapText.option(parts, QUALITY));
     boolean derives = DerivedColumns.isRequested(parts);
     List<TableColumn> offered =

@@ -34,6 +34,11 @@ class WhereArgumentTest {
   }
 
   @Test
+  void a_bare_number_is_sent_with_the_chosen_unit() {
+    assertThat(WhereArgument.parse("air_temperature<=32", "english").getUnit()).isEqualTo("[degF]");
+  }
+
+  @Test
   void in_takes_several_values() {
     Condition condition = WhereArgument.parse("WTHR in (1,2,8)");
 
@@ -42,7 +47,7 @@ class WhereArgumentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "TMPF", "TMPF>", ">80", "TMPF~80", "TMPF > 1 2 3", "NOSUCH>1"})
+  @ValueSource(strings = {"", "TMPF", "TMPF>", ">80", "TMPF~80", "TMPF > 1 2 3", "Battery>low"})
   void anything_else_is_wrong_usage(String text) {
     assertThatThrownBy(() -> WhereArgument.parse(text))
         .isInstanceOf(CliException.class)

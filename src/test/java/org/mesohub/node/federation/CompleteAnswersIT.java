@@ -231,6 +231,14 @@ class CompleteAnswersIT {
           .anyMatch(row -> row.contains("7.5"));
       assertThatThrownBy(() -> query(at, ALL.toBuilder().addVariables("my_prob").build()))
           .hasMessageContaining("unknown variable");
+      var probed = ALL.toBuilder().addVariables("TMPF");
+      Condition.Builder below =
+          probed.getSelectionBuilder().addWhereBuilder().setOp(Condition.Op.LT).addValues("8");
+      below.setVariable("my_probe");
+      assertThat(stations(at, probed.build())).containsExactly("LAB");
+      assertThat(clusters.at(at).count(probed.clone())).isOne();
+      below.setVariable("my_prob");
+      assertThatThrownBy(() -> query(at, probed.build())).hasMessageContaining("are my_probe");
     }
     assertThat(clusters.at("a").count(warm.setScope(Scope.SCOPE_LOCAL))).isZero();
   }

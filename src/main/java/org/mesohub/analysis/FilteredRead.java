@@ -1,0 +1,171 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.AnswerHeader;
+import org.mesohub.query.AnswerSources;
+import org.mesohub.query.LatestFold;
+
+/**
+ * Completes a read with conditions on derived variables. The engine cannot evaluate those, so the
+ * limit and the choice of each station's latest row, which come after them, are applied here too.
+ *
+ * @param rows the matching rows in key order, in batches that may be empty; its name must cover
+ *     {@code latest} and {@code limit}
+ * @param limit 0 for none; does not apply to the latest rows
+ * @param context whose workers encode the latest rows
+ */
+record FilteredRead(PreparedRead rows, boolean latest, long limit, Context context)
+    implements PreparedRead {
+  @Override
+  public long commit() {
+    return rows.commit();
+  }
+
+  @Override
+  public @Nullable AnswerName name() {
+    return rows.name();
+  }
+
+  @Override
+  public Future<AnswerStream> begin() {
+    return rows.begin()
+        .map(input -> latest ? new Latest(input, context) : new Limited(input, limit));
+  }
+
+  @Override
+  public void close() {
+    rows.close();
+  }
+
+  /** Reads until {@code step} returns a value; null at the end of the input. */
+  static <T> Future<@Nullable T> first(
+      AnswerStream input, Function<AnswerBatch, Optional<T>> step) {
+    Promise<@Nullable T> found = Promise.promise();
+    seek(input, step, found);
+    return found.future();
+  }
+
+  private static <T> void seek(
+      AnswerStream input, Function<AnswerBatch, Optional<T>> step, Promise<@Nullable T> found) {
+    input
+        .next(step)
+        .onComplete(
+            value -> {
+              if (value != null && value.isEmpty()) {
+                seek(input, step, found);
+              } else {
+                found.complete(value == null ? null : value.get());
+              }
+            },
+            found::fail);
+  }
+
+  private abstract static class Result implements AnswerStream {
+    final AnswerStream input;
+
+    Result(AnswerStream input) {
+      this.input = input;
+    }
+
+    @Override
+    public AnswerHeader header() {
+      return input.header();
+    }
+
+    @Override
+    public AnswerSources sources() {
+      return input.sources();
+    }
+
+    @Override
+    public List<PeerOutcome> peers() {
+      return input.peers();
+    }
+
+    @Override
+    public void close() {
+      input.close();
+    }
+  }
+
+  private static final class Limited extends Result {
+    private record Encoded<T>(T value, boolean last) {}
+
+    /** Rows still to encode; encoding runs ahead of {@link #next}, one batch at a time. */
+    private volatile long remaining;
+
+    private boolean ended;
+
+    Limited(AnswerStream input, long limit) {
+      super(input);
+      this.remaining = limit == 0 ? Long.MAX_VALUE : limit;
+    }
+
+    @Override
+    public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
+      if (ended) {
+        return Future.succeededFuture();
+      }
+      return first(input, batch -> take(batch, encode))
+          .map(
+              encoded -> {
+                ended = encoded == null || encoded.last();
+                return encoded == null ? null : encoded.value();
+              });
+    }
+
+    private <T> Optional<Encoded<T>> take(AnswerBatch batch, Function<AnswerBatch, T> encode) {
+      long before = remaining;
+      int count = (int) Math.min(before, batch.rows().rows());
+      remaining = before - count;
+      return count == 0
+          ? Optional.empty()
+          : Optional.of(new Encoded<>(encode.apply(batch.first(count)), count == before));
+    }
+  }
+
+  private static final class Latest extends Result {
+    private final Context context;
+    private @Nullable Future<Iterator<AnswerBatch>> folded;
+
+    Latest(AnswerStream input, Context context) {
+      super(input);
+      this.context = context;
+    }
+
+    @Override
+    public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
+      if (folded == null) {
+        folded = fold();
+      }
+      return folded.compose(
+          batches ->
+              context.executeBlocking(
+                  () -> batches.hasNext() ? encode.apply(batches.next()) : null, false));
+    }
+
+    private Future<Iterator<AnswerBatch>> fold() {
+      var fold = new LatestFold(header().columns());
+      return first(
+              input,
+              batch -> {
+                if (batch.rows().rows() > 0) {
+                  fold.add(batch, header().columns());
+                }
+                return Optional.empty();
+              })
+          .compose(end -> context.executeBlocking(() -> fold.latest().iterator(), false));
+    }
+  }
+}

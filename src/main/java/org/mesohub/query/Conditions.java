@@ -1,0 +1,135 @@
+package org.mesohub.query;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Named;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.Units;
+import org.mesohub.query.filter.Comparison;
+import org.mesohub.query.filter.VariableResolver;
+
+/**
+ * Defines the unit of a condition's numbers. It is the first of these:
+ *
+ * <ol>
+ *   <li>the unit that the condition states;
+ *   <li>that of a source's code, such as {@code TMPF};
+ *   <li>the one that the request chooses for the variable;
+ *   <li>that of the name in the dictionary, or the stored unit of a user's own column.
+ * </ol>
+ *
+ * The engine and other clusters never apply the third rule: {@link #inUnits} does, once, where a
+ * client's request enters. Clusters of all releases therefore agree on a forwarded condition.
+ */
+@Internal(shared = true)
+public final class Conditions {
+  /** Sources whose names are codes for a variable in one unit; the others' names are words. */
+  private static final Set<String> CODED = Set.of("mesowest", "mesowest-dat", "iem", "oklahoma");
+
+  private Conditions() {}
+
+  /** The selection with the chosen units stated in its conditions. Idempotent. */
+  public static Selection inUnits(Selection selection, UnitChoice units) {
+    return selection.filteredBy(
+        selection.bbox(), selection.where().stream().map(one -> inUnits(one, units)).toList());
+  }
+
+  /** The condition with the chosen unit stated, if it applies and changes the meaning. */
+  public static Condition inUnits(Condition condition, UnitChoice units) {
+    Named named = withImpliedUnit(condition).orElse(null);
+    if (named == null || CODED.contains(named.source())) {
+      return condition;
+    }
+    String implied = named.column().unit();
+    String chosen = units.unit(named.variable().id(), implied);
+    return chosen.equals(implied)
+        ? condition
+        : new Condition(condition.variable(), condition.op(), condition.values(), chosen);
+  }
+
+  /** What a condition tests, if its numbers have a unit that it does not state. */
+  public static Optional<Named> withImpliedUnit(Condition condition) {
+    return VariableResolver.inCondition(condition.variable())
+        .filter(named -> condition.unit().isEmpty() && !named.column().unit().isEmpty());
+  }
+
+  /**
+   * One note for each condition whose bare numbers are not in the unit of the values shown.
+   *
+   * @param where after {@link #inUnits}
+   * @param shown the columns of a result
+   */
+  public static List<String> unitNotes(List<Condition> where, List<Column> shown) {
+    var notes = new ArrayList<String>();
+    for (Condition condition : where) {
+      withImpliedUnit(condition)
+          .flatMap(named -> unitNote(condition, named, shown))
+          .ifPresent(notes::add);
+    }
+    return notes;
+  }
+
+  private static Optional<String> unitNote(Condition condition, Named named, List<Column> shown) {
+    String implied = named.column().unit();
+    String id = named.variable().id();
+    return shown.stream()
+        .filter(c -> c.variable().equals(id) || PlainNames.plainVariable(c.variable()).equals(id))
+        .map(Column::unit)
+        .filter(unit -> Units.convertible(implied, unit) && differs(condition, implied, unit))
+        .findFirst()
+        .map(
+            unit ->
+                "'%s' compares in %s, but the values are in %s; to compare in %3$s, write \"%1$s %3$s\""
+                    .formatted(WhereParser.text(condition), implied, unit));
+  }
+
+  /** Whether a number means another value in the other unit; 0 mm and 0 in do not. */
+  private static boolean differs(Condition condition, String unit, String other) {
+    for (String value : condition.values()) {
+      BigDecimal number = Comparison.parse(value.strip());
+      if (number != null
+          && Units.convert(number.doubleValue(), unit, other) != number.doubleValue()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Whether clusters of all releases evaluate a condition alike. Older ones do not test a user's
+   * own column, whose name may also be a source's word for a variable.
+   */
+  public static boolean isPortable(Condition condition) {
+    return VariableResolver.inCondition(condition.variable())
+        .filter(
+            named ->
+                named.variable().id().equals(condition.variable())
+                    || named.column().intervalSeconds() != 0
+                    || CODED.contains(named.source()))
+        .isPresent();
+  }
+
+  /** The selection without the conditions that are not {@link #isPortable portable}. */
+  public static Selection portable(Selection selection) {
+    return selection.filteredBy(
+        selection.bbox(), selection.where().stream().filter(Conditions::isPortable).toList());
+  }
+
+  /** Whether a condition can only be on a user's own column. */
+  public static boolean isOwn(Condition condition) {
+    return VariableResolver.inCondition(condition.variable()).isEmpty();
+  }
+
+  /** The variables that select the columns of a condition which is not portable. */
+  public static List<String> variables(Condition condition) {
+    String name = condition.variable();
+    Stream<String> id = VariableResolver.inCondition(name).map(n -> n.variable().id()).stream();
+    return Stream.concat(Stream.of(name), id).toList();
+  }
+}
