@@ -33,11 +33,11 @@ public final class DerivedReads {
    * context.
    */
   public static Future<PreparedRead> prepare(
-      NodeApi node, Query query, boolean latest, List<Derived> derived) {
+      NodeApi node, Query asked, boolean latest, List<Derived> derived) {
     Context context = Vertx.currentContext();
-    return StoredNames.demandKnown(node, query, derived)
+    return StoredNames.resolveConditions(node, asked, derived)
         .compose(
-            known -> {
+            query -> {
               if (derived.isEmpty()) {
                 return node.prepare(query, latest);
               }
@@ -59,8 +59,8 @@ public final class DerivedReads {
             .distinct()
             .toList();
     if (tested.isEmpty()) {
-      return StoredNames.demandKnown(node, query, tested)
-          .compose(known -> node.count(query.selection(), query.asOfCommit(), query.quality()));
+      return StoredNames.resolveConditions(node, query, tested)
+          .compose(known -> node.count(known.selection(), query.asOfCommit(), query.quality()));
     }
     Query keys = query.toBuilder().variables(Query.KEYS_ONLY).limit(0).build();
     return prepare(node, keys, false, tested)

@@ -83,6 +83,12 @@ record FilteredRead(PreparedRead rows, boolean latest, long limit, Context conte
       return input.header();
     }
 
+    /** Not known in advance: the input's count is that before the conditions. */
+    @Override
+    public Future<Long> count() {
+      return Future.succeededFuture(0L);
+    }
+
     @Override
     public AnswerSources sources() {
       return input.sources();

@@ -3,10 +3,12 @@ package org.mesohub.analysis;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.CustomNames;
 import org.mesohub.query.Condition;
 import org.mesohub.query.Conditions;
 import org.mesohub.query.Query;
@@ -24,23 +26,26 @@ public final class StoredNames {
   private StoredNames() {}
 
   /**
-   * Replaces common names, such as {@code temp}, with their variables, unless the selection has a
-   * column of that name.
+   * Replaces common names, such as {@code temp}, and headings, such as {@code Door state}, with
+   * their variables, unless the selection has a column of exactly that name.
    */
-  public static Future<Query> expand(NodeApi node, Query query) {
-    if (query.variables().stream().allMatch(name -> VariableNames.common(name).isEmpty())) {
+  public static Future<Query> resolveVariables(NodeApi node, Query query) {
+    if (query.variables().stream().allMatch(name -> meant(name).isEmpty())) {
       return Future.succeededFuture(query);
     }
-    var variables = new ArrayList<String>();
-    Future<?> done = Future.succeededFuture();
-    for (String name : query.variables().stream().distinct().toList()) {
-      done = done.compose(previous -> expand(node, query, name)).map(variables::addAll);
-    }
-    return done.map(all -> query.toBuilder().variables(List.copyOf(variables)).build());
+    return inSequence(query.variables(), name -> variables(node, query, name))
+        .map(lists -> lists.stream().flatMap(List::stream).distinct().toList())
+        .map(variables -> query.toBuilder().variables(variables).hint(query.hint()).build());
   }
 
-  private static Future<List<String>> expand(NodeApi node, Query query, String name) {
-    List<String> meant = VariableNames.common(name);
+  /** The variables of a name if no column has it; empty if it stands only for itself. */
+  private static List<String> meant(String name) {
+    String stored = CustomNames.of(name);
+    return stored.equals(name) ? VariableNames.common(name) : List.of(stored);
+  }
+
+  private static Future<List<String>> variables(NodeApi node, Query query, String name) {
+    List<String> meant = meant(name);
     if (meant.isEmpty()) {
       return Future.succeededFuture(List.of(name));
     }
@@ -49,28 +54,47 @@ public final class StoredNames {
         .recover(e -> isInvalid(e) ? Future.succeededFuture(meant) : Future.failedFuture(e));
   }
 
-  /** Fails for a condition on a name that is neither known, stored nor among {@code derived}. */
-  public static Future<?> demandKnown(NodeApi node, Query query, List<Derived> derived) {
-    List<String> own =
-        query.selection().where().stream()
-            .filter(condition -> !Derived.isTested(condition, derived))
-            .filter(Conditions::isOwn)
-            .map(Condition::variable)
-            .distinct()
-            .toList();
-    Future<?> known = Future.succeededFuture();
-    for (String name : own) {
-      known =
-          known.compose(
-              previous ->
-                  columns(node, query, List.of(name))
-                      .recover(
-                          e ->
-                              isInvalid(e)
-                                  ? unknown(node, query, name, e)
-                                  : Future.failedFuture(e)));
+  /**
+   * Replaces headings in conditions with their stored names. Fails for a name that is neither
+   * known, stored nor among {@code derived}.
+   */
+  public static Future<Query> resolveConditions(NodeApi node, Query query, List<Derived> derived) {
+    Selection selection = query.selection();
+    if (selection.where().stream().noneMatch(Conditions::isOwn)) {
+      return Future.succeededFuture(query);
     }
-    return known;
+    return inSequence(
+            selection.where(),
+            condition ->
+                Conditions.isOwn(condition) && !Derived.isTested(condition, derived)
+                    ? own(node, query, condition)
+                    : Future.succeededFuture(condition))
+        .map(where -> selection.filteredBy(selection.bbox(), where))
+        .map(rows -> query.of(rows, query.limit()).hinting(query.hint()));
+  }
+
+  /** A heading never becomes a dictionary id here, because the unit is already decided. */
+  private static Future<Condition> own(NodeApi node, Query query, Condition asked) {
+    String name = asked.variable();
+    var heading = new Condition(CustomNames.of(name), asked.op(), asked.values(), asked.unit());
+    return columns(node, query, List.of(name))
+        .map(asked)
+        .recover(
+            e ->
+                isInvalid(e) && !heading.equals(asked) && Conditions.isOwn(heading)
+                    ? columns(node, query, List.of(heading.variable())).map(heading)
+                    : Future.failedFuture(e))
+        .recover(e -> isInvalid(e) ? unknown(node, query, name, e) : Future.failedFuture(e));
+  }
+
+  /** One read at a time, so that a request never holds several query slots. */
+  private static <A, B> Future<List<B>> inSequence(List<A> items, Function<A, Future<B>> step) {
+    var results = new ArrayList<B>();
+    Future<?> done = Future.succeededFuture();
+    for (A item : items) {
+      done = done.compose(previous -> step.apply(item)).map(results::add);
+    }
+    return done.map(all -> List.copyOf(results));
   }
 
   /** Fails with suggestions that include the selection's own columns, if those can be listed. */

@@ -3,6 +3,7 @@ package org.mesohub.query;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,7 +33,16 @@ public final class Conditions {
   /** Sources whose names are codes for a variable in one unit; the others' names are words. */
   private static final Set<String> CODED = Set.of("mesowest", "mesowest-dat", "iem", "oklahoma");
 
+  /** Their names that are ordinary words, unless written in capitals. */
+  private static final Set<String> WORDS = Set.of("gust", "feel", "elevation", "snowdepth");
+
   private Conditions() {}
+
+  private static boolean isCode(String name, Named named) {
+    return CODED.contains(named.source())
+        && (!WORDS.contains(name.toLowerCase(Locale.ROOT))
+            || name.equals(name.toUpperCase(Locale.ROOT)));
+  }
 
   /** The selection with the chosen units stated in its conditions. Idempotent. */
   public static Selection inUnits(Selection selection, UnitChoice units) {
@@ -43,7 +53,7 @@ public final class Conditions {
   /** The condition with the chosen unit stated, if it applies and changes the meaning. */
   public static Condition inUnits(Condition condition, UnitChoice units) {
     Named named = withImpliedUnit(condition).orElse(null);
-    if (named == null || CODED.contains(named.source())) {
+    if (named == null || isCode(condition.variable(), named)) {
       return condition;
     }
     String implied = named.column().unit();
@@ -111,7 +121,7 @@ public final class Conditions {
             named ->
                 named.variable().id().equals(condition.variable())
                     || named.column().intervalSeconds() != 0
-                    || CODED.contains(named.source()))
+                    || isCode(condition.variable(), named))
         .isPresent();
   }
 

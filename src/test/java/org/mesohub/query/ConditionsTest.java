@@ -26,6 +26,8 @@ class ConditionsTest {
           air_temperature>20          | source                       |
           TMPF>70                     | metric                       |
           sknt>20                     | metric,wind_speed=km/h       |
+          gust>20                     | metric                       | m/s
+          GUST>20                     | metric                       |
           WTHR=1                      | english                      |
           Battery<11.8                | english                      |
           """)

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
@@ -29,8 +30,6 @@ public final class ColumnNames {
   /** Codes that are also everyday words, which imply no unit by themselves. */
   private static final Set<String> WORDS = Set.of("gust", "feel", "elevation", "snowdepth");
 
-  private static final Pattern NO_NAME = Pattern.compile("[^\\p{L}0-9_]+");
-  private static final int NAME_CHARS_MAX = 64;
   private static final int UNIT_CHARS_MAX = 32;
   private static final int LABEL_CHARS_MAX = 512;
 
@@ -138,10 +137,9 @@ public final class ColumnNames {
 
   /** The column of a name that the dictionary does not know. */
   public static Column custom(String name, String unit, ValueKind kind) {
-    String id = NO_NAME.matcher(Heading.withoutAccents(name.strip())).replaceAll("_");
     String code = UnitNames.code(unit).orElse(unit.strip());
     return new Column(
-        id.isEmpty() ? "_" : id.substring(0, Math.min(id.length(), NAME_CHARS_MAX)),
+        CustomNames.of(name),
         "",
         0,
         0,

@@ -1,11 +1,11 @@
 package org.mesohub.format.heading;
 
-import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.Units;
 
 /**
@@ -27,7 +27,6 @@ public record Heading(String text, String name, String unit, List<String> words)
   /** HOBO loggers end each heading with their serial numbers. */
   private static final Pattern SERIAL_NUMBERS = Pattern.compile(" ?\\(LGR S/N[^()]*\\)$");
 
-  private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
   private static final Pattern CAMEL = Pattern.compile("(?<=[a-z])(?=[A-Z])|(?=%)");
   private static final Pattern GAPS = Pattern.compile("[^\\p{L}\\p{N}%]+");
   private static final Pattern BLANKS = Pattern.compile("[\\s\\h]+");
@@ -78,13 +77,9 @@ public record Heading(String text, String name, String unit, List<String> words)
   }
 
   private static List<String> words(String name) {
-    String spaced = CAMEL.matcher(withoutAccents(name)).replaceAll(" ").toLowerCase(Locale.ROOT);
+    String spaced =
+        CAMEL.matcher(CustomNames.withoutAccents(name)).replaceAll(" ").toLowerCase(Locale.ROOT);
     return Arrays.stream(GAPS.split(spaced)).filter(word -> !word.isEmpty()).toList();
-  }
-
-  static String withoutAccents(String text) {
-    String decomposed = Normalizer.normalize(text.replace('º', '°'), Normalizer.Form.NFKD);
-    return ACCENTS.matcher(decomposed).replaceAll("").replace("ß", "ss");
   }
 
   /** The name for comparisons: {@code Station ID} and {@code station_id} are {@code stationid}. */

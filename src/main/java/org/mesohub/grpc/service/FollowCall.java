@@ -55,8 +55,8 @@ final class FollowCall {
             .build();
     NodeApi reader = node.calledBy(call.caller());
     reader.checkAccess(query.selection());
-    StoredNames.demandKnown(reader, query, List.of())
-        .compose(known -> StoredNames.expand(reader, RequestCodec.inUnits(query)))
+    StoredNames.resolveConditions(reader, RequestCodec.inUnits(query), List.of())
+        .compose(known -> StoredNames.resolveVariables(reader, known))
         .map(resolved -> start(call, reader, resolved, request.getAfterCommit(), followers))
         .onFailure(call::fail);
   }

@@ -103,7 +103,7 @@ public final class ObservationReads {
 
   private static Future<PreparedRead> prepare(
       NodeApi node, Query asked, boolean latest, boolean derive) {
-    return StoredNames.expand(node, asked)
+    return StoredNames.resolveVariables(node, asked)
         .compose(query -> DerivedReads.prepare(node, query, latest, derived(query, derive)));
   }
 

@@ -114,6 +114,7 @@ public final class PageRoutes {
   }
 
   private void holdings(Exchange exchange) {
+    exchange.params().allow(Set.of("scope", "partial", "token"));
     Future<StationCache.Known> known =
         caches.stations(exchange).known(exchange, exchange.scope(), Selection.ALL, any -> true);
     // Without the cached list, sites() falls back to one that is complete or fails.

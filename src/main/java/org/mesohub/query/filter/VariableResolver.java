@@ -82,8 +82,8 @@ public final class VariableResolver {
   }
 
   /**
-   * The known texts that name the variable which a text means, then those with the fewest edits
-   * from it, case aside.
+   * The known texts that name the variable which a text means, then those that it abbreviates, then
+   * those with the fewest edits from it, case aside.
    */
   public static List<String> nearest(String text, List<String> known) {
     String folded = fold(text);
@@ -92,6 +92,7 @@ public final class VariableResolver {
     return known.stream()
         .sorted(
             Comparator.<String>comparingInt(k -> rank(k, meant))
+                .thenComparing(k -> folded.length() < 4 || !fold(k).startsWith(folded))
                 .thenComparingInt(k -> edits(folded, k.toLowerCase(Locale.ROOT))))
         .limit(SUGGESTIONS)
         .toList();

@@ -3,6 +3,7 @@ package org.mesohub.node.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.node.Federation;
+import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Key;
@@ -241,6 +243,31 @@ class CompleteAnswersIT {
       assertThatThrownBy(() -> query(at, probed.build())).hasMessageContaining("are my_probe");
     }
     assertThat(clusters.at("a").count(warm.setScope(Scope.SCOPE_LOCAL))).isZero();
+  }
+
+  @Test
+  void the_latest_match_of_a_column_that_only_a_peer_has_is_found_across_a_gap() throws Exception {
+    clusters.start("b", "");
+    clusters.start("a", "", clusters.peer("b"));
+    clusters
+        .at("b")
+        .put(
+            """
+            network,station,time,Battery[V]
+            2,LAB,2018-03-01T00:00:00Z,11.5
+            2,LAB,2018-04-20T00:00:00Z,12.5
+            """
+                .getBytes(StandardCharsets.UTF_8));
+    clusters.settle();
+    var http = new HttpProbe(clusters.at("a").port(), HttpClient.newHttpClient());
+    String request =
+        """
+        {"variables":["Battery"],
+         "selection":{"where":[{"variable":"Battery","op":"LT","values":["11.8"]}]}}""";
+
+    assertThat(http.send(http.json("Latest", request)).expect(200).text())
+        .contains("2018-03-01")
+        .doesNotContain("2018-04-20");
   }
 
   @Test

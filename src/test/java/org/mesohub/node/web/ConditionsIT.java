@@ -30,7 +30,7 @@ class ConditionsIT {
     client = new NodeClient(node.port());
     put(
         """
-        network,station,time,air_temperature[degF],P24I,Battery[V],CO2[ppm],Door state!text,Count
+        network,station,time,air_temperature[degF],P24I,Battery[V],CO2[ppm],Door state,Count
         own,A,2020-01-01T00:00Z,30,0.5,12.1,400,open,1
         own,A,2020-01-02T00:00Z,32,0,11.7,420,shut,2
         own,A,2020-01-03T00:00Z,70,0.1,11.8,440,half open,3
@@ -113,6 +113,7 @@ class ConditionsIT {
     assertThat(rows("get|-n|own|-v|temp,rain")).startsWith("own,A,2020-01-01T00:00:00Z,30,0.5");
     assertThat(rows("get|-n|word|-v|temp|--where|temp>0.5"))
         .containsExactly("word,B,2021-01-01T00:00:00Z,0.7");
+    assertThat(rows("get|-n|own|-v|Door state")).startsWith("own,A,2020-01-01T00:00:00Z,open");
     assertThat(client.mesohub("stations", "-n", "own", "--var", "precipitation")).contains("own,A");
   }
 
