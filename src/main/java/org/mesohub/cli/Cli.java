@@ -24,6 +24,7 @@ import org.mesohub.cli.bench.BenchCommand;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.export.ExportCommand;
 import org.mesohub.cli.object.ObjectsCommand;
+import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.read.CheckCommand;
 import org.mesohub.cli.read.CommitsCommand;
 import org.mesohub.cli.read.DaysCommand;
@@ -100,14 +101,18 @@ public final class Cli {
   static CommandLine commandLine(String command, Console console) {
     CommandLine root = new CommandLine(new Root());
     String version = Cli.class.getPackage().getImplementationVersion();
-    root.getCommandSpec().version("mesohub " + (version == null ? "(built from source)" : version));
     COMMANDS.forEach(
         (name, make) -> {
           if (name.equals(command) || !COMMANDS.containsKey(command)) {
-            CommandSpec spec = CommandSpec.forAnnotatedObject(make.apply(console));
+            Object made = make.apply(console);
+            CommandSpec spec = CommandSpec.forAnnotatedObject(made);
+            if (made instanceof RefusesOptions restricted) {
+              restricted.refuseIn(spec);
+            }
             root.addSubcommand(name, new CommandLine(spec.mixinStandardHelpOptions(true)));
           }
         });
+    setVersion(root, "mesohub " + (version == null ? "(built from source)" : version));
     root.setOut(new PrintWriter(console.out(), true, java.nio.charset.StandardCharsets.UTF_8));
     root.setErr(new PrintWriter(console.err(), true));
     root.setHelpSectionKeys(List.of("page")).setHelpSectionMap(Map.of("page", Help::page));
@@ -116,6 +121,11 @@ public final class Cli {
     root.setParameterExceptionHandler((e, args) -> wrongUsage(e, console));
     root.setExecutionExceptionHandler((e, line, parsed) -> failed(e, console));
     return root;
+  }
+
+  private static void setVersion(CommandLine command, String version) {
+    command.getCommandSpec().version(version);
+    command.getSubcommands().values().forEach(below -> setVersion(below, version));
   }
 
   private static int wrongUsage(ParameterException e, Console console) {

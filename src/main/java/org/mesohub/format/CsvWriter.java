@@ -1,11 +1,10 @@
 package org.mesohub.format;
 
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
-import org.mesohub.observation.VariableDictionary;
 
 /**
  * CSV (RFC 4180 with LF): {@code network,station,time} and the columns' labels, times as {@code
@@ -13,6 +12,8 @@ import org.mesohub.observation.VariableDictionary;
  */
 public final class CsvWriter extends RowWriter {
   private final FormulaGuard guard;
+  private final RowStyle style;
+  private final char separator;
 
   /** Writes these columns, in this order, with the formula guard on. */
   public CsvWriter(List<Column> columns) {
@@ -21,21 +22,31 @@ public final class CsvWriter extends RowWriter {
 
   /** Writes these columns, in this order. */
   public CsvWriter(List<Column> columns, FormulaGuard guard) {
+    this(columns, guard, RowStyle.DEFAULT, ',');
+  }
+
+  /**
+   * @param separator a comma or a tab
+   */
+  @Internal(shared = true)
+  public CsvWriter(List<Column> columns, FormulaGuard guard, RowStyle style, char separator) {
     super(columns);
     this.guard = guard;
+    this.style = style;
+    this.separator = separator;
   }
 
   @Override
   public String mediaType() {
-    return "text/csv";
+    return separator == ',' ? "text/csv" : "text/tab-separated-values";
   }
 
   @Override
   public void head(ByteBuilder out) {
-    out.append("network,station,time".getBytes(StandardCharsets.US_ASCII));
+    out.append("network,station,time".replace(',', separator));
     for (Column column : columns) {
-      out.append(',');
-      out.append(CsvText.field(VariableDictionary.label(column), guard));
+      out.append(separator);
+      out.append(CsvText.field(style.heading(column), guard));
     }
     out.append('\n');
   }
@@ -44,15 +55,15 @@ public final class CsvWriter extends RowWriter {
   byte[] station(StationKey key) {
     var text = new ByteBuilder(64);
     text.append(CsvText.field(key.network(), guard));
-    text.append(',');
+    text.append(separator);
     text.append(CsvText.field(key.station(), guard));
-    text.append(',');
+    text.append(separator);
     return text.toBytes();
   }
 
   @Override
   int writeTime(byte[] out, int pos, long micros) {
-    return Timestamps.writeIso(out, pos, micros);
+    return style.writeTime(out, pos, micros);
   }
 
   @Override
@@ -61,7 +72,7 @@ public final class CsvWriter extends RowWriter {
     byte[] o = out.reserve(station.length + Timestamps.BYTES_MAX + cellsMax);
     int at = putTime(o, put(o, out.size(), station), timeMicros);
     for (int i = 0; i < states.length; i++) {
-      o[at++] = ',';
+      o[at++] = (byte) separator;
       byte[] own = states[i];
       if (own.length > 0) {
         int state = own[row];

@@ -7,7 +7,6 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.ValueKind;
-import org.mesohub.observation.VariableDictionary;
 
 /**
  * Rows as JSON objects: {@code
@@ -21,13 +20,15 @@ abstract class JsonRows extends RowWriter {
   private final byte[][] keys;
 
   private final int keyBytes;
+  private final RowStyle style;
 
-  JsonRows(List<Column> columns) {
+  JsonRows(List<Column> columns, RowStyle style) {
     super(columns);
+    this.style = style;
     keys = new byte[columns.size()][];
     int sum = 0;
     for (int i = 0; i < keys.length; i++) {
-      String label = VariableDictionary.label(columns.get(i));
+      String label = style.heading(columns.get(i));
       keys[i] = JsonText.bytes(',' + JsonText.quote(label) + ':');
       sum += keys[i].length;
     }
@@ -43,7 +44,7 @@ abstract class JsonRows extends RowWriter {
 
   @Override
   int writeTime(byte[] out, int pos, long micros) {
-    return Timestamps.writeIso(out, pos, micros);
+    return style.writeTime(out, pos, micros);
   }
 
   @Override

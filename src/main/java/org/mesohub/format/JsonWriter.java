@@ -1,6 +1,7 @@
 package org.mesohub.format;
 
 import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 
 /**
@@ -12,7 +13,12 @@ public final class JsonWriter extends JsonRows {
 
   /** Writes these columns, in this order. */
   public JsonWriter(List<Column> columns) {
-    super(columns);
+    this(columns, RowStyle.DEFAULT);
+  }
+
+  @Internal(shared = true)
+  public JsonWriter(List<Column> columns, RowStyle style) {
+    super(columns, style);
   }
 
   @Override

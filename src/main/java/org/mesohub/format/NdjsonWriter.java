@@ -1,6 +1,7 @@
 package org.mesohub.format;
 
 import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 
 /**
@@ -10,7 +11,12 @@ import org.mesohub.observation.Column;
 public final class NdjsonWriter extends JsonRows {
   /** Writes these columns, in this order. */
   public NdjsonWriter(List<Column> columns) {
-    super(columns);
+    this(columns, RowStyle.DEFAULT);
+  }
+
+  @Internal(shared = true)
+  public NdjsonWriter(List<Column> columns, RowStyle style) {
+    super(columns, style);
   }
 
   @Override

@@ -4,9 +4,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.mesohub.Internal;
 
 /** Labels made of a column's identity, and back. */
-final class ColumnLabels {
+@Internal(shared = true)
+public final class ColumnLabels {
   /** variable[unit]@level#sensor/intervals!kind; the unit may itself hold brackets. */
   private static final Pattern LABEL =
       Pattern.compile(
@@ -14,7 +16,7 @@ final class ColumnLabels {
 
   private ColumnLabels() {}
 
-  static String write(Column column) {
+  public static String write(Column column) {
     var label = new StringBuilder();
     label.append(column.variable()).append('[').append(column.unit()).append(']');
     if (!column.level().isEmpty()) {

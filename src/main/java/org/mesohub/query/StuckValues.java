@@ -1,9 +1,11 @@
 package org.mesohub.query;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
@@ -77,6 +79,12 @@ public final class StuckValues {
 
   public StuckValues(Consumer<Span> found) {
     this.found = found;
+  }
+
+  /** The variables that have checks, ascending. */
+  @Internal(shared = true)
+  public static List<String> variables() {
+    return LIMITS.keySet().stream().sorted().toList();
   }
 
   public void take(ObservationBatch batch) {

@@ -2,24 +2,28 @@ package org.mesohub.cli.export;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.option.ConnectionOptions;
-import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.option.RefusesOptions;
+import org.mesohub.cli.read.ReadNotices;
+import org.mesohub.cli.read.ReadOptions;
+import org.mesohub.cli.read.ResultContents;
+import org.mesohub.cli.read.ResultFormat;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.Progress;
 import org.mesohub.cli.terminal.ProgressMeter;
-import org.mesohub.cli.terminal.QuietOption;
 import org.mesohub.export.ExportException;
+import org.mesohub.proto.v1.Quality;
+import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.Scope;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,36 +36,18 @@ import picocli.CommandLine.Parameters;
         "Write this cluster's rows at one commit as a Parquet data set, partitioned by month. Later"
             + " runs rewrite only the months that changed, and remove those that are no longer"
             + " selected or have no rows.")
-public final class ExportCommand implements Callable<Integer> {
+public final class ExportCommand implements Callable<Integer>, RefusesOptions {
+  private static final String USE_GET = "; 'mesohub get -o FILE' takes the same options";
+
   private final Console console;
 
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
-  @Mixin SelectionOptions selection = new SelectionOptions();
-  @Mixin QuietOption quiet = new QuietOption();
+  @Mixin ReadOptions read = new ReadOptions();
 
-  @Parameters(paramLabel = "DIR", description = "Folder of the data set; created if missing.")
-  Path root = Path.of("");
-
-  @Option(
-      names = {"--format", "-f"},
-      paramLabel = "FORMAT",
-      description = "parquet (the default).")
-  String format = "parquet";
-
-  @Option(
-      names = {"--var", "-v"},
-      paramLabel = "NAME",
-      split = ",",
-      description = "Variables to export, by source name (TMPF) or dictionary id (default: all).")
-  List<String> variables = new ArrayList<>();
-
-  @Option(
-      names = "--units",
-      paramLabel = "UNITS",
-      description =
-          "source (as stored, the default), dictionary, metric or english; for single variables:"
-              + " metric,air_temperature=degF,SKNT=km/h.")
-  String units = "source";
+  @Parameters(
+      paramLabel = "DIR",
+      defaultValue = Parameters.NULL_VALUE,
+      description = "Folder of the data set, here or as -o; created if missing.")
+  @Nullable Path folder;
 
   @Option(
       names = "--overwrite",
@@ -74,24 +60,80 @@ public final class ExportCommand implements Callable<Integer> {
   }
 
   @Override
+  public Map<String, String> refusedOptions() {
+    String lists = "it depends on station lists, whose changes an update cannot detect" + USE_GET;
+    return Map.of(
+        "--bbox",
+        lists,
+        "--derive",
+        lists,
+        "--headings",
+        "a data set keeps its column names from run to run" + USE_GET,
+        "--no-formula-guard",
+        "Parquet has no formula guard",
+        "--scope",
+        "a data set holds the rows of one cluster" + USE_GET,
+        "--max-stale",
+        "all months are read at one commit",
+        "--no-cache",
+        "an export never uses the result cache");
+  }
+
+  @Override
   public Integer call() {
-    if (!format.equalsIgnoreCase("parquet")) {
-      throw CliException.usage(
-          "--format '" + format + "': expected parquet; get writes the others");
+    Path root = root();
+    QueryRequest.Builder query = read.query().setScope(Scope.SCOPE_LOCAL);
+    if (query.getQuality() == Quality.QUALITY_KEEP) {
+      query.clearQuality(); // the default adds nothing to the basis that manifests record
     }
-    QueryRequest query =
-        QueryRequest.newBuilder()
-            .setSelection(selection.selection(SelectionOptions.nowMicros()))
-            .addAllVariables(variables)
-            .setUnits(units)
-            .build();
-    ExportRun.Outcome outcome;
-    try {
-      outcome = export(query);
+    try (NodeClient client = read.connect(console)) {
+      ExportRun.Outcome outcome = export(client, query.build(), root);
+      console.line(
+          "%s: %s rows at commit %s; months: %s written, %s unchanged, %s removed"
+              .formatted(
+                  root,
+                  Numbers.grouped(outcome.rows()),
+                  outcome.commit(),
+                  outcome.written(),
+                  outcome.unchanged(),
+                  outcome.removed()));
+      return outcome.rows() > 0
+          ? ExitCode.OK
+          : new ReadNotices(
+                  console, client, query.build(), read.filter.keys.zone(), read.output.quiet)
+              .print(QueryEnd.getDefaultInstance(), new ResultContents(query.build()), "");
+    }
+  }
+
+  private Path root() {
+    Path output = read.output.path;
+    Path root = output == null ? folder : output;
+    if (root == null || (output != null && folder != null)) {
+      throw CliException.usage("name the folder of the data set once, as DIR or with -o");
+    }
+    ResultFormat format = read.output.format;
+    if (format == null && output != null) {
+      format = ResultFormat.ofFile(output).orElse(null);
+    }
+    if (format != null && format != ResultFormat.parquet) {
+      throw CliException.usage("export writes a folder of Parquet files, not " + format + USE_GET);
+    }
+    return root;
+  }
+
+  private ExportRun.Outcome export(NodeClient client, QueryRequest query, Path root) {
+    var rows = new AtomicLong();
+    try (var target = new ExportFolder(root.toAbsolutePath(), () -> {});
+        var meter =
+            new ProgressMeter(
+                console, !read.output.quiet, seconds -> Progress.download(rows.get(), seconds))) {
+      client.fresh(); // whole months would only displace other results from the cache
+      return new ExportRun(new ExportSource(client, query), target, overwrite, rows::addAndGet)
+          .run();
     } catch (ExportException e) {
-      throw failed(ExitCode.REFUSED, e.getMessage());
+      throw failed(root, ExitCode.REFUSED, e.getMessage());
     } catch (CallException e) {
-      throw failed(e.exitCodeOfRead(), e.getMessage());
+      throw failed(root, e.exitCodeOfRead(), e.getMessage());
     } catch (IOException e) {
       throw new CliException(
           ExitCode.PARTIAL,
@@ -100,32 +142,9 @@ public final class ExportCommand implements Callable<Integer> {
               + e
               + "; check its space and permissions, and export again");
     }
-    console.line(
-        "%s: %s rows at commit %s; months: %s written, %s unchanged, %s removed"
-            .formatted(
-                root,
-                Numbers.grouped(outcome.rows()),
-                outcome.commit(),
-                outcome.written(),
-                outcome.unchanged(),
-                outcome.removed()));
-    return ExitCode.OK;
   }
 
-  private ExportRun.Outcome export(QueryRequest query) throws IOException {
-    var rows = new AtomicLong();
-    try (NodeClient client = connection.connect(console);
-        var folder = new ExportFolder(root.toAbsolutePath(), () -> {});
-        var meter =
-            new ProgressMeter(
-                console, !quiet.quiet, seconds -> Progress.download(rows.get(), seconds))) {
-      client.fresh(); // whole months would only displace other results from the cache
-      return new ExportRun(new ExportSource(client, query), folder, overwrite, rows::addAndGet)
-          .run();
-    }
-  }
-
-  private CliException failed(int exitCode, @Nullable String cause) {
+  private static CliException failed(Path root, int exitCode, @Nullable String cause) {
     return new CliException(exitCode, root + " was not updated: " + cause);
   }
 }

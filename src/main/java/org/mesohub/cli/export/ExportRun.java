@@ -75,7 +75,7 @@ final class ExportRun {
         new Manifest(
             true,
             snapshot.cluster(),
-            snapshot.commit(),
+            source.commit(snapshot),
             schema.types(),
             partitions,
             snapshot.versions());
@@ -83,7 +83,7 @@ final class ExportRun {
     folder.publish(old, next, staged);
     Set<YearMonth> months = ExportFolder.months(next);
     return new Outcome(
-        snapshot.commit(),
+        source.commit(snapshot),
         partitions.values().stream().mapToLong(Partition::rows).sum(),
         staged.size(),
         months.size() - staged.size(),

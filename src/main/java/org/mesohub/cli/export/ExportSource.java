@@ -76,6 +76,11 @@ final class ExportSource {
     return new Snapshot(last.getCluster(), last.getCommit(), days);
   }
 
+  /** The commit whose rows are read: the one requested, else that of the snapshot. */
+  long commit(Snapshot snapshot) {
+    return query.getAsOfCommit() == 0 ? snapshot.commit() : query.getAsOfCommit();
+  }
+
   /** The columns of the whole selection. */
   List<Column> columns() {
     try (QueryResultReader result = open(query.toBuilder().setLimit(1))) {
@@ -92,8 +97,9 @@ final class ExportSource {
   void read(Snapshot snapshot, TimeRange range, MonthSorter sorter, IntConsumer progress)
       throws IOException {
     long commit;
-    try (QueryResultReader result = openAsOf(snapshot.commit(), range)) {
-      commit = result.header().getCommit();
+    try (QueryResultReader result = openAsOf(commit(snapshot), range)) {
+      // A requested commit is read exactly or not at all, so later changes do not matter.
+      commit = query.getAsOfCommit() == 0 ? result.header().getCommit() : snapshot.commit();
       for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
         sorter.add(batch.rows());
         progress.accept(batch.rows().rows());
@@ -108,7 +114,7 @@ final class ExportSource {
     try {
       return open(request.setAsOfCommit(commit));
     } catch (CallException e) {
-      if (!e.status().equals("OUT_OF_RANGE")) {
+      if (!e.status().equals("OUT_OF_RANGE") || query.getAsOfCommit() != 0) {
         throw e;
       }
       return open(request.clearAsOfCommit());

@@ -89,8 +89,8 @@ public final class ObjectsCommand implements Callable<Integer> {
     if (from != null || to != null) {
       request
           .setFromUs(
-              from == null ? TimeRange.TIME_MIN_MICROS : TimeArgument.parse("--from", from, now))
-          .setToUs(to == null ? TimeRange.TIME_END_MICROS : TimeArgument.parse("--to", to, now));
+              from == null ? TimeRange.TIME_MIN_MICROS : TimeArgument.bound("--from", from, now))
+          .setToUs(to == null ? TimeRange.TIME_END_MICROS : TimeArgument.bound("--to", to, now));
     }
     boolean json = "ndjson".equals(format);
     var listing =

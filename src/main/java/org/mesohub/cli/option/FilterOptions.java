@@ -3,6 +3,7 @@ package org.mesohub.cli.option;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.terminal.CliException;
 import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.Selection;
 import picocli.CommandLine.Mixin;
@@ -12,7 +13,7 @@ import picocli.CommandLine.Option;
  * Which rows, by key and value, and which of their columns; mixed into the commands that read rows.
  */
 public final class FilterOptions {
-  @Mixin SelectionOptions keys = new SelectionOptions();
+  @Mixin public SelectionOptions keys = new SelectionOptions();
 
   @Option(
       names = "--bbox",
@@ -32,24 +33,39 @@ public final class FilterOptions {
       names = {"--var", "-v"},
       paramLabel = "NAME",
       split = ",",
-      description = "Variables to return, by source name (TMPF) or dictionary id (default: all).")
+      description =
+          "Variables, by source name (TMPF) or dictionary id (default: all). stats requires them,"
+              + " and also takes wind and daily_temperature.")
   public List<String> variables = new ArrayList<>();
 
   @Option(
       names = "--units",
       paramLabel = "UNITS",
       description =
-          "source (as stored, the default), dictionary, metric or english; for single variables:"
-              + " metric,air_temperature=degF,SKNT=km/h.")
-  public String units = "source";
+          "source (as stored, the default), dictionary (the default of check), metric or english;"
+              + " for single variables: metric,air_temperature=degF,SKNT=km/h.")
+  @Nullable String units;
 
   @Option(
       names = "--qc",
       paramLabel = "WAY",
       description =
           "Values that fail a check (out of range, or flagged by their source): keep (the"
-              + " default), mark in a separate column, or remove.")
-  Way qc = Way.keep;
+              + " default), mark in a separate column, or remove (the default of stats).")
+  @Nullable Way qc;
+
+  @Option(
+      names = "--derive",
+      description =
+          "Compute dew point, humidity, wet bulb, heat index, wind chill, pressures and wind"
+              + " components where they were not observed: those in --var, or all.")
+  public boolean derive;
+
+  @Option(
+      names = "--as-of",
+      paramLabel = "COMMIT",
+      description = "Read the snapshot as of this commit.")
+  long asOf;
 
   /** What becomes of values that fail a check, as it is typed. */
   enum Way {
@@ -63,16 +79,50 @@ public final class FilterOptions {
     return keys.isEmpty() && bbox == null && where.isEmpty() && variables.isEmpty();
   }
 
+  public String units(String byDefault) {
+    return units == null ? byDefault : units;
+  }
+
+  /** 0 for the latest commit. */
+  public long asOf() {
+    if (asOf < 0) {
+      throw CliException.usage("--as-of: expected a positive number; 'mesohub commits' lists them");
+    }
+    return asOf;
+  }
+
   public Quality quality() {
-    return switch (qc) {
-      case keep -> Quality.QUALITY_KEEP;
-      case mark -> Quality.QUALITY_MARK;
-      case remove -> Quality.QUALITY_REMOVE;
-    };
+    return quality(Quality.QUALITY_KEEP);
+  }
+
+  private Quality quality(Quality byDefault) {
+    return qc == null
+        ? byDefault
+        : switch (qc) {
+          case keep -> Quality.QUALITY_KEEP;
+          case mark -> Quality.QUALITY_MARK;
+          case remove -> Quality.QUALITY_REMOVE;
+        };
+  }
+
+  /** For a result that does not consist of observations, and so cannot mark them. */
+  public Quality summaryQuality(Quality byDefault) {
+    if (qc == Way.mark) {
+      throw CliException.usage(
+          "--qc mark does not apply: the result has no single values to mark; use keep or remove");
+    }
+    return quality(byDefault);
   }
 
   public Selection selection() {
-    Selection.Builder selection = keys.selection(SelectionOptions.nowMicros());
+    return filtered(keys.selection(SelectionOptions.nowMicros()));
+  }
+
+  public Selection selectionOfAllTimes() {
+    return filtered(keys.stations.selection());
+  }
+
+  private Selection filtered(Selection.Builder selection) {
     if (bbox != null) {
       selection.setBbox(BboxArgument.parse(bbox));
     }

@@ -12,7 +12,7 @@ public final class PeerOutcomeText {
   private PeerOutcomeText() {}
 
   /** Whether rows may be missing. */
-  static boolean isIncomplete(List<PeerOutcome> peers) {
+  public static boolean isIncomplete(List<PeerOutcome> peers) {
     return peers.stream().anyMatch(PeerOutcomeText::isIncomplete);
   }
 

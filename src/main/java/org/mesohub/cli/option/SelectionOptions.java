@@ -1,5 +1,6 @@
 package org.mesohub.cli.option;
 
+import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.TimeRange;
@@ -13,15 +14,24 @@ public final class SelectionOptions {
       names = "--from",
       paramLabel = "TIME",
       description =
-          "Start time, inclusive: 2018-03-16, '2018-03-16 22:15', ISO 8601, now-6h; UTC (default:"
-              + " unbounded).")
-  @Nullable String from;
+          "Start, inclusive: 1991, 2018-03, 2018-03-16, '2018-03-16 22:15', ISO 8601, now-6h; in"
+              + " --zone unless it has an offset (default: unbounded).")
+  public @Nullable String from;
 
   @Option(
       names = "--to",
       paramLabel = "TIME",
       description = "End time, exclusive; same formats as --from (default: unbounded).")
-  @Nullable String to;
+  public @Nullable String to;
+
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description =
+          "Time zone of --from, --to, periods and the times shown: UTC (the default),"
+              + " America/Denver, -07:00. For stats also station (from its station list), solar"
+              + " (by longitude), or fallbacks such as station,solar.")
+  public String zone = "";
 
   @Mixin StationOptions stations = new StationOptions();
 
@@ -35,11 +45,24 @@ public final class SelectionOptions {
    * @param nowMicros what {@code now} means
    */
   public Selection.Builder selection(long nowMicros) {
+    return selection(zone(), nowMicros);
+  }
+
+  /** The one zone of all stations. */
+  public ZoneId zone() {
+    return TimeArgument.zone(zone);
+  }
+
+  /** The selection with its range in another zone. */
+  public Selection.Builder selection(ZoneId in, long nowMicros) {
     var selection = stations.selection();
     if (from != null || to != null) {
       long first =
-          from == null ? TimeRange.TIME_MIN_MICROS : TimeArgument.parse("--from", from, nowMicros);
-      long end = to == null ? TimeRange.TIME_END_MICROS : TimeArgument.parse("--to", to, nowMicros);
+          from == null
+              ? TimeRange.TIME_MIN_MICROS
+              : TimeArgument.bound("--from", from, in, nowMicros);
+      long end =
+          to == null ? TimeRange.TIME_END_MICROS : TimeArgument.bound("--to", to, in, nowMicros);
       if (first >= end) {
         throw CliException.usage(
             "--from " + from + " --to " + to + ": --to is exclusive and must be later than --from");

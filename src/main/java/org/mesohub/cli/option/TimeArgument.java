@@ -1,17 +1,18 @@
 package org.mesohub.cli.option;
 
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.TimeExpression;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.statistics.RequestZone;
 
-/**
- * Times as typed: {@code 2018-03-16}, {@code 2018-03-16 22:15}, ISO 8601 (UTC unless an offset is
- * given), {@code now}, {@code now-6h}.
- */
+/** Parses the times and zones of options. Every method throws {@link CliException}. */
 public final class TimeArgument {
   private TimeArgument() {}
 
   /**
-   * Microseconds since 1970.
+   * A {@link TimeExpression} in microseconds since 1970.
    *
    * @param option name of the option, for the message
    * @param nowMicros what {@code now} means
@@ -23,5 +24,31 @@ public final class TimeArgument {
             () ->
                 CliException.usage(
                     option + " '" + text + "': expected " + TimeExpression.EXPECTED));
+  }
+
+  /**
+   * One end of a range: as {@link #parse}, or a year or month, in a zone unless it has an offset.
+   */
+  public static long bound(String option, String text, ZoneId zone, long nowMicros) {
+    try {
+      return RequestZone.bound(option, text, zone, nowMicros);
+    } catch (InvalidQueryException e) {
+      throw CliException.usage(
+          "%s '%s': expected a year, a month such as 2018-03, or %s"
+              .formatted(option, text, TimeExpression.EXPECTED));
+    }
+  }
+
+  /** One end of a range in UTC. */
+  public static long bound(String option, String text, long nowMicros) {
+    return bound(option, text, ZoneOffset.UTC, nowMicros);
+  }
+
+  static ZoneId zone(String text) {
+    try {
+      return RequestZone.parse(text);
+    } catch (InvalidQueryException e) {
+      throw CliException.usage("--" + e.getMessage());
+    }
   }
 }

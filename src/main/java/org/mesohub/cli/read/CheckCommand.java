@@ -3,28 +3,23 @@ package org.mesohub.cli.read;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
-import org.mesohub.cli.option.ConnectionOptions;
-import org.mesohub.cli.option.FormulaGuardOption;
-import org.mesohub.cli.option.PeerOutcomeText;
-import org.mesohub.cli.option.ScopeOption;
-import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.Csv;
-import org.mesohub.cli.terminal.ListOutput;
-import org.mesohub.observation.VariableDictionary;
+import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.format.RowStyle;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
-import org.mesohub.proto.v1.PeerOutcome;
+import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.StuckValues;
+import org.mesohub.query.VariableNames;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Lists sensors that are stuck, and values that jump. */
 @Command(
@@ -32,42 +27,37 @@ import picocli.CommandLine.Option;
     description =
         "List stuck sensors (persistence check) and values that jumped within an hour (step"
             + " check). Reads every selected row, so limit the time range.")
-public final class CheckCommand implements Callable<Integer> {
+public final class CheckCommand implements Callable<Integer>, RefusesOptions {
   /** Spans listed; a listing of more helps nobody. */
   private static final int SPANS_MAX = 100_000;
 
   private final Console console;
 
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
-  @Mixin FormulaGuardOption guard = new FormulaGuardOption();
-  @Mixin ScopeOption scope = new ScopeOption();
-  @Mixin SelectionOptions keys = new SelectionOptions();
-
-  @Option(
-      names = {"--format", "-f"},
-      paramLabel = "FORMAT",
-      description = "table (the default on a terminal) or csv.")
-  @Nullable String format;
+  @Mixin ReadOptions read = new ReadOptions();
 
   public CheckCommand(Console console) {
     this.console = console;
   }
 
   @Override
+  public Map<String, String> refusedOptions() {
+    return Map.of(
+        "--where", "the checks compare consecutive rows, and a condition would remove some",
+        "--derive", "the checks test sensors, not computed values");
+  }
+
+  @Override
   public Integer call() {
-    var listing =
-        new ListOutput(
-            console,
-            format,
-            "network",
-            "station",
-            "variable",
-            "check",
-            "from",
-            "to",
-            "rows",
-            "value",
-            "next");
+    read.filter.variables.forEach(CheckCommand::requireChecked);
+    QueryRequest query =
+        read.query()
+            .setUnits(read.filter.units("dictionary"))
+            .setQuality(read.filter.summaryQuality(Quality.QUALITY_KEEP))
+            .build();
+    OutputOptions output = read.output;
+    ResultFormat format = output.summaryFormat(console);
+    RowStyle style = output.style(format, read.filter.keys.zone());
+    var contents = new ResultContents(query);
     List<StuckValues.Span> spans = new ArrayList<>();
     var checks =
         new StuckValues(
@@ -78,41 +68,33 @@ public final class CheckCommand implements Callable<Integer> {
               }
               spans.add(span);
             });
-    QueryRequest query =
-        QueryRequest.newBuilder()
-            .setSelection(keys.selection(SelectionOptions.nowMicros()))
-            .setUnits("dictionary")
-            .setScope(scope.value())
-            .build();
-    List<PeerOutcome> peers;
-    try (NodeClient client = connection.connect(console);
+    try (NodeClient client = read.connect(console);
         var answer = QueryResultReader.open(client, ObservationServiceGrpcClient.Query, query)) {
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         checks.take(batch.rows());
+        contents.add(batch.rows());
       }
       checks.finish();
-      peers = answer.peers();
+      spans.sort(
+          Comparator.comparing(StuckValues.Span::station)
+              .thenComparing(StuckValues.Span::column)
+              .thenComparing(StuckValues.Span::fromMicros));
+      output.write(console, new SpanListing(spans, style).render(console, format, output.guard()));
+      if (spans.isEmpty() && contents.rows() > 0 && !output.quiet) {
+        console.message(
+            "no stuck sensor and no jump in " + Numbers.grouped(contents.rows()) + " rows");
+      }
+      return new ReadNotices(console, client, query, style.zone(), output.quiet)
+          .print(answer.end(), contents, "");
     }
-    spans.sort(
-        Comparator.comparing(StuckValues.Span::station)
-            .thenComparing(StuckValues.Span::column)
-            .thenComparing(StuckValues.Span::fromMicros));
-    spans.forEach(span -> listing.row(cells(span)));
-    console.print(listing.render(guard.value()));
-    return PeerOutcomeText.tell(console, peers, true);
   }
 
-  private static String[] cells(StuckValues.Span span) {
-    return new String[] {
-      span.station().network(),
-      span.station().station(),
-      VariableDictionary.label(span.column()),
-      span.check().name().toLowerCase(java.util.Locale.ROOT),
-      Csv.time(span.fromMicros()),
-      Csv.time(span.toMicros()),
-      Long.toString(span.rows()),
-      Double.toString(span.from()),
-      span.check() == StuckValues.Check.STEP ? Double.toString(span.to()) : ""
-    };
+  private static void requireChecked(String name) {
+    String id = VariableNames.find(name).map(named -> named.variable().id()).orElse(name);
+    if (!StuckValues.variables().contains(id)) {
+      throw CliException.usage(
+          "--var %s has no checks; use %s"
+              .formatted(name, String.join(", ", StuckValues.variables())));
+    }
   }
 }

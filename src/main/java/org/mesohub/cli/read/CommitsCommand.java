@@ -134,10 +134,10 @@ public final class CommitsCommand implements Callable<Integer> {
     }
     long now = SelectionOptions.nowMicros();
     if (from != null) {
-      request.setFromUs(TimeArgument.parse("--from", from, now));
+      request.setFromUs(TimeArgument.bound("--from", from, now));
     }
     if (to != null) {
-      request.setToUs(TimeArgument.parse("--to", to, now));
+      request.setToUs(TimeArgument.bound("--to", to, now));
     }
     if (request.hasFromUs() && request.hasToUs() && request.getFromUs() >= request.getToUs()) {
       throw CliException.usage("--from must be before --to, which is excluded");

@@ -1,5 +1,6 @@
 package org.mesohub.cli.read;
 
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
+import org.mesohub.proto.v1.QueryRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,8 +64,8 @@ public final class DaysCommand implements Callable<Integer> {
     var request = DaysRequest.newBuilder();
     if (from != null || to != null) {
       request.setFromUs(
-          from == null ? TimeRange.TIME_MIN_MICROS : TimeArgument.parse("--from", from, now));
-      request.setToUs(to == null ? TimeRange.TIME_END_MICROS : TimeArgument.parse("--to", to, now));
+          from == null ? TimeRange.TIME_MIN_MICROS : TimeArgument.bound("--from", from, now));
+      request.setToUs(to == null ? TimeRange.TIME_END_MICROS : TimeArgument.bound("--to", to, now));
     }
     var listing = new ListOutput(console, format, "day", "rows", "version", "networks");
     try (NodeClient client = connection.connect(console);
@@ -78,6 +80,14 @@ public final class DaysCommand implements Callable<Integer> {
         peers = some.getPeersList();
       }
       console.print(listing.render(guard.value()));
+      if (listing.isEmpty() && !PeerOutcomeText.isIncomplete(peers)) {
+        var rows =
+            QueryRequest.newBuilder().setMaxStalenessMs(stale.millis()).setScope(scope.value());
+        rows.getSelectionBuilder().setFromUs(request.getFromUs()).setToUs(request.getToUs());
+        new MissingData(client, rows.build(), ZoneOffset.UTC)
+            .explain(new ResultContents(rows.build()), "")
+            .forEach(console::message);
+      }
       return PeerOutcomeText.tell(console, peers, true);
     }
   }

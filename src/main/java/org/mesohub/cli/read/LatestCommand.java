@@ -1,77 +1,77 @@
 package org.mesohub.cli.read;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
-import org.mesohub.cli.option.CacheOption;
-import org.mesohub.cli.option.ConnectionOptions;
-import org.mesohub.cli.option.DeriveOption;
-import org.mesohub.cli.option.FilterOptions;
-import org.mesohub.cli.option.FormulaGuardOption;
-import org.mesohub.cli.option.PeerOutcomeText;
-import org.mesohub.cli.option.ScopeOption;
-import org.mesohub.cli.option.StaleOption;
+import org.mesohub.cli.option.RefusesOptions;
+import org.mesohub.format.RowStyle;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.QueryEnd;
+import org.mesohub.proto.v1.QueryRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** Reads the latest row of each station. */
 @Command(
     name = "latest",
     description =
         "Show the latest row of each station. Conditions apply before the latest row is selected.")
-public final class LatestCommand implements Callable<Integer> {
+public final class LatestCommand implements Callable<Integer>, RefusesOptions {
   private final Console console;
 
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
-  @Mixin FormulaGuardOption guard = new FormulaGuardOption();
-  @Mixin StaleOption stale = new StaleOption();
-  @Mixin ScopeOption scope = new ScopeOption();
-  @Mixin CacheOption cache = new CacheOption();
-  @Mixin FilterOptions filter = new FilterOptions();
-  @Mixin DeriveOption derive = new DeriveOption();
-
-  @Option(
-      names = {"--format", "-f"},
-      paramLabel = "FORMAT",
-      description =
-          "table (the default on a terminal), csv (the default elsewhere), json, ndjson or"
-              + " mesowest.")
-  @Nullable ResultFormat format;
+  @Mixin ReadOptions read = new ReadOptions();
 
   public LatestCommand(Console console) {
     this.console = console;
   }
 
   @Override
+  public Map<String, String> refusedOptions() {
+    return Map.of("--as-of", "the node finds the latest rows only at its latest commit");
+  }
+
+  @Override
   public Integer call() {
+    QueryRequest query = read.query().build();
+    OutputOptions output = read.output;
+    ResultFormat format = output.format(console);
+    RowStyle style = output.style(format, read.filter.keys.zone());
+    var contents = new ResultContents(query);
+    try (NodeClient client = read.connect(console)) {
+      QueryEnd end =
+          output.write(
+              console,
+              contents::rows,
+              out ->
+                  write(
+                      client,
+                      query,
+                      new ResultWriter(format, output.guard(), style, false, contents, out)));
+      return new ReadNotices(console, client, query, style.zone(), output.quiet)
+          .print(end, contents, "");
+    }
+  }
+
+  private static QueryEnd write(NodeClient client, QueryRequest query, ResultWriter writer)
+      throws IOException {
     var request =
         LatestRequest.newBuilder()
-            .setSelection(filter.selection())
-            .addAllVariables(filter.variables)
-            .setUnits(filter.units)
-            .setQuality(filter.quality())
-            .setDerive(derive.value)
-            .setMaxStalenessMs(stale.millis())
-            .setScope(scope.value())
+            .setSelection(query.getSelection())
+            .addAllVariables(query.getVariablesList())
+            .setUnits(query.getUnits())
+            .setQuality(query.getQuality())
+            .setDerive(query.getDerive())
+            .setMaxStalenessMs(query.getMaxStalenessMs())
+            .setScope(query.getScope())
             .build();
-    try (NodeClient client = cache.tell(connection.connect(console));
-        QueryResultReader answer =
-            QueryResultReader.open(client, ObservationServiceGrpcClient.Latest, request)) {
-      new ResultWriter(
-              ResultFormat.chosen(format, console.outTerminal()),
-              guard.value(),
-              false,
-              console.out())
-          .write(answer);
-      return PeerOutcomeText.tell(console, answer.peers(), true);
-    } catch (IOException e) {
-      throw Console.notWritten(e);
+    try (var answer =
+        QueryResultReader.open(client, ObservationServiceGrpcClient.Latest, request)) {
+      writer.write(answer);
+      return answer.end();
     }
   }
 }

@@ -1,13 +1,17 @@
 package org.mesohub.cli.read;
 
+import java.nio.file.Path;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.CsvWriter;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.JsonWriter;
 import org.mesohub.format.MesoWestWriter;
 import org.mesohub.format.NdjsonWriter;
+import org.mesohub.format.RowStyle;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.Channels;
@@ -16,21 +20,41 @@ import org.mesohub.query.Channels;
 public enum ResultFormat {
   table,
   csv,
+  tsv,
   json,
   ndjson,
+  xlsx,
+  parquet,
   mesowest;
 
-  /** What was typed; without that a table for people and CSV for programs. */
-  static ResultFormat chosen(@Nullable ResultFormat typed, boolean isTerminal) {
-    return typed != null ? typed : isTerminal ? table : csv;
+  /** The format that a file's extension names. */
+  public static Optional<ResultFormat> ofFile(Path file) {
+    String name = file.toString().toLowerCase(Locale.ROOT).replaceFirst("\\.jsonl$", ".ndjson");
+    return Stream.of(csv, tsv, json, ndjson, xlsx, parquet)
+        .filter(format -> name.endsWith("." + format))
+        .findFirst();
   }
 
-  BatchWriter writer(List<Column> columns, FormulaGuard guard) {
+  boolean isBinary() {
+    return this == xlsx || this == parquet;
+  }
+
+  Headings defaultHeadings() {
     return switch (this) {
-      case table -> new ResultTableWriter(columns);
-      case csv -> new CsvWriter(columns, guard);
-      case json -> new JsonWriter(columns);
-      case ndjson -> new NdjsonWriter(columns);
+      case table -> Headings.readable;
+      case xlsx -> Headings.dictionary;
+      default -> Headings.mesowest;
+    };
+  }
+
+  BatchWriter writer(List<Column> columns, FormulaGuard guard, RowStyle style) {
+    return switch (this) {
+      case table -> new ResultTableWriter(columns, style);
+      case csv -> new CsvWriter(columns, guard, style, ',');
+      case tsv -> new CsvWriter(columns, guard, style, '\t');
+      case json -> new JsonWriter(columns, style);
+      case ndjson -> new NdjsonWriter(columns, style);
+      case xlsx, parquet -> new BinaryWriter(this, columns, style);
       case mesowest -> new MesoWestWriter();
     };
   }

@@ -10,12 +10,11 @@ import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.terminal.TextTable;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.RowStyle;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.Timestamps;
-import org.mesohub.observation.VariableDictionary;
 
 /**
  * Writes rows as a human-readable table, omitting empty columns. A long or slow result is split
@@ -27,12 +26,14 @@ final class ResultTableWriter implements BatchWriter {
   private static final long HELD_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
   private final List<Column> columns;
+  private final RowStyle style;
   private final List<String[]> rows = new ArrayList<>();
   private boolean begun;
   private long heldSinceNanos;
 
-  ResultTableWriter(List<Column> columns) {
+  ResultTableWriter(List<Column> columns, RowStyle style) {
     this.columns = columns;
+    this.style = style;
   }
 
   @Override
@@ -59,7 +60,7 @@ final class ResultTableWriter implements BatchWriter {
       var cells = new String[KEY_CELLS + vectors.length];
       cells[0] = batch.stationAt(i).network();
       cells[1] = batch.stationAt(i).station();
-      cells[2] = Timestamps.format(batch.timeMicros()[i]);
+      cells[2] = style.time(batch.timeMicros()[i]);
       for (int c = 0; c < vectors.length; c++) {
         cells[KEY_CELLS + c] = cell(vectors[c], i);
       }
@@ -91,7 +92,7 @@ final class ResultTableWriter implements BatchWriter {
     heading[1] = "STATION";
     heading[2] = "TIME";
     for (int c = 0; c < columns.size(); c++) {
-      heading[KEY_CELLS + c] = VariableDictionary.label(columns.get(c));
+      heading[KEY_CELLS + c] = style.heading(columns.get(c));
     }
     int[] kept = withValues(heading.length);
     var table = new TextTable(true);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.QueryResultReader;
@@ -14,8 +14,13 @@ import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormulaGuard;
+import org.mesohub.format.RowStyle;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Provenance;
+import org.mesohub.observation.Timestamps;
+import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.HistoryColumns;
 
@@ -32,18 +37,36 @@ public final class ResultWriter {
   private final boolean history;
   private final OutputStream out;
   private final ByteBuilder buffer = new ByteBuilder(BUFFER_BYTES);
-  private final AtomicLong rows = new AtomicLong();
+  private final RowStyle style;
+  private final ResultContents contents;
 
+  /** With the default headings, in UTC. */
   public ResultWriter(ResultFormat format, FormulaGuard guard, boolean history, OutputStream out) {
-    this.format = format;
-    this.guard = guard;
-    this.history = history;
-    this.out = out;
+    this(
+        format,
+        guard,
+        RowStyle.DEFAULT,
+        history,
+        new ResultContents(QueryRequest.getDefaultInstance()),
+        out);
   }
 
-  /** Rows written so far; readable from any thread. */
-  long rows() {
-    return rows.get();
+  /**
+   * @param contents receives the rows that were written
+   */
+  ResultWriter(
+      ResultFormat format,
+      FormulaGuard guard,
+      RowStyle style,
+      boolean history,
+      ResultContents contents,
+      OutputStream out) {
+    this.format = format;
+    this.guard = guard;
+    this.style = style;
+    this.history = history;
+    this.contents = contents;
+    this.out = out;
   }
 
   /**
@@ -58,17 +81,17 @@ public final class ResultWriter {
   void write(QueryResultReader answer, @Nullable PrincipalColumns principals) throws IOException {
     List<Column> columns = new ArrayList<>(principals == null ? List.of() : principals.columns());
     columns.addAll(answer.columns());
-    BatchWriter writer = format.writer(shown(columns), guard);
+    BatchWriter writer = format.writer(shown(columns), guard, style);
     try {
       writer.head(buffer);
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         AnswerBatch named = principals == null ? batch : principals.addTo(batch);
-        writer.rows(format.rows(HistoryColumns.with(named)), buffer);
+        writer.rows(format.rows(inZone(HistoryColumns.with(named))), buffer);
         if (writer instanceof ResultTableWriter table) {
           table.pause(answer, buffer);
         }
         flush();
-        rows.addAndGet(batch.rows().rows());
+        contents.add(batch.rows());
       }
       writer.tail(buffer);
       flush();
@@ -82,6 +105,24 @@ public final class ResultWriter {
       throw new CliException(
           ExitCode.REFUSED, "--format " + format + ": " + e.getMessage() + "; try --format csv");
     }
+  }
+
+  /** The commit times of a history are texts, so the writers do not convert them. */
+  private ObservationBatch inZone(ObservationBatch rows) {
+    int index = history && !style.isUtc() ? rows.indexOf(Provenance.COMMIT_TIME).orElse(-1) : -1;
+    if (index < 0) {
+      return rows;
+    }
+    var columns = new ArrayList<>(rows.columns());
+    var utc = (ColumnVector.Texts) columns.get(index);
+    String[] local =
+        Stream.of(utc.dictionary())
+            .map(time -> style.time(Timestamps.parse(time)))
+            .toArray(String[]::new);
+    columns.set(
+        index, new ColumnVector.Texts(utc.column(), rows.rows(), utc.states(), utc.codes(), local));
+    return new ObservationBatch(
+        rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns);
   }
 
   private List<Column> shown(List<Column> columns) {

@@ -1,5 +1,6 @@
 package org.mesohub.cli.read;
 
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,6 +22,7 @@ import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.proto.v1.Circle;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
+import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationPlace;
 import org.mesohub.proto.v1.StationsRequest;
@@ -193,7 +195,23 @@ public final class StationsCommand implements Callable<Integer> {
         peers = some.getPeersList();
       }
       console.print(listing.render(guard.value()));
+      if (listing.isEmpty() && !PeerOutcomeText.isIncomplete(peers)) {
+        explainEmpty(client, request);
+      }
       return PeerOutcomeText.tell(console, peers, true);
+    }
+  }
+
+  private void explainEmpty(NodeClient client, StationsRequest request) {
+    var named =
+        QueryRequest.newBuilder()
+            .setMaxStalenessMs(request.getMaxStalenessMs())
+            .setScope(request.getScope());
+    named.getSelectionBuilder().addAllStations(stations).addAllNetworks(networks);
+    List<String> unknown = new MissingData(client, named.build(), ZoneOffset.UTC).unknownKeys();
+    unknown.forEach(console::message);
+    if (unknown.isEmpty()) {
+      console.message("no stored station matches");
     }
   }
 

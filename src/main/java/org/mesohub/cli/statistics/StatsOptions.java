@@ -2,26 +2,14 @@ package org.mesohub.cli.statistics;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.cli.option.BboxArgument;
-import org.mesohub.cli.option.StationOptions;
-import org.mesohub.cli.option.WhereArgument;
-import org.mesohub.proto.v1.Quality;
+import java.util.Objects;
+import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StatsRequest;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of {@code stats} that make up its request. The node validates them. */
+/** The options that only {@code stats} has. The node validates them. */
 final class StatsOptions {
-  @Option(
-      names = {"--var", "-v"},
-      paramLabel = "NAME",
-      split = ",",
-      required = true,
-      description =
-          "Variables, by source name (TMPF) or dictionary id; also precipitation, wind and daily_temperature.")
-  List<String> variables = new ArrayList<>();
-
   @Option(
       names = "--stat",
       paramLabel = "NAME",
@@ -38,62 +26,13 @@ final class StatsOptions {
   String every = "";
 
   @Option(
-      names = "--zone",
-      paramLabel = "ZONE",
-      description =
-          "Time zone of periods, --from and --to: UTC (the default), America/Denver, -07:00, station (from its station list), solar (by longitude), or fallbacks such as station,solar.")
-  String zone = "";
-
-  @Option(
       names = "--day-starts",
       paramLabel = "HH:MM",
       description = "Local time at which a day begins (default: 00:00).")
   String dayStarts = "";
 
-  @Option(
-      names = "--from",
-      paramLabel = "TIME",
-      description =
-          "Start, inclusive: 1991, 2018-03, 2018-03-16, ISO 8601, now-6h; in --zone unless it has an offset.")
-  String from = "";
-
-  @Option(
-      names = "--to",
-      paramLabel = "TIME",
-      description = "End, exclusive; same formats as --from.")
-  String to = "";
-
   @Option(names = "--from-start", description = "Count periods from --from, as for water years.")
   boolean fromStart;
-
-  @Mixin StationOptions stations = new StationOptions();
-
-  @Option(names = "--bbox", paramLabel = "W,S,E,N", description = "Bounding box, in degrees.")
-  @Nullable String bbox;
-
-  @Option(
-      names = {"--where", "-w"},
-      paramLabel = "CONDITION",
-      description = "Aggregate only rows that match, as in 'TMPF>=90'. Repeatable.")
-  List<String> where = new ArrayList<>();
-
-  @Option(
-      names = "--units",
-      paramLabel = "UNITS",
-      description =
-          "source (each station's own, the default), metric or english; for single variables: metric,wind=km/h.")
-  String units = "";
-
-  @Option(
-      names = "--qc",
-      paramLabel = "MODE",
-      description = "Values that fail a check: remove (the default) or keep.")
-  Mode qc = Mode.remove;
-
-  @Option(
-      names = "--derive",
-      description = "Derive dew point, humidity and pressures where they were not observed.")
-  boolean derive;
 
   @Option(
       names = "--min-coverage",
@@ -142,38 +81,34 @@ final class StatsOptions {
       description = "Limits between the speed classes of the wind rose, in the unit of the result.")
   List<Double> speeds = new ArrayList<>();
 
-  enum Mode {
-    remove,
-    keep
-  }
-
-  StatsRequest.Builder request() {
-    var request =
-        StatsRequest.newBuilder()
-            .addAllVariables(variables)
-            .addAllStatistics(statistics)
-            .setEvery(every)
-            .setZone(zone)
-            .setDayStarts(dayStarts)
-            .setLocalFrom(from)
-            .setLocalTo(to)
-            .setFromStart(fromStart)
-            .setUnits(units)
-            .setQuality(qc == Mode.keep ? Quality.QUALITY_KEEP : Quality.QUALITY_REMOVE)
-            .setDerive(derive)
-            .setMinCoverage(minCoverage)
-            .setCadence(cadence)
-            .setEmpty(empty)
-            .setNormals(normals)
-            .setBase(base)
-            .setCap(cap)
-            .setSectors(sectors)
-            .addAllSpeeds(speeds);
-    var selection = stations.selection();
-    if (bbox != null) {
-      selection.setBbox(BboxArgument.parse(bbox));
-    }
-    where.forEach(text -> selection.addWhere(WhereArgument.parse(text)));
-    return request.setSelection(selection);
+  /**
+   * @param rows the shared options but for the range
+   * @param keys the range, which the node resolves in each station's zone
+   */
+  StatsRequest request(QueryRequest rows, SelectionOptions keys) {
+    return StatsRequest.newBuilder()
+        .setSelection(rows.getSelection())
+        .addAllVariables(rows.getVariablesList())
+        .setUnits(rows.getUnits())
+        .setQuality(rows.getQuality())
+        .setDerive(rows.getDerive())
+        .setMaxStalenessMs(rows.getMaxStalenessMs())
+        .setScope(rows.getScope())
+        .setZone(keys.zone)
+        .setLocalFrom(Objects.requireNonNullElse(keys.from, ""))
+        .setLocalTo(Objects.requireNonNullElse(keys.to, ""))
+        .addAllStatistics(statistics)
+        .setEvery(every)
+        .setDayStarts(dayStarts)
+        .setFromStart(fromStart)
+        .setMinCoverage(minCoverage)
+        .setCadence(cadence)
+        .setEmpty(empty)
+        .setNormals(normals)
+        .setBase(base)
+        .setCap(cap)
+        .setSectors(sectors)
+        .addAllSpeeds(speeds)
+        .build();
   }
 }

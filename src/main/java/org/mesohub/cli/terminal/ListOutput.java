@@ -27,6 +27,10 @@ public final class ListOutput {
     return table;
   }
 
+  public boolean isEmpty() {
+    return rows.size() == 1;
+  }
+
   public void row(String... cells) {
     rows.add(cells);
   }

@@ -40,6 +40,10 @@ final class FormatDetector {
       Pattern.compile("(?:^|[,\t])[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]+Z[,\t]");
   private static final Pattern ALIGNED_HEADING = Pattern.compile("NETWORK {2,}STATION {2,}TIME\\b");
 
+  /** In such a heading: a text column, or a readable name, which has no brackets. */
+  private static final Pattern SPACED_CELLS =
+      Pattern.compile("!text| [^ \\[a-z]*+[a-z][^ \\[]*+( |$)");
+
   private FormatDetector() {}
 
   /** The reader for a text that begins with these bytes; throws for what is no text. */
@@ -89,7 +93,7 @@ final class FormatDetector {
     }
     // In an aligned table, a text with a space and an empty cell would shift the values of a row.
     if (first.stripLeading().startsWith("<")
-        || (ALIGNED_HEADING.matcher(first).lookingAt() && first.contains("!text"))
+        || (ALIGNED_HEADING.matcher(first).lookingAt() && SPACED_CELLS.matcher(first).find())
         || (first.length() >= LineSplitter.LINE_BYTES_MAX && first.indexOf(',') < 0)) {
       throw unknown(first);
     }

@@ -19,6 +19,8 @@ import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.InvalidQueryException;
@@ -64,8 +66,36 @@ public final class PlotRoute {
   }
 
   private void serve(Exchange exchange) {
+    StationSelector named = SeriesRequest.station(exchange.params());
+    if (!named.network().isEmpty() || named.station().isEmpty()) {
+      serve(exchange, named);
+      return;
+    }
+    var anyNetwork = new Selection(TimeRange.ALL, List.of(named), Set.of(), null, List.of());
+    exchange.then(
+        PageRoutes.sites(
+            exchange, caches.stations(exchange).confirmed(exchange, exchange.scope(), anyNetwork)),
+        sites -> serve(exchange, inItsNetwork(named, sites)));
+  }
+
+  private static StationSelector inItsNetwork(StationSelector named, List<Site> sites) {
+    List<String> networks =
+        sites.stream().map(Site::key).filter(named::matches).map(StationKey::network).toList();
+    if (networks.size() != 1) {
+      throw new InvalidQueryException(
+          "station: '%s' is %s; write NETWORK/STATION such as 1/KSLC"
+              .formatted(
+                  named.station(),
+                  networks.isEmpty()
+                      ? "unknown"
+                      : "in the networks " + String.join(", ", networks)));
+    }
+    return new StationSelector(networks.get(0), named.station());
+  }
+
+  private void serve(Exchange exchange, StationSelector named) {
     SeriesRequest request =
-        SeriesRequest.parse(exchange.params(), exchange.nowMicros(), Set.of("width"));
+        SeriesRequest.parse(exchange.params(), exchange.nowMicros(), Set.of("width"), named);
     int width = width(exchange.params());
     Scope scope = exchange.scope();
     var station =

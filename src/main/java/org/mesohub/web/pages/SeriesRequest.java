@@ -1,7 +1,12 @@
 package org.mesohub.web.pages;
 
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -10,42 +15,136 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.statistics.RequestZone;
 import org.mesohub.web.Params;
 
-/** All rows of a station in some time. */
-public record SeriesRequest(StationKey station, TimeRange range, UnitSystem units) {
+/**
+ * The rows of a station in some time.
+ *
+ * @param zone of the times shown
+ * @param variables empty for all
+ * @param asOfCommit 0 for the latest
+ * @param quality {@link Quality#MARK} or {@link Quality#REMOVE}
+ */
+public record SeriesRequest(
+    StationKey station,
+    TimeRange range,
+    UnitSystem units,
+    @Internal ZoneId zone,
+    @Internal List<String> variables,
+    @Internal long asOfCommit,
+    @Internal Quality quality) {
   private static final long HOUR = 3_600_000_000L;
   private static final int HOURS_DEFAULT = 24;
   private static final int HOURS_MAX = 24 * 366;
 
+  /** Named as the options of the commands that read rows. */
+  private static final String NAMES =
+      "station network from to hours zone var units qc as-of scope partial token";
+
+  /** Options of those commands that cannot apply, each with its reason. */
+  private static final Map<String, String> REFUSED =
+      Map.of(
+          "bbox", "a plot shows one station",
+          "where", "a plot shows consecutive rows",
+          "derive", "a plot shows observed values",
+          "format", "a plot is a PNG image");
+
+  @Internal
+  public SeriesRequest {}
+
+  /** All variables at the latest commit, in UTC. */
+  public SeriesRequest(StationKey station, TimeRange range, UnitSystem units) {
+    this(station, range, units, ZoneOffset.UTC, List.of(), 0, Quality.MARK);
+  }
+
   /**
-   * Reads {@code station=NETWORK/STATION}, {@code to} (with it; else the minute that is not over)
-   * and {@code hours} before it.
+   * Reads {@code station=NETWORK/STATION}, two of {@code from}, {@code to} and {@code hours}, and
+   * the optional parameters.
    *
    * @param more names of further parameters
    */
   public static SeriesRequest parse(Params params, long nowMicros, Set<String> more) {
-    var names =
-        new java.util.HashSet<>(Set.of("station", "to", "hours", "units", "scope", "partial"));
-    names.add("token");
+    return parse(params, nowMicros, more, station(params));
+  }
+
+  /** As the other {@code parse}, for a station whose network the caller has found. */
+  @Internal(shared = true)
+  public static SeriesRequest parse(
+      Params params, long nowMicros, Set<String> more, StationSelector station) {
+    REFUSED.forEach(
+        (name, reason) -> {
+          if (params.has(name)) {
+            throw new InvalidQueryException(
+                name + ": does not apply, as " + reason + "; remove it");
+          }
+        });
+    var names = new HashSet<>(List.of(NAMES.split(" ", -1)));
     names.addAll(more);
     params.allow(names);
-    StationSelector wanted = StationSelector.parse(params.get("station"));
-    if (wanted.network().isEmpty() || wanted.station().isEmpty()) {
+    if (station.network().isEmpty() || station.station().isEmpty()) {
       throw new InvalidQueryException(
           "station: '%s' is not NETWORK/STATION such as 1/KSLC".formatted(params.get("station")));
     }
+    ZoneId zone = RequestZone.parse(params.get("zone"));
+    return new SeriesRequest(
+        new StationKey(station.network(), station.station()),
+        range(params, zone, nowMicros),
+        FieldRequest.units(params),
+        zone,
+        PlotVariables.of(params.list("var")),
+        params.has("as-of") ? commit(params.get("as-of")) : 0,
+        params.choice("qc", "mark", "remove").equals("mark") ? Quality.MARK : Quality.REMOVE);
+  }
+
+  /**
+   * Reads {@code station} and {@code network}; the result's network is empty if neither has one.
+   */
+  @Internal(shared = true)
+  public static StationSelector station(Params params) {
+    StationSelector named = StationSelector.parse(params.get("station"));
+    String network = params.get("network");
+    if (!named.network().isEmpty() && !network.isEmpty() && !network.equals(named.network())) {
+      throw new InvalidQueryException(
+          "network: '%s' is not that of station %s; remove it"
+              .formatted(network, params.get("station")));
+    }
+    return network.isEmpty() ? named : new StationSelector(network, named.station());
+  }
+
+  /** With {@code from} the end is exclusive, as everywhere; without it, {@code to} is included. */
+  private static TimeRange range(Params params, ZoneId zone, long nowMicros) {
     double hours =
         params.has("hours") ? params.numbers("hours", "a number of hours", 1)[0] : HOURS_DEFAULT;
     if (!(hours > 0 && hours <= HOURS_MAX)) {
       throw new InvalidQueryException("hours: expected more than 0 and at most " + HOURS_MAX);
     }
+    long length = (long) (hours * HOUR);
     long to =
-        params.has("to") ? FieldRequest.instant(params, "to") : FieldRequest.wholeMinute(nowMicros);
-    return new SeriesRequest(
-        new StationKey(wanted.network(), wanted.station()),
-        new TimeRange(to - (long) (hours * HOUR), to + 1),
-        FieldRequest.units(params));
+        params.has("to")
+            ? RequestZone.bound("to", params.get("to"), zone, nowMicros)
+            : FieldRequest.wholeMinute(nowMicros);
+    if (!params.has("from")) {
+      return new TimeRange(to - length, to + 1);
+    }
+    if (params.has("to") && params.has("hours")) {
+      throw new InvalidQueryException("hours: from and to give the period already; remove one");
+    }
+    long from = RequestZone.bound("from", params.get("from"), zone, nowMicros);
+    long end = params.has("hours") ? from + length : to;
+    if (end <= from || end - from > HOURS_MAX * HOUR) {
+      throw new InvalidQueryException(
+          "from: must be before the end (default: now), by at most %d days; set to or hours"
+              .formatted(HOURS_MAX / 24));
+    }
+    return new TimeRange(from, end);
+  }
+
+  private static long commit(String text) {
+    if (!text.matches("[0-9]{1,18}")) {
+      throw new InvalidQueryException("as-of: '%s' is not the number of a commit".formatted(text));
+    }
+    return Long.parseLong(text);
   }
 
   /**
@@ -56,7 +155,12 @@ public record SeriesRequest(StationKey station, TimeRange range, UnitSystem unit
   public Query query(boolean history) {
     var selector = new StationSelector(station.network(), station.station());
     var selection = new Selection(range, List.of(selector), Set.of(), null, List.of());
-    var query = Query.builder(selection).history(history).build();
-    return history ? query : query.with(Quality.MARK);
+    var query =
+        Query.builder(selection)
+            .variables(variables)
+            .asOfCommit(asOfCommit)
+            .history(history)
+            .build();
+    return history ? query : query.with(quality);
   }
 }

@@ -56,6 +56,21 @@ class TimeArgumentTest {
         .hasMessageContaining("now-6h");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "1991, '', 1991-01-01T00:00:00Z",
+    "2018-03, America/Denver, 2018-03-01T07:00:00Z",
+    "2018-03-16 22:15, America/Denver, 2018-03-17T04:15:00Z",
+    "2018-03-11 02:30, America/Denver, 2018-03-11T09:00:00Z",
+    "2018-03-16T22:15Z, America/Denver, 2018-03-16T22:15:00Z",
+    "now-6h, +05:30, 2018-03-16T16:27:20Z",
+    "2200, -07:00, 2200-01-01T00:00:00Z",
+  })
+  void bounds_are_in_the_zone_unless_absolute(String text, String zone, String expected) {
+    assertThat(TimeArgument.bound("--from", text, TimeArgument.zone(zone), NOW))
+        .isEqualTo(micros(expected));
+  }
+
   private static long micros(String iso) {
     Instant instant = Instant.parse(iso);
     return instant.getEpochSecond() * 1_000_000 + instant.getNano() / 1_000;

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.RowStyle;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -19,7 +20,7 @@ class ResultTableWriterTest {
 
   private final ByteBuilder out = new ByteBuilder(64);
   private final ResultTableWriter table =
-      new ResultTableWriter(List.of(GUST, HUMIDITY, TEMPERATURE));
+      new ResultTableWriter(List.of(GUST, HUMIDITY, TEMPERATURE), RowStyle.DEFAULT);
 
   /** Rows of one station, a microsecond apart, all with the same value or without any. */
   private static ObservationBatch batch(int rows, Column column, int state) {
@@ -52,13 +53,6 @@ class ResultTableWriterTest {
     assertThat(out.toString()).as("before the end").hasLineCount(ResultTableWriter.ROWS_MAX + 1);
     table.tail(out);
     assertThat(out.toString().split("\n\nNETWORK", -1)).hasSize(2);
-  }
-
-  @Test
-  void people_get_tables_and_programs_csv() {
-    assertThat(ResultFormat.chosen(null, true)).isEqualTo(ResultFormat.table);
-    assertThat(ResultFormat.chosen(null, false)).isEqualTo(ResultFormat.csv);
-    assertThat(ResultFormat.chosen(ResultFormat.ndjson, true)).isEqualTo(ResultFormat.ndjson);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -47,7 +48,8 @@ class UnplacedIT {
           .contains("1 row put without a position; the store")
           .contains("2 stations (3 rows)");
       run(node, "get", "--station", "YARD", "-f", "table");
-      assertThat(out.toString()).startsWith("NETWORK  STATION  TIME                  TMPF\n");
+      assertThat(out.toString(StandardCharsets.UTF_8))
+          .startsWith("NETWORK  STATION  TIME                  air temperature (°F)\n");
 
       run(node, "stations", "--unplaced", "-f", "csv");
       assertThat(out.toString()).contains("8,ROOF,,,,").hasLineCount(3);

@@ -1,0 +1,151 @@
+package org.mesohub.cli.read;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.client.CallException;
+import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.cli.terminal.OutputFile;
+import org.mesohub.format.FormulaGuard;
+import org.mesohub.format.RowStyle;
+import org.mesohub.query.InvalidQueryException;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Where a result goes and in which form; mixed into the commands that read rows. */
+public final class OutputOptions {
+  @Option(
+      names = {"--format", "-f"},
+      paramLabel = "FORMAT",
+      description =
+          "table, csv, tsv, json, ndjson, xlsx or parquet; get and latest also mesowest; export"
+              + " only parquet (default: by the extension of -o, else table on a terminal and csv"
+              + " elsewhere).")
+  public @Nullable ResultFormat format;
+
+  @Option(
+      names = {"--output", "-o"},
+      paramLabel = "PATH",
+      description =
+          "Write to this file, which appears when complete, instead of to standard output; for"
+              + " export, the folder.")
+  public @Nullable Path path;
+
+  @Option(
+      names = "--headings",
+      paramLabel = "STYLE",
+      description =
+          "Names of variables: readable (the default in a table), dictionary"
+              + " (relative_humidity[%%]; the default in xlsx) or mesowest (RELH; the default"
+              + " elsewhere).")
+  @Nullable Headings headings;
+
+  @Option(
+      names = {"--quiet", "-q"},
+      description = "Do not show progress, licences and hints.")
+  public boolean quiet;
+
+  @Mixin FormulaGuardOption guard = new FormulaGuardOption();
+
+  /** Writes a result. */
+  public interface Content<T> {
+    T write(OutputStream out) throws IOException;
+  }
+
+  public FormulaGuard guard() {
+    return guard.value();
+  }
+
+  boolean isTerminal(Console console) {
+    return path == null && console.outTerminal();
+  }
+
+  /** The format that was typed, or else the one that suits the destination. */
+  ResultFormat format(Console console) {
+    if (format == null) {
+      return path != null
+          ? ResultFormat.ofFile(path).orElse(ResultFormat.csv)
+          : console.outTerminal() ? ResultFormat.table : ResultFormat.csv;
+    }
+    if (format.isBinary() && isTerminal(console)) {
+      throw CliException.usage(
+          "--format %s is binary and is not written to a terminal; add -o FILE.%s"
+              .formatted(format, format));
+    }
+    return format;
+  }
+
+  /** As {@link #format}, for a result that does not consist of observations. */
+  public ResultFormat summaryFormat(Console console) {
+    if (format == ResultFormat.mesowest) {
+      throw CliException.usage(
+          "--format mesowest holds only observations; use it with get or latest, or use csv");
+    }
+    return format(console);
+  }
+
+  RowStyle style(ResultFormat chosen, ZoneId zone) {
+    if (chosen == ResultFormat.mesowest && (headings != null || !zone.equals(ZoneOffset.UTC))) {
+      throw CliException.usage(
+          "--format mesowest has fixed headings and UTC times; remove --headings and --zone, or"
+              + " use csv");
+    }
+    return new RowStyle((headings == null ? chosen.defaultHeadings() : headings)::of, zone);
+  }
+
+  /**
+   * Writes to the file or to standard output.
+   *
+   * @param rows the number written so far, for the message if the call fails
+   */
+  public <T> T write(Console console, LongSupplier rows, Content<T> content) {
+    try {
+      return path == null ? toConsole(console, rows, content) : toFile(path, content);
+    } catch (InvalidQueryException e) {
+      throw new CliException(ExitCode.REFUSED, "--format " + e.getMessage());
+    }
+  }
+
+  private static <T> T toConsole(Console console, LongSupplier rows, Content<T> content) {
+    try {
+      return content.write(console.out());
+    } catch (IOException e) {
+      throw Console.notWritten(e);
+    } catch (CallException e) {
+      throw rows.getAsLong() == 0
+          ? e
+          : new CliException(
+              e.exitCodeOfRead(),
+              "INCOMPLETE after " + Numbers.grouped(rows.getAsLong()) + " rows: " + e.getMessage());
+    }
+  }
+
+  private static <T> T toFile(Path target, Content<T> content) {
+    try (OutputFile file = OutputFile.create(target)) {
+      T result = content.write(file.stream());
+      file.commit();
+      return result;
+    } catch (IOException e) {
+      throw new CliException(ExitCode.PARTIAL, "-o " + target + ": cannot be written: " + e);
+    }
+  }
+
+  /** Writes a short result that is complete. */
+  void write(Console console, byte[] result) {
+    write(
+        console,
+        () -> 0,
+        out -> {
+          out.write(result);
+          return result;
+        });
+  }
+}

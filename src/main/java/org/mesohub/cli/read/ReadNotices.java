@@ -1,0 +1,36 @@
+package org.mesohub.cli.read;
+
+import java.time.ZoneId;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.option.PeerOutcomeText;
+import org.mesohub.proto.v1.QueryEnd;
+import org.mesohub.proto.v1.QueryRequest;
+
+/**
+ * Prints the notices of a finished read on standard error, for every command that reads rows.
+ *
+ * @param request the rows that the result is made of
+ * @param zone of the times in notices
+ */
+public record ReadNotices(
+    Console console, NodeClient client, QueryRequest request, ZoneId zone, boolean quiet) {
+  /**
+   * Prints the licences, the reasons for what is missing, and the outcomes of peers.
+   *
+   * @param unexplained why a result may be empty although rows match; empty if it cannot be
+   * @return the exit code
+   */
+  public int print(QueryEnd end, ResultContents contents, String unexplained) {
+    if (!quiet) {
+      LicenceNotes.lines(end).forEach(console::message);
+      // What a failed peer would have contributed is unknown.
+      if (!PeerOutcomeText.isIncomplete(end.getPeersList())) {
+        new MissingData(client, request, zone)
+            .explain(contents, unexplained)
+            .forEach(console::message);
+      }
+    }
+    return PeerOutcomeText.tell(console, end.getPeersList(), quiet);
+  }
+}

@@ -1,0 +1,67 @@
+package org.mesohub.cli.read;
+
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.query.VariableNames;
+
+/**
+ * The stations and variables that have contributed to a result, as far as its request names any.
+ */
+public final class ResultContents {
+  final Set<StationKey> stations = new HashSet<>();
+
+  /** Those with a value, named as by {@link VariableNames#of}. */
+  final Set<String> variables = new HashSet<>();
+
+  private final boolean tracksStations;
+  private final boolean tracksVariables;
+  private volatile long rows;
+
+  public ResultContents(QueryRequest request) {
+    tracksStations =
+        request.getSelection().getStationsCount() + request.getSelection().getNetworksCount() > 0;
+    tracksVariables = request.getVariablesCount() > 0;
+  }
+
+  /** Readable from any thread; one thread adds. */
+  public long rows() {
+    return rows;
+  }
+
+  /** Adds a row of statistics. */
+  public void add(StationKey station, String variable) {
+    stations.add(station);
+    variables.add(variable);
+    count(1);
+  }
+
+  void add(ObservationBatch batch) {
+    if (tracksStations) {
+      var used = new BitSet();
+      for (int row = 0; row < batch.rows(); row++) {
+        used.set(batch.station()[row]);
+      }
+      used.stream().forEach(station -> stations.add(batch.stations().get(station)));
+    }
+    if (tracksVariables) {
+      for (ColumnVector cells : batch.columns()) {
+        String name = VariableNames.of(cells.column());
+        if (!variables.contains(name)
+            && IntStream.range(0, batch.rows()).anyMatch(cells::isPresent)) {
+          variables.add(name);
+        }
+      }
+    }
+    count(batch.rows());
+  }
+
+  private synchronized void count(int more) {
+    rows += more;
+  }
+}
