@@ -125,6 +125,9 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<AnswerStream> latest(Query query) {
+    if (query.asOfCommit() != 0) {
+      return reach.scope() == Scope.ALL ? Future.failedFuture(ownHistory()) : local.latest(query);
+    }
     if (redirects && reach.scope() != Scope.LOCAL) {
       return redirected(local.latest(query), query, reach.scope());
     }

@@ -19,6 +19,7 @@ public final class StatisticsCodec {
   public static StatisticsOptions options(StatsRequest request) {
     var options = new StatisticsOptions();
     options.selection = RequestCodec.selection(request.getSelection());
+    options.asOfCommit = request.getAsOfCommit();
     options.from = request.getLocalFrom();
     options.to = request.getLocalTo();
     options.variables = request.getVariablesList();

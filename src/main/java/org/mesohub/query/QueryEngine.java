@@ -307,10 +307,11 @@ public final class QueryEngine {
     return latest(at, Query.builder(selection).variables(variables).units(units).build());
   }
 
-  /** The same of a query without history, of the latest commit; its limit does not count. */
+  /** The same of a query without history; its limit does not count. */
   public Answer latest(CatalogueState at, Query query) {
     Selection selection = query.selection();
     KeyScope scope = KeyScope.of(selection);
+    long commit = commit(at, query.asOfCommit());
     long wanted = stationsWanted(selection);
     // Named stations are searched for backwards, so only the columns are needed of all days.
     List<Column> columns = wanted <= NAMED_MAX ? planColumns.of(at, selection) : null;
@@ -321,12 +322,12 @@ public final class QueryEngine {
     RowPredicate predicate = shape.predicate;
     Projection projection = shape.projection;
     boolean keeps = keeps(plan, scope, projection.stored().size());
-    ScanContext keys = scan(at, scope, plan, predicate, Set.of(), at.commit(), false, keeps);
+    ScanContext keys = scan(at, scope, plan, predicate, Set.of(), commit, false, keeps);
 
     Function<QueryPlan, NavigableMap<StationKey, Long>> search =
         predicate.isTrue() ? new LatestKeyScan(keys)::find : new LatestScan(keys, wanted)::find;
     return new LatestResultCursor(
-        shape.header(at.commit()),
+        shape.header(commit),
         () -> backwards ? searchBackwards(at, scope, wanted, search) : search.apply(plan),
         page -> rows(at, page, projection, keeps, query));
   }
@@ -359,8 +360,9 @@ public final class QueryEngine {
       Query query) {
     KeyScope scope = KeyScope.of(SortedKeys.of(keys));
     QueryPlan plan = planner.plan(at, scope);
+    long commit = commit(at, query.asOfCommit());
     ScanContext scan =
-        scan(at, scope, plan, RowPredicate.TRUE, projection.stored(), at.commit(), false, keeps)
+        scan(at, scope, plan, RowPredicate.TRUE, projection.stored(), commit, false, keeps)
             .returning(query);
     return answer(ScanTask.of(plan, scan), projection);
   }
@@ -511,6 +513,10 @@ public final class QueryEngine {
   }
 
   private RowPredicate predicate(CatalogueState at, Selection selection, QueryPlan plan) {
+    planner.demandKnown(
+        at,
+        selection.where().stream().filter(Conditions::isOwn).map(Condition::variable).toList(),
+        plan);
     return PredicateCompiler.compile(
         selection,
         plan.columns(),

@@ -1,6 +1,7 @@
 package org.mesohub.statistics;
 
 import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Selection;
 
@@ -43,4 +44,8 @@ public final class StatisticsOptions {
   public int sectors;
 
   public List<Double> speeds = List.of();
+
+  /** 0 for the latest. */
+  @Internal(shared = true)
+  public long asOfCommit;
 }

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.Conditions;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
@@ -34,6 +34,7 @@ public final class StatisticsRequest {
   private static final long PERIODS_MAX = 200_000_000;
 
   private final Selection selection;
+  private final long asOfCommit;
   private final Timing timing;
   private final WindRose rose;
   private final List<Subject> subjects;
@@ -51,25 +52,20 @@ public final class StatisticsRequest {
 
   /** Throws {@link InvalidQueryException} that says what would work. */
   public StatisticsRequest(StatisticsOptions options, long nowMicros) {
-    selection = options.selection;
     timing = OptionParser.timing(options, nowMicros);
     rose =
         new WindRose(options.sectors == 0 ? SECTORS : options.sectors, List.copyOf(options.speeds));
     List<Statistic> named = OptionParser.statistics(options.statistics, rose);
-    subjects = OptionParser.subjects(options.variables, named, !selection.where().isEmpty());
+    subjects =
+        OptionParser.subjects(options.variables, named, !options.selection.where().isEmpty());
+    asOfCommit = options.asOfCommit;
     normals = options.normals;
     statistics =
         explained(
             named.isEmpty() ? OptionParser.statistics(defaults(subjects, normals), rose) : named);
     computed = normals ? Normals.inputs(statistics) : statistics;
-    units =
-        UnitChoice.parse(
-            options.units.isEmpty()
-                ? "source"
-                : options
-                    .units
-                    .replaceAll("\\bprecip(itation)?=", PlainNames.PRECIPITATION + "=")
-                    .replaceAll("\\bwind=", "wind_speed="));
+    units = UnitChoice.parse(options.units.isEmpty() ? "source" : options.units);
+    selection = Conditions.inUnits(options.selection, units);
     quality = options.quality;
     derive = options.derive;
     minCoverage =
@@ -215,6 +211,7 @@ public final class StatisticsRequest {
             selection.bbox(),
             selection.where());
     return Query.builder(rows)
+        .asOfCommit(asOfCommit)
         .variables(List.copyOf(variables))
         .quality(quality)
         .hint(ScanHint.BY_STATION)
@@ -223,8 +220,9 @@ public final class StatisticsRequest {
 
   /** The variables to derive; those that no instrument measures always are. */
   public List<Derived> derived() {
-    return subjects.stream()
-        .flatMap(subject -> Derived.named(subject.variable()).stream())
+    return Stream.concat(
+            subjects.stream().flatMap(subject -> Derived.named(subject.variable()).stream()),
+            selection.where().stream().flatMap(condition -> Derived.testedBy(condition).stream()))
         .filter(one -> derive || !one.isMeasured())
         .distinct()
         .toList();

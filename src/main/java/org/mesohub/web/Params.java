@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Suggestions;
 
@@ -150,6 +151,16 @@ public final class Params {
       numbers[i] = number(name, parts.get(i));
     }
     return numbers;
+  }
+
+  /** The number of a commit; 0, the latest, when it is not given. */
+  @Internal
+  public long commit(String name) {
+    if (!get(name).matches("[0-9]{0,18}")) {
+      throw new InvalidQueryException(
+          "%s: '%s' is not the number of a commit".formatted(name, get(name)));
+    }
+    return has(name) ? Long.parseLong(get(name)) : 0;
   }
 
   /** A finite number in plain or scientific notation. */

@@ -86,7 +86,7 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
     if (query.getQuality() == Quality.QUALITY_KEEP) {
       query.clearQuality(); // the default adds nothing to the basis that manifests record
     }
-    try (NodeClient client = read.connect(console)) {
+    try (NodeClient client = read.connect(console, query.build())) {
       ExportRun.Outcome outcome = export(client, query.build(), root);
       console.line(
           "%s: %s rows at commit %s; months: %s written, %s unchanged, %s removed"

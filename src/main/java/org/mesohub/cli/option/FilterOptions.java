@@ -126,7 +126,7 @@ public final class FilterOptions {
     if (bbox != null) {
       selection.setBbox(BboxArgument.parse(bbox));
     }
-    where.forEach(text -> selection.addWhere(WhereArgument.parse(text)));
+    where.forEach(text -> selection.addWhere(WhereArgument.parse(text, units(""))));
     return selection.build();
   }
 }

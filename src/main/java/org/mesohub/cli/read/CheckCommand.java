@@ -68,7 +68,7 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
               }
               spans.add(span);
             });
-    try (NodeClient client = read.connect(console);
+    try (NodeClient client = read.connect(console, query);
         var answer = QueryResultReader.open(client, ObservationServiceGrpcClient.Query, query)) {
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         checks.take(batch.rows());

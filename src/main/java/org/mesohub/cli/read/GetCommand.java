@@ -104,7 +104,7 @@ public final class GetCommand implements Callable<Integer> {
       throw CliException.usage(
           "--count and --rejects write text, not " + format + "; change --format or -o");
     }
-    try (NodeClient client = read.connect(console)) {
+    try (NodeClient client = read.connect(console, query)) {
       if (rejects) {
         print(RejectsListing.of(client, console, putId, limit, output.guard()));
         return ExitCode.OK;

@@ -1,12 +1,10 @@
 package org.mesohub.cli.read;
 
 import java.io.IOException;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
-import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.format.RowStyle;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
@@ -20,7 +18,7 @@ import picocli.CommandLine.Mixin;
     name = "latest",
     description =
         "Show the latest row of each station. Conditions apply before the latest row is selected.")
-public final class LatestCommand implements Callable<Integer>, RefusesOptions {
+public final class LatestCommand implements Callable<Integer> {
   private final Console console;
 
   @Mixin ReadOptions read = new ReadOptions();
@@ -30,18 +28,13 @@ public final class LatestCommand implements Callable<Integer>, RefusesOptions {
   }
 
   @Override
-  public Map<String, String> refusedOptions() {
-    return Map.of("--as-of", "the node finds the latest rows only at its latest commit");
-  }
-
-  @Override
   public Integer call() {
     QueryRequest query = read.query().build();
     OutputOptions output = read.output;
     ResultFormat format = output.format(console);
     RowStyle style = output.style(format, read.filter.keys.zone());
     var contents = new ResultContents(query);
-    try (NodeClient client = read.connect(console)) {
+    try (NodeClient client = read.connect(console, query)) {
       QueryEnd end =
           output.write(
               console,
@@ -66,10 +59,12 @@ public final class LatestCommand implements Callable<Integer>, RefusesOptions {
             .setQuality(query.getQuality())
             .setDerive(query.getDerive())
             .setMaxStalenessMs(query.getMaxStalenessMs())
+            .setAsOfCommit(query.getAsOfCommit())
             .setScope(query.getScope())
             .build();
     try (var answer =
         QueryResultReader.open(client, ObservationServiceGrpcClient.Latest, request)) {
+      ReadOptions.requireCommit(query.getAsOfCommit(), answer.header().getCommit());
       writer.write(answer);
       return answer.end();
     }

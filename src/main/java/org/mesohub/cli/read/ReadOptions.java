@@ -7,6 +7,9 @@ import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FilterOptions;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StaleOption;
+import org.mesohub.cli.option.WhereArgument;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.QueryRequest;
 import picocli.CommandLine.Mixin;
 
@@ -22,8 +25,26 @@ public final class ReadOptions {
   @Mixin ScopeOption scope = new ScopeOption();
   @Mixin CacheOption cache = new CacheOption();
 
-  public NodeClient connect(Console console) {
-    return cache.tell(connection.connect(console));
+  /** Connects, and checks the conditions of the rows that will be read. */
+  public NodeClient connect(Console console, QueryRequest rows) {
+    NodeClient client = cache.tell(connection.connect(console));
+    try {
+      WhereArgument.check(client, rows).stream()
+          .filter(note -> !output.quiet)
+          .forEach(console::message);
+      return client;
+    } catch (RuntimeException e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  /** Fails if a node has ignored {@code --as-of}, as older releases do in some calls. */
+  public static void requireCommit(long requested, long read) {
+    if (requested != 0 && requested != read) {
+      throw new CliException(
+          ExitCode.REFUSED, "--as-of: the node's release supports it only for get; upgrade it");
+    }
   }
 
   /** The query of the selected rows. */

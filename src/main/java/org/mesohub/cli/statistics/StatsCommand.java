@@ -27,6 +27,7 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.StatsHeader;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsResponse;
 import org.mesohub.statistics.StatisticsRow;
@@ -57,9 +58,7 @@ public final class StatsCommand implements Callable<Integer>, RefusesOptions {
 
   @Override
   public Map<String, String> refusedOptions() {
-    return Map.of(
-        "--as-of", "the node computes statistics only at its latest commit",
-        "--headings", "statistics always name variables as the dictionary does");
+    return Map.of("--headings", "statistics always name variables as the dictionary does");
   }
 
   @Override
@@ -75,7 +74,8 @@ public final class StatsCommand implements Callable<Integer>, RefusesOptions {
     StatsRequest request = options.request(rows, read.filter.keys);
     ResultFormat format = read.output.summaryFormat(console);
     var contents = new ResultContents(rows);
-    try (NodeClient client = read.connect(console);
+    // Statistics derive what no instrument measures even without --derive.
+    try (NodeClient client = read.connect(console, rows.toBuilder().setDerive(true).build());
         var messages = ResponseReader.open(client, ObservationServiceGrpcClient.Stats, request)) {
       QueryEnd end =
           read.output.write(console, contents::rows, out -> write(messages, format, contents, out));
@@ -113,9 +113,11 @@ public final class StatsCommand implements Callable<Integer>, RefusesOptions {
       ResultContents contents,
       OutputStream out)
       throws IOException {
+    StatsHeader header = next(messages).getHeader();
+    ReadOptions.requireCommit(read.filter.asOf(), header.getAsOfCommit());
     var table =
         new StatisticsTable(
-            next(messages).getHeader().getColumnsList().stream()
+            header.getColumnsList().stream()
                 .map(column -> new StatisticsTable.Heading(column.getName(), column.getIsTime()))
                 .toList());
     TableWriter writer =
@@ -136,6 +138,12 @@ public final class StatsCommand implements Callable<Integer>, RefusesOptions {
     writer.tail(text, Map.of());
     out.write(text.array(), 0, text.size());
     messages.next(); // the status; closing before it would cancel the call
+    if (header.getRemovedValues() > 0 && !read.output.quiet) {
+      console.message(
+          "quality checks removed %d %s; --qc keep includes them, and 'mesohub get --qc mark' shows them"
+              .formatted(
+                  header.getRemovedValues(), header.getRemovedValues() == 1 ? "value" : "values"));
+    }
     return message.getEnd();
   }
 

@@ -93,6 +93,7 @@ final class StatsOptions {
         .setQuality(rows.getQuality())
         .setDerive(rows.getDerive())
         .setMaxStalenessMs(rows.getMaxStalenessMs())
+        .setAsOfCommit(rows.getAsOfCommit())
         .setScope(rows.getScope())
         .setZone(keys.zone)
         .setLocalFrom(Objects.requireNonNullElse(keys.from, ""))

@@ -6,12 +6,11 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Trace;
 
 /** The words that stand for numbers in some columns: compass points, and a trace. */
 final class NumberWords {
-  /** A trace of precipitation in any unit, as IEM writes it. */
-  private static final BigDecimal TRACE = new BigDecimal("0.0001");
-
   private static final List<String> POINTS =
       List.of(
           "N", "NNE", "NE", "ENE", "E", "ESE", "SE", "SSE", "S", "SSW", "SW", "WSW", "W", "WNW",
@@ -38,7 +37,7 @@ final class NumberWords {
     if (upper.equals("CALM") && column.variable().equals("wind_speed")) {
       return BigDecimal.ZERO;
     }
-    return (upper.equals("T") || upper.equals("TRACE")) && hasTraces(column) ? TRACE : null;
+    return upper.equals("T") || upper.equals("TRACE") ? trace(column) : null;
   }
 
   /** Whether a word says that the wind has no direction. */
@@ -50,10 +49,12 @@ final class NumberWords {
     return column.variable().endsWith("from_direction");
   }
 
-  private static boolean hasTraces(Column column) {
-    String variable = column.variable();
-    return variable.contains("precipitation")
-        || variable.contains("snow")
-        || variable.contains("ice_accretion");
+  private static @Nullable BigDecimal trace(Column column) {
+    if (!Trace.occursIn(column.variable())) {
+      return null;
+    }
+    Trace trace = Trace.of(column);
+    Decimal code = trace == null ? Trace.CODE : trace.code();
+    return BigDecimal.valueOf(code.unscaled(), code.scale());
   }
 }

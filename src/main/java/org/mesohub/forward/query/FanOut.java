@@ -111,11 +111,17 @@ public final class FanOut {
     return prepare(
         request,
         plan,
-        plan.needsVersions(query, request.order()) ? plan.versions(query, request.order()) : query);
+        plan.needsVersions(query, request.order()) ? plan.versions(query, request.order()) : query,
+        true);
   }
 
-  /** Prepares a read in which each cluster runs {@code part}. */
-  private Future<PreparedRead> prepare(Request request, FanOutPlan plan, Query part) {
+  /**
+   * Prepares a read in which each cluster runs {@code part}.
+   *
+   * @param first false for a follow-up, whose days may lack a variable that the first read found
+   */
+  private Future<PreparedRead> prepare(
+      Request request, FanOutPlan plan, Query part, boolean first) {
     String name =
         "%s %s %d %b %s"
             .formatted(
@@ -139,7 +145,11 @@ public final class FanOut {
                             .compose(
                                 local ->
                                     queryPeers(
-                                        request.withCancelHook(onCancel), plan, part, local))));
+                                        request.withCancelHook(onCancel),
+                                        plan,
+                                        part,
+                                        local,
+                                        first))));
   }
 
   /** The partial sums that clusters may contribute; null if their rows have to be merged first. */
@@ -154,7 +164,7 @@ public final class FanOut {
   }
 
   private Future<AnswerStream> queryPeers(
-      Request request, FanOutPlan plan, Query part, AnswerStream local) {
+      Request request, FanOutPlan plan, Query part, AnswerStream local, boolean first) {
     List<PeerSubquery> subqueries = new ArrayList<>();
     Runnable cancel =
         () -> {
@@ -173,7 +183,7 @@ public final class FanOut {
               started ->
                   part.versions() == null
                       ? Future.succeededFuture(mergeRows(request, plan, local, subqueries, sources))
-                      : mergeVersions(request, plan, local, subqueries))
+                      : mergeVersions(request, plan, local, subqueries, first))
           .onFailure(e -> cancel.run());
     } catch (RuntimeException e) {
       cancel.run();
@@ -207,7 +217,11 @@ public final class FanOut {
   }
 
   private Future<AnswerStream> mergeVersions(
-      Request request, FanOutPlan plan, AnswerStream local, List<PeerSubquery> subqueries) {
+      Request request,
+      FanOutPlan plan,
+      AnswerStream local,
+      List<PeerSubquery> subqueries,
+      boolean first) {
     Query query = request.query();
     var merge =
         new VersionMerge(
@@ -229,7 +243,7 @@ public final class FanOut {
       return Future.succeededFuture(result);
     }
     Future<?> valid =
-        subqueries.stream().allMatch(PeerSubquery::hasRows)
+        first && subqueries.stream().allMatch(PeerSubquery::hasRows)
             ? checkVariables(request, merge.columns())
             : Future.succeededFuture();
     return request.order() == Order.KEYS
@@ -304,7 +318,8 @@ public final class FanOut {
         prepare(
                 request.followUp(query, order),
                 plan.without(excluded),
-                order == Order.KEYS ? plan.versions(query, order) : query)
+                order == Order.KEYS ? plan.versions(query, order) : query,
+                false)
             .compose(read -> read.begin().onComplete(begun -> read.close()));
   }
 

@@ -126,6 +126,7 @@ public final class ObservationReads {
             .variables(RequestCodec.variables(request.getVariablesList()))
             .units(RequestCodec.units(request.getUnits()))
             .quality(RequestCodec.quality(request.getQuality()))
+            .asOfCommit(request.getAsOfCommit())
             .build();
     NodeApi node = reading(call, request.getMaxStalenessMs(), request.getScope());
     answer(call, prepare(node, RequestCodec.inUnits(query), true, request.getDerive()));

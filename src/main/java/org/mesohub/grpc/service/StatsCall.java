@@ -39,7 +39,8 @@ record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
         () ->
             new StatsPages(
                 new StatisticsStream(vertx, plan, read, guard.workspace(caller)),
-                plan.request().columns());
+                plan.request().columns(),
+                plan.request().query().asOfCommit());
     PreparedRead.AnswerName name = read.name();
     return name == null || !name.lasting() || ReadCalls.bypassesCache(call)
         ? new Resuming(make.get(), read::close)

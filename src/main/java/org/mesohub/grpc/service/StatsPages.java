@@ -27,11 +27,13 @@ final class StatsPages implements Pages {
 
   private final StatisticsStream stream;
   private final List<Statistic> columns;
+  private final long asOfCommit;
   private final Deque<Page> ready = new ArrayDeque<>(List.of(new Page(List.of(), 0)));
   private boolean begun;
   private boolean ended;
 
-  StatsPages(StatisticsStream stream, List<Statistic> columns) {
+  StatsPages(StatisticsStream stream, List<Statistic> columns, long asOfCommit) {
+    this.asOfCommit = asOfCommit;
     this.stream = stream;
     this.columns = columns;
   }
@@ -68,7 +70,7 @@ final class StatsPages implements Pages {
     var response = StatsResponse.newBuilder();
     var header =
         response.getHeaderBuilder().addAllPeers(PeerFailures.among(stream.input().peers()));
-    header.setRemovedValues(stream.removedValues());
+    header.setRemovedValues(stream.removedValues()).setAsOfCommit(asOfCommit);
     columns.forEach(
         one -> header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));
     add(response);

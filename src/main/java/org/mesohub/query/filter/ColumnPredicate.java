@@ -8,6 +8,7 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 
 /** A predicate on one column. Immutable. */
@@ -22,6 +23,38 @@ sealed interface ColumnPredicate {
 
   /** Sets {@code hit} where a value is present and satisfies. */
   void mark(ColumnVector cells, int rows, boolean[] hit);
+
+  /** A test in a unit that compares traces as results show them in that unit. */
+  static ColumnPredicate withTraces(Converted test, String unit) {
+    Trace stored = Trace.of(test.column());
+    Trace shown = Trace.of(test.column().variable(), unit);
+    return stored == null || shown == null || test.conversion().isIdentity()
+        ? test
+        : new Traces(
+            test, stored, test.comparison().test(shown.code().unscaled(), shown.code().state()));
+  }
+
+  /** A test of amounts, with one verdict for all traces. */
+  record Traces(Converted amounts, Trace trace, boolean verdict) implements ColumnPredicate {
+    @Override
+    public Column column() {
+      return amounts.column();
+    }
+
+    @Override
+    public boolean mayMatch(double min, double max) {
+      return (verdict && trace.mayLieIn(min, max)) || amounts.mayMatch(min, max);
+    }
+
+    @Override
+    public void mark(ColumnVector cells, int rows, boolean[] hit) {
+      var own = new boolean[rows];
+      amounts.mark(cells, rows, own);
+      for (int row = 0; row < rows; row++) {
+        hit[row] |= trace.matches(cells, row) ? verdict : own[row];
+      }
+    }
+  }
 
   /** Decimals against decimals of the same unit, exactly. */
   record Exact(Column column, Comparison comparison) implements ColumnPredicate {

@@ -167,7 +167,8 @@ public final class PredicateCompiler {
       tests.add(new ColumnPredicate.Exact(column, comparison));
     } else {
       Comparison doubles = conversion.isIdentity() ? comparison.asFloat32() : comparison;
-      tests.add(new ColumnPredicate.Converted(column, conversion, doubles::test, doubles));
+      var converted = new ColumnPredicate.Converted(column, conversion, doubles::test, doubles);
+      tests.add(ColumnPredicate.withTraces(converted, unit));
     }
   }
 

@@ -80,7 +80,7 @@ final class ValueSeries implements Series {
     this.wind =
         kind == Subject.Kind.DIRECTION
                 || (kind == Subject.Kind.WIND_SPEED && request.has(Measure::isWind))
-            ? new WindVectors(request.rose())
+            ? new WindVectors(request.has(one -> one == Measure.ROSE) ? request.rose() : null)
             : null;
   }
 

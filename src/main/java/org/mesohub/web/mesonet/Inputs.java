@@ -94,11 +94,7 @@ final class Inputs {
   }
 
   private static List<String> speeds(Stream<String> variables) {
-    return variables
-        .filter(SeriesStatistics::isDirection)
-        .map(Calms::speedOf)
-        .filter(id -> !id.isEmpty())
-        .toList();
+    return variables.map(Calms::speedOf).filter(id -> !id.isEmpty()).toList();
   }
 
   private static Column decimal(Column like, String unit) {

@@ -310,6 +310,9 @@ public record MesonetRequest(
 
   /** What the response takes from the clock beside its range, for cache keys and entity tags. */
   public String clockKey() {
+    if (product() instanceof PrecipitationTotals totals) {
+      return totals.clockKey();
+    }
     return product() instanceof CalendarStatistics calendar
         ? calendar.clockKey()
         : Objects.toString(options.minMax(), "");

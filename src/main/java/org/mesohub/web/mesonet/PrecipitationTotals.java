@@ -17,10 +17,15 @@ import org.mesohub.web.Site;
  * The precipitation service.
  *
  * @param mode the {@code pmode}; empty for totals in the older shape
- * @param allReports whether each kind of report is totalled, and not only the best
+ * @param allReports whether each kind of report is totalled, and not only all together
+ * @param nowMicros rounded down to a minute
  */
 record PrecipitationTotals(
-    TimeRange range, String mode, List<PrecipitationWindow> windows, boolean allReports)
+    TimeRange range,
+    String mode,
+    List<PrecipitationWindow> windows,
+    boolean allReports,
+    long nowMicros)
     implements Product.Summary {
   private static final int HOURS_MAX = 366 * 24;
   private static final int WINDOWS_MAX = 32;
@@ -45,7 +50,16 @@ record PrecipitationTotals(
         mode.equals("last") ? last(params, now) : List.of(span(params, mode, now));
     long start = windows.stream().mapToLong(PrecipitationWindow::start).min().orElseThrow();
     return new PrecipitationTotals(
-        new TimeRange(start, windows.get(0).end() + 1), mode, windows, params.isOn("all_reports"));
+        new TimeRange(start, windows.get(0).end() + 1),
+        mode,
+        windows,
+        params.isOn("all_reports"),
+        nowMicros - Math.floorMod(nowMicros, Times.MINUTE));
+  }
+
+  /** Changes with the clock until the range is over, as its coverage does. */
+  String clockKey() {
+    return nowMicros < range.toMicros() ? Long.toString(nowMicros) : "";
   }
 
   /** As at Synoptic, {@code start} has no effect; MesoPy always sends one. */
@@ -128,7 +142,8 @@ record PrecipitationTotals(
     for (PrecipitationWindow window : windows) {
       int before = found;
       for (List<ColumnVector> choice : choices) {
-        for (var total : window.totals(site, series.batch(site, choice), request.units())) {
+        for (var total :
+            window.totals(site, series.batch(site, choice), request.units(), nowMicros)) {
           found++;
           if (mode.isEmpty()) {
             put(flat, "_" + found, request.times(), site, total, choice);

@@ -25,7 +25,8 @@ record PrecipitationWindow(long start, long end, int hours, int months) {
   }
 
   /** The intervals that have reports, each from all kinds of them. */
-  List<SeriesStatistics.Period> totals(Site site, ObservationBatch reports, MesonetUnits units) {
+  List<SeriesStatistics.Period> totals(
+      Site site, ObservationBatch reports, MesonetUnits units, long nowMicros) {
     String every = months > 0 ? months + "months" : hours > 0 ? hours + "h" : "all";
     ZoneId zone = zone(site);
     var options = SeriesStatistics.options(new TimeRange(start, end), every, zone, STATISTICS);
@@ -35,7 +36,7 @@ record PrecipitationWindow(long start, long end, int hours, int months) {
     options.fromStart = true;
     options.dayStarts =
         Times.at(start, zone).toLocalTime().truncatedTo(ChronoUnit.MINUTES).toString();
-    return SeriesStatistics.run(options, reports);
+    return SeriesStatistics.run(options, reports, nowMicros);
   }
 
   /**

@@ -23,6 +23,7 @@ import org.mesohub.query.Condition;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Suggestions;
+import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
@@ -208,6 +209,7 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
         Optional<Named> own = VariableDictionary.named(SOURCE, Choice.fold(name));
         String id =
             own.or(() -> VariableDictionary.named(name))
+                .filter(named -> own.isPresent() || VariableNames.common(name).isEmpty())
                 .map(named -> named.variable().id())
                 .orElse(name);
         if (own.isPresent()) {
@@ -296,7 +298,11 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
     /** By its name, which may tell the interval: rain of a day and of an hour are one variable. */
     private List<Condition> present(Variable variable, boolean possible) {
       String name =
-          names.size() == 1 && variables.isEmpty() ? names.iterator().next() : variable.id();
+          names.stream()
+              .filter(only -> names.size() == 1 && variables.isEmpty())
+              .filter(only -> VariableNames.find(only).orElseThrow().column().intervalSeconds() > 0)
+              .findFirst()
+              .orElse(variable.id());
       if (variable.kind() == ValueKind.TEXT) {
         return List.of(new Condition(name, Condition.Op.NE, List.of(""), ""));
       }

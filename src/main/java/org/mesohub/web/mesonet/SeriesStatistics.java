@@ -67,10 +67,6 @@ final class SeriesStatistics {
 
   private SeriesStatistics() {}
 
-  static boolean isDirection(String variable) {
-    return Compass.isDirection(Column.decimal(variable, 0, "deg"));
-  }
-
   static StatisticsOptions options(
       TimeRange range, String every, ZoneId zone, List<String> statistics) {
     var options = new StatisticsOptions();
@@ -165,10 +161,6 @@ final class SeriesStatistics {
     var picked = (Cells.Numbers) all.gather(rows, rows.length);
     return new ColumnVector.Decimals(
         vector.column(), rows.length, picked.states(), picked.unscaled());
-  }
-
-  static List<Period> run(StatisticsOptions options, ObservationBatch rows) {
-    return run(options, rows, NO_FUTURE);
   }
 
   static List<Period> run(StatisticsOptions options, ObservationBatch rows, long nowMicros) {

@@ -1,5 +1,10 @@
 package org.mesohub.web.pages;
 
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,6 +19,8 @@ record Axis(double from, double to, double start, double end) {
   private static final long[] TIME_STEPS = {
     300, 900, 1800, 3600, 10_800, 21_600, 43_200, 86_400, 172_800, 432_000, 864_000, 2_592_000
   };
+
+  private static final int MARGIN = 7_200;
 
   double at(double number) {
     return start + (number - from) / (to - from) * (end - start);
@@ -36,6 +43,23 @@ record Axis(double from, double to, double start, double end) {
       ticks.add(i * step);
     }
     return ticks;
+  }
+
+  /** Full hours or days of a zone's clock, at least so many pixels apart. */
+  List<ZonedDateTime> times(double pixels, ZoneId zone) {
+    // The margin covers a change of offset; the scale stays that of this axis.
+    double shift = offset(from, zone);
+    var clock =
+        new Axis(from + shift - MARGIN, to + shift + MARGIN, at(from - MARGIN), at(to + MARGIN));
+    return clock.times(pixels).stream()
+        .map(second -> LocalDateTime.ofEpochSecond(second, 0, ZoneOffset.UTC).atZone(zone))
+        .filter(time -> time.toEpochSecond() >= from && time.toEpochSecond() <= to)
+        .distinct()
+        .toList();
+  }
+
+  private static int offset(double second, ZoneId zone) {
+    return zone.getRules().getOffset(Instant.ofEpochSecond((long) second)).getTotalSeconds();
   }
 
   /** Seconds that are full hours or days, at least so many pixels apart. */

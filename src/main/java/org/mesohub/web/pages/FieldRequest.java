@@ -15,6 +15,7 @@ import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.Suggestions;
+import org.mesohub.query.VariableNames;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 
@@ -60,7 +61,7 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
 
   private static String variable(Params params) {
     String name = params.has("variable") ? params.get("variable") : "air_temperature";
-    return VariableDictionary.named(name)
+    return VariableDictionary.named(VariableNames.common(name).stream().findFirst().orElse(name))
         .map(Named::variable)
         .filter(variable -> variable.kind() != ValueKind.TEXT)
         .orElseThrow(

@@ -13,8 +13,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -27,7 +30,6 @@ import javax.imageio.ImageIO;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
-import org.mesohub.observation.Timestamps;
 
 /**
  * The rows of a station as a picture for reports: the same plots as on its page. Needs no display
@@ -50,10 +52,11 @@ public final class Meteogram {
   private static final Color GRID = new Color(0xe1e7eb);
   private static final Color BAD = new Color(0xb3261e);
 
-  private static final DateTimeFormatter DAY =
-      DateTimeFormatter.ofPattern("d MMM", Locale.ENGLISH).withZone(ZoneOffset.UTC);
+  private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM", Locale.ENGLISH);
   private static final DateTimeFormatter CLOCK =
-      DateTimeFormatter.ofPattern("HH:mm", Locale.ENGLISH).withZone(ZoneOffset.UTC);
+      DateTimeFormatter.ofPattern("HH:mm", Locale.ENGLISH);
+  private static final DateTimeFormatter MINUTE =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ENGLISH);
   private static final int DAY_SECONDS = 86_400;
 
   static {
@@ -157,14 +160,20 @@ public final class Meteogram {
     String plain = name.replaceAll("\\s+", " ");
     String place = plain.isEmpty() ? "Network " + request.station().network() : plain;
 
+    String zone = request.zone().equals(ZoneOffset.UTC) ? "UTC" : request.zone().getId();
     String time =
-        Timestamps.format(request.range().fromMicros()).substring(0, 16).replace('T', ' ')
+        clock(request.range().fromMicros())
             + " – "
-            + Timestamps.format(request.range().toMicros() - 1).substring(0, 16).replace('T', ' ')
-            + " UTC";
+            + clock(request.range().toMicros() - 1)
+            + " "
+            + zone;
     double free = RIGHT - Lettering.width(time, 12, false) - end - 20;
     Lettering.write(to, Lettering.fitted(place, 13, free), end + 10, 27, 13, false, 0);
     Lettering.write(to, time, RIGHT, 27, 12, false, 1);
+  }
+
+  private String clock(long micros) {
+    return MINUTE.format(Instant.EPOCH.plus(micros, ChronoUnit.MICROS).atZone(request.zone()));
   }
 
   private void draw(Graphics2D to, Plot plot, double top) {
@@ -196,7 +205,7 @@ public final class Meteogram {
     }
   }
 
-  private static void grid(Graphics2D to, Axis x, Axis y) {
+  private void grid(Graphics2D to, Axis x, Axis y) {
     to.setStroke(new BasicStroke(0.8f));
     for (double tick : y.ticks(26)) {
       to.setColor(GRID);
@@ -205,12 +214,13 @@ public final class Meteogram {
       String text = String.format(Locale.ROOT, tick == Math.rint(tick) ? "%.0f" : "%.1f", tick);
       Lettering.write(to, text.replace('-', '−'), LEFT - 7, y.at(tick) + 4, 10.5, false, 1);
     }
-    for (long tick : x.times(64)) {
+    for (ZonedDateTime time : x.times(64, request.zone())) {
+      long tick = time.toEpochSecond();
       to.setColor(GRID);
       to.draw(new Line2D.Double(x.at(tick), y.start(), x.at(tick), y.end()));
       to.setColor(MUTED);
-      DateTimeFormatter form = tick % DAY_SECONDS == 0 ? DAY : CLOCK;
-      String text = form.format(Instant.ofEpochSecond(tick));
+      DateTimeFormatter form = time.toLocalTime().equals(LocalTime.MIDNIGHT) ? DAY : CLOCK;
+      String text = form.format(time);
       Lettering.write(to, text, x.at(tick), y.start() + 14, 10.5, false, 0.5);
     }
   }

@@ -93,7 +93,7 @@ public record SeriesRequest(
         FieldRequest.units(params),
         zone,
         PlotVariables.of(params.list("var")),
-        params.has("as-of") ? commit(params.get("as-of")) : 0,
+        params.commit("as-of"),
         params.choice("qc", "mark", "remove").equals("mark") ? Quality.MARK : Quality.REMOVE);
   }
 
@@ -138,13 +138,6 @@ public record SeriesRequest(
               .formatted(HOURS_MAX / 24));
     }
     return new TimeRange(from, end);
-  }
-
-  private static long commit(String text) {
-    if (!text.matches("[0-9]{1,18}")) {
-      throw new InvalidQueryException("as-of: '%s' is not the number of a commit".formatted(text));
-    }
-    return Long.parseLong(text);
   }
 
   /**

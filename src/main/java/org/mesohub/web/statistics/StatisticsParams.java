@@ -20,12 +20,12 @@ public final class StatisticsParams {
       Set.of(
           ("station network bbox where from to var stat every zone day-starts from-start units qc"
                   + " derive min-coverage cadence empty normals base cap sectors speeds"
-                  + " scope partial token formulaguard")
+                  + " as-of scope partial token formulaguard")
               .split(" ", -1));
 
   /** A comma between conditions, as opposed to one in a list of values. */
   private static final Pattern NEXT_CONDITION =
-      Pattern.compile("(?i),(?= *[a-z]\\w* *([<>=!]| in\\b))");
+      Pattern.compile("(?i),(?![^(]*\\))(?=[^,]*([<>=!]| in\\b))");
 
   private StatisticsParams() {}
 
@@ -39,6 +39,7 @@ public final class StatisticsParams {
   public static StatisticsOptions options(Params params) {
     var options = new StatisticsOptions();
     options.selection = selection(params);
+    options.asOfCommit = params.commit("as-of");
     options.from = params.get("from");
     options.to = params.get("to");
     options.variables = params.list("var");

@@ -56,7 +56,7 @@ public final class Aggregate implements Spillable {
       } else if (kind == Kind.MEAN && quantity != null && Compass.isDirection(quantity)) {
         directed.add(new Directed(i, new Directions()));
       } else {
-        summed.add(new Summed(i, new Sums()));
+        summed.add(new Summed(i, Sums.of(columns.get(i).quantity(), 0)));
       }
     }
   }
@@ -163,7 +163,7 @@ public final class Aggregate implements Spillable {
     } else if (count == 0) {
       held.set(group, column, Double.NaN);
     } else if (sums.carried(group) == null) {
-      long divisor = kind == Kind.SUM ? 1 : count;
+      long divisor = kind == Kind.SUM || sums.isTrace(group) ? 1 : count;
       held.set(group, column, Numbers.quotient(sums.unscaled(group), sums.scale(group), divisor));
     } else {
       boolean isSum = kind == Kind.SUM;

@@ -101,6 +101,17 @@ class ReadOptionsIT {
   @Test
   void an_earlier_commit_is_read() {
     assertThat(ok("get --as-of FIRST" + MARCH).out).endsWith(",95,52\n");
+    for (String options : new String[] {"", " -s UM01", " -w TMPF>0", " -v TMPF,RELH"}) {
+      assertThat(ok("latest" + options).out).contains("05-01T00:00:00Z,60,53\n");
+      assertThat(ok("latest --as-of FIRST" + options).out)
+          .contains(",95,52\n")
+          .doesNotContain("UM03");
+    }
+    String highest = "stats -v TMPF --stat max --every all -s UM01";
+    assertThat(ok(highest).out).contains(",104.0,");
+    assertThat(ok(highest + " --as-of FIRST").out).contains(",95.0,");
+    assertThat(node.page("/stats?var=TMPF&stat=max&every=all&as-of=" + firstCommit))
+        .contains(",95.0,");
     assertThat(ok("check --as-of FIRST" + MARCH).out).endsWith(",0.0,35.0\n");
     assertThat(ok("export DIR/past --as-of FIRST").out).contains("4 rows at commit " + firstCommit);
     assertThat(ok("export DIR/past").out).contains("6 rows");

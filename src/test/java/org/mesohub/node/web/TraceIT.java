@@ -113,6 +113,15 @@ class TraceIT {
     assertThat(putHour("3", "[in_i]", "0.0001").getCorrected()).isOne();
   }
 
+  @Test
+  void aConditionInAnotherUnitSeesTheCode() {
+    putHour("4", "[in_i]", "0.0001");
+    String get = "get -f ndjson --network 4 --where lwe_thickness_of_precipitation_amount";
+
+    assertThat(client.mesohub((get + "=0.0001mm").split(" "))).hasLineCount(1);
+    assertThat(client.mesohub((get + ">0.001mm").split(" "))).isEmpty();
+  }
+
   private static PutResponse putHour(String network, String unit, String amount) {
     return node.put(
         """
