@@ -34,6 +34,7 @@ import org.mesohub.format.table.TablePlan;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
+import org.mesohub.format.table.TextField;
 import org.mesohub.format.table.TimeField;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
@@ -56,6 +57,7 @@ final class MappedPlanner {
   private final TableContext context;
   private final Table table;
   private final @Nullable TableLayout layout;
+  private final FlagFields flags;
   private int lastUsed;
 
   MappedPlanner(ColumnMapping mapping, TableSample sample, List<TableLayout> known) {
@@ -63,6 +65,12 @@ final class MappedPlanner {
     this.context = sample.context();
     this.table = table(sample);
     this.layout = known.stream().filter(one -> one.find(sample) != null).findFirst().orElse(null);
+    this.flags =
+        new FlagFields(
+            table,
+            mapping.flags(),
+            KeyField.network(context, indexes(Role.NETWORK)),
+            name -> find(table, name));
   }
 
   /** The columns that the heading must have. */
@@ -130,7 +138,7 @@ final class MappedPlanner {
     return rest;
   }
 
-  private static int find(Table table, String reference) {
+  static int find(Table table, String reference) {
     int named = table.indexOf(reference);
     Matcher position = POSITION.matcher(reference);
     if (named < 0 && position.matches()) {
@@ -192,6 +200,7 @@ final class MappedPlanner {
           0);
     }
     if (mapping.isStationList()) {
+      flags.checkUsed();
       return stationList();
     }
     int[] times = indexes(Role.TIME);
@@ -226,6 +235,9 @@ final class MappedPlanner {
             .forEach((reference, column) -> fields.add(field(index(reference), reference, column)));
       }
       plan.rows(KeyField.station(context, indexes(Role.STATION)), fields);
+    }
+    if (!mapping.isLong()) {
+      flags.checkUsed();
     }
     // Between blanks an empty cell is invisible, so a short row may be shifted.
     return (table.sample().separator() == ' ' ? plan : plan.lastUsedIndex(lastUsed)).open();
@@ -300,6 +312,9 @@ final class MappedPlanner {
   }
 
   private Field configured(String name, int index, String reference, Column column) {
+    if (FlagFields.holdsFlags(column)) {
+      return flags.field(index, new TextField(context, name, index, column), false);
+    }
     Field field = Fields.named(context, name, index, column);
     if (field instanceof NumberField numbers) {
       List<String> missing = setting(mapping.columnMissing(), index, reference);

@@ -1,10 +1,13 @@
 package org.mesohub.format.layout;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -12,6 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.heading.ColumnNames;
+import org.mesohub.format.heading.FlagHeadings;
 import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.heading.OwnNames;
@@ -37,6 +41,7 @@ final class PlainColumns {
   private final Table table;
   private final MappingDraft draft;
   private final ColumnReport report;
+  private final FlagFields flags;
   private final boolean hasCodes;
 
   /** Whether the table has Mesohub's key columns. */
@@ -50,10 +55,11 @@ final class PlainColumns {
 
   private final boolean hasNaN;
 
-  PlainColumns(Table table, MappingDraft draft, ColumnReport report) {
+  PlainColumns(Table table, MappingDraft draft, ColumnReport report, FlagFields flags) {
     this.table = table;
     this.draft = draft;
     this.report = report;
+    this.flags = flags;
     this.hasCodes = table.names().stream().anyMatch(ColumnNames::isDistinctCode);
     this.hasOwnKeys =
         (table.indexOfKey(List.of("network")) >= 0
@@ -103,6 +109,7 @@ final class PlainColumns {
     for (int index : inexact) {
       guesses.computeIfPresent(index, (any, guess) -> guess.with(sensors.distinct(guess.column())));
     }
+    assignFlags(guesses, inexact);
     guesses.forEach(
         (index, guess) -> draftColumn(guess, draft.reference(index), table.name(index)));
     boolean anyMeaning =
@@ -115,6 +122,54 @@ final class PlainColumns {
           "# air_temperature[Cel] = COLUMN");
     }
     return guesses;
+  }
+
+  /** Makes a column such as {@code temp_qc} the flags of the one that its heading names. */
+  private void assignFlags(Map<Integer, ColumnGuess> guesses, List<Integer> inexact) {
+    Map<Integer, List<String>> stems = new LinkedHashMap<>();
+    inexact.stream()
+        .sorted(Comparator.comparing(index -> !table.heading(index).key().endsWith("qc")))
+        .forEach(index -> stems.put(index, FlagHeadings.flagged(table.heading(index))));
+    stems.values().removeIf(List::isEmpty);
+    Set<Column> taken = new HashSet<>();
+    guesses.values().forEach(guess -> taken.add(guess.column()));
+    stems.forEach(
+        (index, stem) -> {
+          List<Integer> flagged = startingWith(stem, guesses, stems.keySet());
+          if (flagged.size() == 1) {
+            Column column =
+                VariableDictionary.flags(
+                    Objects.requireNonNull(guesses.get(flagged.get(0))).column());
+            if (taken.add(column)) {
+              guesses.put(index, new ColumnGuess(column, Basis.NAME));
+            }
+          }
+        });
+  }
+
+  /** The columns of numbers whose headings are some words, or else are those and a unit. */
+  private List<Integer> startingWith(
+      List<String> stem, Map<Integer, ColumnGuess> guesses, Set<Integer> except) {
+    var exact = new ArrayList<Integer>();
+    var longer = new ArrayList<Integer>();
+    guesses.forEach(
+        (index, guess) -> {
+          List<String> words = table.heading(index).words();
+          if (except.contains(index)
+              || Collections.indexOfSubList(words, stem) != 0
+              || guess.column().kind() == ValueKind.TEXT
+              || (guess.basis() == Basis.NONE
+                  && CellKinds.content(table.values(index)) == CellKinds.Content.TEXT)) {
+            return;
+          }
+          String rest = String.join("", words.subList(stem.size(), words.size()));
+          if (rest.isEmpty()) {
+            exact.add(index);
+          } else if (UnitNames.code(rest, guess.column().unit()).isPresent()) {
+            longer.add(index);
+          }
+        });
+    return exact.isEmpty() ? longer : exact;
   }
 
   boolean isSkipped(int index) {
@@ -270,7 +325,14 @@ final class PlainColumns {
   private Field knownField(int index, Column column, boolean verbatim) {
     if (column.kind() == ValueKind.TEXT) {
       TextField texts = TextField.of(table, index, column);
-      return verbatim || (hasOwnKeys && !isOwn) ? texts.verbatim() : texts;
+      boolean mayBeHttpTable = hasOwnKeys && !isOwn;
+      if (verbatim || mayBeHttpTable) {
+        texts.verbatim();
+      }
+      return FlagFields.holdsFlags(column)
+          ? flags.field(
+              index, texts, verbatim || (mayBeHttpTable && !flags.excludesSynoptic(index)))
+          : texts;
     }
     NumberField numbers = NumberField.of(table, index, column);
     if (hasOwnKeys && !isOwn) {

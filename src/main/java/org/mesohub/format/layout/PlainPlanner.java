@@ -15,6 +15,7 @@ import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.KeyHeadings;
 import org.mesohub.format.layout.ColumnGuess.Basis;
+import org.mesohub.format.mapping.FlagCodes;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Fields;
@@ -25,6 +26,7 @@ import org.mesohub.format.table.TablePlan;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
+import org.mesohub.format.table.TextField;
 import org.mesohub.format.table.TimeField;
 
 /**
@@ -47,17 +49,22 @@ final class PlainPlanner {
   private final MappingDraft draft;
   private final ColumnReport report;
   private final Set<Integer> used = new HashSet<>();
+  private final KeyField network;
+  private final FlagFields flags;
   private final PlainColumns columns;
 
   private int stationIndex = -1;
 
-  PlainPlanner(Table table) {
+  PlainPlanner(Table table, FlagCodes codes) {
     BatchFiller.checkColumns(table.width() - 3);
     this.table = table;
     this.context = table.context();
     this.draft = new MappingDraft(table);
     this.report = new ColumnReport(table);
-    this.columns = new PlainColumns(table, draft, report);
+    int named = table.indexOfKey(KeyHeadings.NETWORK);
+    this.network = named < 0 ? KeyField.network(context) : KeyField.network(context, named);
+    this.flags = new FlagFields(table, codes, network, name -> MappedPlanner.find(table, name));
+    this.columns = new PlainColumns(table, draft, report, flags);
   }
 
   /** The table in a sample; null if it has neither a heading nor rows of values. */
@@ -90,7 +97,7 @@ final class PlainPlanner {
     }
     TimeColumns times = TimeColumns.find(table);
     used.addAll(times.indexes());
-    KeyField network = network();
+    claimNetwork();
     Map<String, List<Integer>> stationColumns = stationColumns();
     KeyField station = stationColumns.isEmpty() ? station() : null;
     TimeField time = time(times);
@@ -112,12 +119,12 @@ final class PlainPlanner {
     } else if (variable >= 0 && value >= 0) {
       steps.add(longStep(plan, station, variable, value));
       if (time != null) {
-        checkRepeats(time, station, network, variable);
+        checkRepeats(time, station, variable);
       }
     } else {
       Map<Integer, ColumnGuess> guesses = columns.guesses(used);
       if (time != null) {
-        checkRepeats(time, station, network, -1);
+        checkRepeats(time, station, -1);
       }
       steps.add(() -> require(plan).rows(station, columns.fields(guesses)));
     }
@@ -125,6 +132,7 @@ final class PlainPlanner {
       throw draft.refusal();
     }
     steps.forEach(Runnable::run);
+    flags.checkUsed();
     report.send();
     return require(plan).open();
   }
@@ -139,15 +147,13 @@ final class PlainPlanner {
     }
   }
 
-  private KeyField network() {
+  private void claimNetwork() {
     int index = table.indexOfKey(KeyHeadings.NETWORK);
-    if (index < 0) {
-      return KeyField.network(context);
+    if (index >= 0) {
+      used.add(index);
+      draft.known("network = " + draft.reference(index));
+      role("the network", index);
     }
-    used.add(index);
-    draft.known("network = " + draft.reference(index));
-    role("the network", index);
-    return KeyField.network(context, index);
   }
 
   private KeyField station() {
@@ -227,7 +233,7 @@ final class PlainPlanner {
    *
    * @param variable the column of a long table that names the variable; else -1
    */
-  private void checkRepeats(TimeField time, KeyField station, KeyField network, int variable) {
+  private void checkRepeats(TimeField time, KeyField station, int variable) {
     Set<List<String>> keys = new HashSet<>();
     Set<List<String>> distinctRows = new HashSet<>();
     if (columns.hasOwnKeys) {
@@ -326,7 +332,11 @@ final class PlainPlanner {
                         value,
                         unit,
                         this::clearLongGuess,
-                        (name, column) -> Fields.named(context, name, value, column))));
+                        (name, column) ->
+                            FlagFields.holdsFlags(column)
+                                ? flags.field(
+                                    value, new TextField(context, name, value, column), false)
+                                : Fields.named(context, name, value, column))));
   }
 
   private static ColumnGuess longGuess(Heading name) {

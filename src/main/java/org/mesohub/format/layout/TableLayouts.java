@@ -12,6 +12,7 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.mapping.ColumnMapping;
 import org.mesohub.format.mapping.ColumnMapping.Role;
+import org.mesohub.format.mapping.FlagCodes;
 import org.mesohub.format.table.DelimitedReader;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
@@ -52,14 +53,17 @@ public final class TableLayouts {
         sample ->
             mapping.describesColumns()
                 ? new MappedPlanner(mapping, sample, KNOWN).open()
-                : detect(sample, notATable));
+                : detect(sample, mapping.flags(), notATable));
   }
 
   private static TableSection detect(
-      TableSample sample, Function<String, FormatException> notATable) {
+      TableSample sample, FlagCodes flags, Function<String, FormatException> notATable) {
     for (TableLayout layout : KNOWN) {
       Table table = layout.find(sample);
       if (table != null) {
+        if (!flags.isEmpty()) {
+          throw FlagFields.unused("a format with its own rules");
+        }
         return layout.open(table);
       }
     }
@@ -67,7 +71,7 @@ public final class TableLayouts {
     if (table == null) {
       throw notATable.apply(sample.rows().get(0).text());
     }
-    return new PlainPlanner(table).open();
+    return new PlainPlanner(table, flags).open();
   }
 
   /** Options go before the mapping, so that one mapping can serve many stations. */

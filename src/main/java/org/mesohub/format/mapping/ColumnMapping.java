@@ -20,6 +20,7 @@ import org.mesohub.observation.Column;
  * @param columnMissing by column, its own codes for a missing value
  * @param scales by column, the factor of its values
  * @param filters by column, the values of the rows to read
+ * @param flags the verdicts of quality codes
  * @param settings how the table is written
  * @param warnings what the user should check
  */
@@ -31,6 +32,7 @@ public record ColumnMapping(
     Map<String, List<String>> columnMissing,
     Map<String, BigDecimal> scales,
     Map<String, List<String>> filters,
+    FlagCodes flags,
     Settings settings,
     List<String> warnings) {
   /** Stands for the station's name in the headings of a table with one column per station. */

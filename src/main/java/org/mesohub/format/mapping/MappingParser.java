@@ -23,6 +23,7 @@ import org.mesohub.format.mapping.ColumnMapping.Role;
 import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.format.time.PatternTimeSyntax;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Verdict;
 
 /** Parses the lines of one mapping: {@code TARGET = column} and {@code TARGET : constant}. */
 final class MappingParser {
@@ -34,6 +35,7 @@ final class MappingParser {
 
   private static final Set<String> POSITION = Set.of("latitude", "longitude", "surface_altitude");
   private static final Pattern OF_COLUMN = Pattern.compile("(?i)(missing|scale|where)\\s++(.+)");
+  private static final Pattern VERDICT = Pattern.compile("(?i)(failed|passed)(?:\\s++(.+))?");
 
   private final Map<Role, List<String>> roles = new EnumMap<>(Role.class);
   private final Map<Role, String> roleConstants = new EnumMap<>(Role.class);
@@ -42,6 +44,7 @@ final class MappingParser {
   private final Map<String, String> columnMissing = new LinkedHashMap<>();
   private final Map<String, BigDecimal> scales = new LinkedHashMap<>();
   private final Map<String, List<String>> filters = new LinkedHashMap<>();
+  private final FlagCodes flags = new FlagCodes(new HashMap<>(), new LinkedHashMap<>());
   private final Map<String, String> settings = new HashMap<>();
   private final List<String> warnings = new ArrayList<>();
   private int number;
@@ -60,7 +63,16 @@ final class MappingParser {
     columnMissing.forEach((column, list) -> codes.put(column, codes(list)));
     var mapping =
         new ColumnMapping(
-            roles, roleConstants, values, constants, codes, scales, filters, settings(), warnings);
+            roles,
+            roleConstants,
+            values,
+            constants,
+            codes,
+            scales,
+            filters,
+            flags,
+            settings(),
+            warnings);
     check(mapping);
     return mapping;
   }
@@ -78,9 +90,13 @@ final class MappingParser {
       throw badLine("still has a ?: replace it with the answer, or remove the line");
     }
     Matcher ofColumn = OF_COLUMN.matcher(target);
+    Matcher verdict = VERDICT.matcher(target);
     Role role = role(folded);
     if (SETTINGS.contains(folded)) {
       settings.put(folded, source);
+    } else if (verdict.matches()) {
+      flagCodes(
+          Verdict.valueOf(verdict.group(1).toUpperCase(Locale.ROOT)), verdict.group(2), source);
     } else if (ofColumn.matches()) {
       columnSetting(ofColumn.group(1).toLowerCase(Locale.ROOT), ofColumn.group(2), source);
     } else if (role == null) {
@@ -124,6 +140,18 @@ final class MappingParser {
           throw badLine("has the scale '" + value + "'; use a number such as 0.1");
         }
         scales.put(column, new BigDecimal(value.replace(',', '.')));
+      }
+    }
+  }
+
+  private void flagCodes(Verdict verdict, @Nullable String column, String list) {
+    Map<String, Verdict> codes =
+        column == null
+            ? flags.all()
+            : flags.byColumn().computeIfAbsent(column, any -> new HashMap<>());
+    for (String code : list.split(",", -1)) {
+      if (!code.isBlank() && codes.computeIfAbsent(code.strip(), any -> verdict) != verdict) {
+        throw badLine("has the code '" + code.strip() + "' as failed and as passed; remove one");
       }
     }
   }

@@ -12,6 +12,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
+import org.mesohub.format.heading.CfFlags;
 import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.KeyHeadings;
 import org.mesohub.format.mapping.ColumnMapping;
@@ -27,6 +28,7 @@ final class NccsvData {
   private final List<String> scalars = new ArrayList<>();
   private final int timeIndex;
   private final @Nullable NccsvTime time;
+  private final List<CfFlags> flags;
   private final TableFeed feed;
 
   NccsvData(
@@ -60,6 +62,10 @@ final class NccsvData {
     this.timeIndex = timeIndex();
     this.time =
         timeIndex < 0 ? null : new NccsvTime(variables.get(timeIndex), hasGivenFormat, year + 1);
+    this.flags =
+        CfFlags.of(
+            variables.stream().map(v -> new CfFlags.Source(v.name, v::list)).toList(),
+            mapping.describesColumns());
     this.feed = new TableFeed("NCCSV", sources(mapping), line, inZone(options), sink);
   }
 
@@ -94,7 +100,7 @@ final class NccsvData {
       }
       sources.add(new TableFeed.Source(isMapped ? variable.name : role, unit, variable.isText()));
     }
-    return sources;
+    return CfFlags.merged(sources, flags, one -> new TableFeed.Source(one.heading, "", false));
   }
 
   private ReaderOptions inZone(ReaderOptions options) {
@@ -132,7 +138,7 @@ final class NccsvData {
       }
       values.set(timeIndex, rewritten);
     }
-    feed.row(values, line);
+    feed.row(CfFlags.merged(values, flags, one -> one.flag(values::get)), line);
     return null;
   }
 

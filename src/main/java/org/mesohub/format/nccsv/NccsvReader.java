@@ -11,6 +11,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.heading.CfFlags;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.DelimitedReader;
@@ -166,7 +167,8 @@ public final class NccsvReader implements FormatReader, LineSplitter.Lines {
   private static boolean isKept(List<String> cells) {
     return cells.size() >= 2
         && !cells.get(0).equals(GLOBAL)
-        && NccsvVariable.ATTRIBUTES.contains(cells.get(1));
+        && (NccsvVariable.ATTRIBUTES.contains(cells.get(1))
+            || CfFlags.ATTRIBUTES.contains(cells.get(1)));
   }
 
   private static FormatException unreadable(List<String> cells, long line) {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
@@ -18,7 +19,7 @@ final class NccsvVariable {
   static final String SCALAR = "*SCALAR*";
   static final String TYPE = "*DATA_TYPE*";
 
-  /** The attributes that are kept. */
+  /** The attributes that are kept, besides those of flags. */
   static final Set<String> ATTRIBUTES =
       Set.of(
           SCALAR,
@@ -65,6 +66,13 @@ final class NccsvVariable {
   String text(String attribute) {
     List<String> values = attributes.getOrDefault(attribute, List.of());
     return values.isEmpty() ? "" : Escapes.decode(values.get(0));
+  }
+
+  /** All values of an attribute without their type suffixes, separated by spaces. */
+  String list(String attribute) {
+    return attributes.getOrDefault(attribute, List.of()).stream()
+        .map(value -> CHAR.matcher(withoutSuffix(Escapes.decode(value))).replaceAll("$1"))
+        .collect(Collectors.joining(" "));
   }
 
   boolean isScalar() {

@@ -13,6 +13,8 @@ import org.mesohub.format.container.Members;
 import org.mesohub.format.container.Spool;
 import org.mesohub.format.container.SpoolingReader;
 import org.mesohub.format.container.TextReaders;
+import org.mesohub.format.heading.CfFlags;
+import org.mesohub.format.mapping.ColumnMapping;
 import org.mesohub.format.netcdf.Header.Dimension;
 import org.mesohub.format.netcdf.Header.Variable;
 
@@ -35,7 +37,18 @@ final class NetcdfTableReader extends SpoolingReader {
   private final Variable time;
 
   /** A variable that is read, and whether it has a value per row, per station or once. */
-  private record Column(String name, Variable variable, Extent extent) {}
+  private record Column(String name, Variable variable, Extent extent) {
+    long index(long station, long row) {
+      return extent == Extent.ROW ? row : extent == Extent.FILE ? 0 : station;
+    }
+  }
+
+  /** A column of the CSV. */
+  private record Output(String name, String units, Cells cells) {}
+
+  private interface Cells {
+    void write(long station, long row);
+  }
 
   private enum Extent {
     ROW,
@@ -82,9 +95,8 @@ final class NetcdfTableReader extends SpoolingReader {
         DECODING.call(
             () -> columns.stream().map(c -> new Values(input, c.variable, recordBytes)).toList());
     var csv = new CsvFeed(layer, "netCDF", readers.open(layer.options(), layer.sink()));
-    for (int i = 0; i < columns.size(); i++) {
-      csv.heading(columns.get(i).name, values.get(i).units());
-    }
+    List<Output> outputs = outputs(columns, values, csv);
+    outputs.forEach(output -> csv.heading(output.name, output.units));
     csv.endRow();
 
     long total = header.length(rows);
@@ -98,11 +110,8 @@ final class NetcdfTableReader extends SpoolingReader {
         throw DECODING.damaged("its stations have more than its " + total + " rows");
       }
       for (long end = row + size; row < end; row++) {
-        for (int i = 0; i < columns.size(); i++) {
-          Extent extent = columns.get(i).extent;
-          values
-              .get(i)
-              .write(extent == Extent.ROW ? row : extent == Extent.FILE ? 0 : station, csv);
+        for (Output output : outputs) {
+          output.cells.write(station, row);
         }
         csv.endRow();
       }
@@ -111,6 +120,33 @@ final class NetcdfTableReader extends SpoolingReader {
       throw DECODING.damaged("its stations have %d of its %d rows".formatted(row, total));
     }
     csv.finish();
+  }
+
+  /** The variables, and their quality flags with verdicts. */
+  private List<Output> outputs(List<Column> columns, List<Values> values, CsvFeed csv) {
+    var outputs = new ArrayList<Output>();
+    var sources = new ArrayList<CfFlags.Source>();
+    for (int i = 0; i < columns.size(); i++) {
+      Column column = columns.get(i);
+      Values own = values.get(i);
+      outputs.add(
+          new Output(
+              column.name,
+              own.units(),
+              (station, row) -> own.write(column.index(station, row), csv)));
+      sources.add(new CfFlags.Source(column.name, own::list));
+    }
+    boolean isMapped = ColumnMapping.parse(layer.options().hints().mapping()).describesColumns();
+    return CfFlags.merged(
+        outputs,
+        CfFlags.of(sources, isMapped),
+        flags ->
+            new Output(
+                flags.heading,
+                "",
+                (station, row) ->
+                    csv.text(
+                        flags.flag(i -> values.get(i).code(columns.get(i).index(station, row))))));
   }
 
   private List<Column> columns(Dimension rows, @Nullable Variable counts) {

@@ -3,6 +3,7 @@ package org.mesohub.format.netcdf;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.container.CsvFeed;
@@ -86,6 +87,25 @@ final class Values {
     } else {
       csv.number(value, packed || variable.type() != Type.FLOAT);
     }
+  }
+
+  /** The value as the code of a flag; NaN if it is missing. */
+  String code(long index) {
+    return variable.type() == Type.CHAR
+        ? Header.text(at(index), valueBytes).strip()
+        : code(number(index));
+  }
+
+  private static String code(double value) {
+    return value == Math.rint(value) ? Long.toString((long) value) : Double.toString(value);
+  }
+
+  /** The text of an attribute, or its numbers as codes that are separated by spaces. */
+  String list(String attribute) {
+    return variable.text(attribute)
+        + variable.numbers(attribute).stream()
+            .map(number -> code(stored(number)))
+            .collect(Collectors.joining(" "));
   }
 
   /** The unpacked number; NaN if it is missing or outside of its valid range. */

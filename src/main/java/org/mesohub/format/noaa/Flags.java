@@ -1,23 +1,19 @@
 package org.mesohub.format.noaa;
 
-/**
- * The stored form of a source's quality code: a verdict, a colon and the code. The code alone would
- * be ambiguous, because 1 is a pass in ISD and a failure in USCRN and at Synoptic.
- */
+import org.mesohub.observation.Verdict;
+
+/** The quality codes of NOAA's archives, in the stored form of {@link Verdict}. */
 final class Flags {
   static final String NONE = "";
-
-  private static final String FAILED = "failed:";
-  private static final String PASSED = "passed:";
 
   private Flags() {}
 
   static String failed(String code) {
-    return FAILED + code;
+    return Verdict.FAILED.flag(code);
   }
 
   static String of(String code, boolean hasFailed) {
-    return code.isEmpty() ? NONE : (hasFailed ? FAILED : PASSED) + code;
+    return code.isEmpty() ? NONE : (hasFailed ? Verdict.FAILED : Verdict.PASSED).flag(code);
   }
 
   /** ISD's codes 2 and 6 are suspect, and 3 and 7 erroneous. */
@@ -31,6 +27,6 @@ final class Flags {
   }
 
   static boolean isFailed(String flag) {
-    return flag.startsWith(FAILED);
+    return Verdict.stated(flag) == Verdict.FAILED;
   }
 }

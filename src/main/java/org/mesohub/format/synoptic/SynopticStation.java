@@ -28,6 +28,7 @@ import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.Verdict;
 
 /**
  * Parses one station of a response of Synoptic's API: its metadata and its values, one array per
@@ -129,8 +130,10 @@ final class SynopticStation {
 
   /**
    * @param cell null for a variable without a unit, whose values are rejected
+   * @param isChecks whether each value lists the numbers of the checks that failed
    */
-  private record Filled(String name, TableCellParser.@Nullable Cell cell, Series values) {}
+  private record Filled(
+      String name, TableCellParser.@Nullable Cell cell, Series values, boolean isChecks) {}
 
   /** What is the same for all rows. */
   private record Placed(TableCellParser.Cell cell, byte[] text) {}
@@ -322,13 +325,14 @@ final class SynopticStation {
     json.enter('{');
     String time = "";
     var value = new Series(1);
+    var failed = new Series(1);
     for (String member = json.name(); member != null; member = json.name()) {
       if (member.equals(TIME)) {
         time = json.text();
       } else if (member.equals("value")) {
-        int from = json.start();
-        json.skip();
-        value.add(b, from, json.position());
+        value.add(b, skipped(json), json.position());
+      } else if (member.equals("qc") && json.peek() == '{') {
+        failedChecks(json, failed);
       } else {
         json.skip();
       }
@@ -336,9 +340,23 @@ final class SynopticStation {
     if (value.count == 1 && !time.isEmpty()) {
       List<Filled> row = rows.computeIfAbsent(time, t -> new ArrayList<>());
       // What was measured goes over what was derived for the same column.
-      row.add(name.endsWith("d") ? 0 : row.size(), filled(name, column(name, value), value));
+      Column column = column(name, value);
+      row.add(name.endsWith("d") ? 0 : row.size(), filled(name, column, value));
+      if (failed.count == 1 && column != null) {
+        row.add(checks(name, column, failed));
+      }
     } else if (value.hasValue()) {
       rejectCell.accept(RejectReporter.quote(name) + " has a value, but no date_time");
+    }
+  }
+
+  private void failedChecks(JsonCursor json, Series into) {
+    json.enter('{');
+    for (String member = json.name(); member != null; member = json.name()) {
+      int from = skipped(json);
+      if (member.equals("qc_flags")) {
+        into.add(b, from, json.position());
+      }
     }
   }
 
@@ -377,7 +395,7 @@ final class SynopticStation {
               filled.add(filled(name, column, values));
               Series found = ofFlags.get(name);
               if (found != null && column != null) {
-                filled.add(filled(name, VariableDictionary.flags(column), found));
+                filled.add(checks(name, column, found));
               }
             }
           });
@@ -386,7 +404,11 @@ final class SynopticStation {
   }
 
   private Filled filled(String name, @Nullable Column column, Series values) {
-    return new Filled(name, column == null ? null : cells.cell(name, column), values);
+    return new Filled(name, column == null ? null : cells.cell(name, column), values, false);
+  }
+
+  private Filled checks(String name, Column flagged, Series lists) {
+    return new Filled(name, cells.cell(name, VariableDictionary.flags(flagged)), lists, true);
   }
 
   private Map<String, Series> flags() {
@@ -496,11 +518,20 @@ final class SynopticStation {
     if (cell == null) {
       return withoutUnit(filled);
     }
+    if (filled.isChecks) {
+      String checks =
+          new String(b, from, to - from, StandardCharsets.UTF_8)
+              .replaceAll("[\\[\\]\"]", "")
+              .strip();
+      boolean failed = Verdict.of(checks, true) == Verdict.FAILED;
+      byte[] flag =
+          (failed ? Verdict.FAILED.flag(checks) : checks).getBytes(StandardCharsets.UTF_8);
+      return cells.put(cell, flag, 0, flag.length);
+    }
     if (b[from] == '"') {
       byte[] text = text(filled.values, i).getBytes(StandardCharsets.UTF_8);
       return cells.put(cell, text, 0, text.length);
     }
-    // Flags are lists of the numbers of checks.
     return b[from] == '[' ? cells.put(cell, b, from + 1, to - 1) : cells.put(cell, b, from, to);
   }
 

@@ -50,12 +50,15 @@ public final class TextField implements Field {
 
   /** Writes a text that is not empty. */
   public void write(String text, CellWriter out) {
-    if (verbatim) {
-      out.text(slot, heading, text);
-    } else if (isNull(text) || MISSING.contains(text) || codes.hasWord(text)) {
+    if (isMissing(text)) {
       out.missing(slot);
     } else {
-      out.text(slot, heading, text.replace("\r\n", "\n"));
+      out.text(slot, heading, verbatim ? text : text.replace("\r\n", "\n"));
     }
+  }
+
+  /** Whether a text stands for no value. */
+  public boolean isMissing(String text) {
+    return !verbatim && (isNull(text) || MISSING.contains(text) || codes.hasWord(text));
   }
 }

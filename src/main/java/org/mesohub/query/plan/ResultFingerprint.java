@@ -15,6 +15,7 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.Condition;
+import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
@@ -31,6 +32,9 @@ public final class ResultFingerprint {
 
   /** Longer ranges have a memoized hash. Exports store the fingerprints of single days. */
   private static final int SHORT_DAYS = 64;
+
+  /** Changes with the rules of the quality checks, because caches outlive a release. */
+  private static final int CHECKS_REVISION = 2;
 
   private final MessageDigest digest = Sha256.newDigest();
 
@@ -97,6 +101,9 @@ public final class ResultFingerprint {
     add(query.limit());
     add(query.stamped() ? 1 : 0);
     add(query.quality().name());
+    if (query.quality() != Quality.KEEP) {
+      add(CHECKS_REVISION);
+    }
     add(String.valueOf(query.versions()));
     if (!query.hint().equals(ScanHint.NONE)) {
       add(query.hint().toString());

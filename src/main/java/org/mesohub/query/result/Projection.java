@@ -174,7 +174,7 @@ public record Projection(
       }
       ColumnVector converted =
           CellConversion.apply(
-              quality == Quality.REMOVE ? ValueChecks.removed(hits::picked, picked, rows) : picked,
+              quality == Quality.REMOVE ? ValueChecks.removedOfPicked(hits, picked, rows) : picked,
               rows,
               target);
       result = result == null ? converted : Vectors.coalesce(result, converted, rows);

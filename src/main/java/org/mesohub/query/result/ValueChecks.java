@@ -5,14 +5,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.Verdict;
 import org.mesohub.query.Quality;
 
 /**
@@ -20,9 +23,6 @@ import org.mesohub.query.Quality;
  * flags of their source.
  */
 public final class ValueChecks {
-  /** Letters by which MADIS says that a value failed some stage of its checks. */
-  private static final String REFUSED = "XQkB";
-
   private static final int OUT_OF_RANGE = 1;
   private static final int REFUSED_BY_SOURCE = 2;
   private static final String[] WORDS = {"", "range", "source", "range,source"};
@@ -31,7 +31,10 @@ public final class ValueChecks {
 
   /** Per row what a value failed, as bits; null when none did. */
   private static byte @Nullable [] failures(
-      Function<Column, @Nullable ColumnVector> others, ColumnVector cells, int rows) {
+      Function<Column, @Nullable ColumnVector> others,
+      IntFunction<StationKey> stations,
+      ColumnVector cells,
+      int rows) {
     Column column = cells.column();
     var failures = new byte[rows];
     boolean any = false;
@@ -45,29 +48,28 @@ public final class ValueChecks {
       }
     }
     if (others.apply(VariableDictionary.flags(column)) instanceof ColumnVector.Texts flags) {
-      var refused = new boolean[flags.dictionary().length];
-      for (int i = 0; i < refused.length; i++) {
-        refused[i] = isRefused(flags.dictionary()[i]);
-      }
+      var verdicts = new Verdict[flags.dictionary().length];
+      var atSynoptic = new Verdict[verdicts.length];
       for (int row = 0; row < rows; row++) {
-        if (flags.isPresent(row) && cells.isPresent(row) && refused[flags.codes()[row]]) {
+        if (!flags.isPresent(row) || !cells.isPresent(row)) {
+          continue;
+        }
+        int code = flags.codes()[row];
+        if (verdicts[code] == null) {
+          verdicts[code] = Verdict.of(flags.dictionary()[code], false);
+          atSynoptic[code] = Verdict.of(flags.dictionary()[code], true);
+        }
+        Verdict verdict =
+            verdicts[code] != atSynoptic[code] && Verdict.isSynoptic(stations.apply(row).network())
+                ? atSynoptic[code]
+                : verdicts[code];
+        if (verdict == Verdict.FAILED) {
           failures[row] |= REFUSED_BY_SOURCE;
           any = true;
         }
       }
     }
     return any ? failures : null;
-  }
-
-  /**
-   * Whether a flag says that a value failed: a letter of MADIS, numbers of Synoptic's checks, or
-   * the verdict on a code of NOAA's archives.
-   */
-  static boolean isRefused(String flag) {
-    return !flag.isEmpty()
-        && ((flag.length() == 1 && REFUSED.indexOf(flag.charAt(0)) >= 0)
-            || flag.startsWith("failed:")
-            || (flag.charAt(0) >= '0' && flag.charAt(0) <= '9'));
   }
 
   private static double value(ColumnVector cells, int row) {
@@ -77,13 +79,37 @@ public final class ValueChecks {
   }
 
   /**
-   * The cells, those that failed missing.
+   * The cells, those that failed missing, as in a network that is not Synoptic's.
    *
    * @param others the other columns of the same rows
    */
   public static ColumnVector removed(
       Function<Column, @Nullable ColumnVector> others, ColumnVector cells, int rows) {
-    byte[] failures = cells instanceof ColumnVector.Texts ? null : failures(others, cells, rows);
+    return removed(others, row -> new StationKey("", ""), cells, rows);
+  }
+
+  /** The cells of one of the columns of some rows, those that failed missing. */
+  public static ColumnVector removed(ColumnarRows all, ColumnVector cells, int rows) {
+    return removed(all::column, all::stationAt, cells, rows);
+  }
+
+  /** As {@link #removed(ColumnarRows, ColumnVector, int)}, for cells at {@link Hits#picks}. */
+  static ColumnVector removedOfPicked(Hits hits, ColumnVector cells, int rows) {
+    return removed(hits::picked, pickedStations(hits), cells, rows);
+  }
+
+  private static IntFunction<StationKey> pickedStations(Hits hits) {
+    int[] picks = hits.picks();
+    return row -> hits.stationAt(picks == null ? row : picks[row]);
+  }
+
+  private static ColumnVector removed(
+      Function<Column, @Nullable ColumnVector> others,
+      IntFunction<StationKey> stations,
+      ColumnVector cells,
+      int rows) {
+    byte[] failures =
+        cells instanceof ColumnVector.Texts ? null : failures(others, stations, cells, rows);
     if (failures == null) {
       return cells;
     }
@@ -112,7 +138,8 @@ public final class ValueChecks {
     for (int i = 0; i < columns.size(); i++) {
       for (Column source : sources.get(i)) {
         ColumnVector cells = source.kind() == ValueKind.TEXT ? null : hits.picked(source);
-        byte[] failures = cells == null ? null : failures(hits::picked, cells, rows);
+        byte[] failures =
+            cells == null ? null : failures(hits::picked, pickedStations(hits), cells, rows);
         if (failures != null) {
           any = true;
           String label = VariableDictionary.label(columns.get(i));

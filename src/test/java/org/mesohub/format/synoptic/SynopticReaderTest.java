@@ -62,7 +62,7 @@ public class SynopticReaderTest {
         .containsExactly(
             "153/WBB 2018-03-16T22:00:00Z SLAT=40.76623 SLON=-111.84755"
                 + " surface_altitude[[ft_i]]=4806 dew_point_temperature[Cel]=2.25"
-                + " air_temperature[Cel]=12.5 air_temperature_qc[]!text=1, 2"
+                + " air_temperature[Cel]=12.5 air_temperature_qc[]!text=failed:1, 2"
                 + " air_temperature[Cel]#1=54.5",
             "153/WBB 2018-03-16T22:05:00Z SLAT=40.76623 SLON=-111.84755"
                 + " surface_altitude[[ft_i]]=4806 dew_point_temperature[Cel]=3.5"
