@@ -38,6 +38,9 @@ public final class Channels {
   /** Below it single precision tells whole numbers apart. */
   private static final float QUICK_END = 1 << 23;
 
+  /** Digits after the point that a number has at least before a precise conversion. */
+  private static final int PRECISE_SCALE = 4;
+
   private final List<Column> targets;
   private final int[][] sources;
 
@@ -223,6 +226,40 @@ public final class Channels {
   public static ObservationBatch asMesowest(ObservationBatch rows) {
     List<Column> own = rows.columns().stream().map(ColumnVector::column).toList();
     return withPlainNames(own, VariableDictionary.mesowest()).apply(rows);
+  }
+
+  /**
+   * As {@link #apply}, with more digits, for a reader that rounds the values: 17 kt are 8.745556
+   * m/s, which 8.75 would turn into 8.8.
+   */
+  @Internal(shared = true)
+  public ObservationBatch applyPrecisely(ObservationBatch rows) {
+    List<ColumnVector> vectors =
+        rows.columns().stream().map(cells -> padded(cells, rows.rows())).toList();
+    return apply(
+        new ObservationBatch(
+            rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), vectors));
+  }
+
+  /** Appends zeros to short decimals, because a converted value keeps only two more digits. */
+  private static ColumnVector padded(ColumnVector cells, int rows) {
+    if (cells instanceof ColumnVector.Floats floats) {
+      return padded(decimals(floats, rows), rows);
+    }
+    if (!(cells instanceof ColumnVector.Decimals decimals)) {
+      return cells;
+    }
+    byte[] states = decimals.states().clone();
+    long[] unscaled = decimals.unscaled().clone();
+    for (int row = 0; row < rows; row++) {
+      if (states[row] >= 0
+          && states[row] < PRECISE_SCALE
+          && Math.abs(unscaled[row]) < Integer.MAX_VALUE) {
+        unscaled[row] *= Decimal.pow10(PRECISE_SCALE - states[row]);
+        states[row] = PRECISE_SCALE;
+      }
+    }
+    return new ColumnVector.Decimals(cells.column(), rows, states, unscaled);
   }
 
   /** The rows with the columns wanted, in their order. */

@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
@@ -44,6 +45,7 @@ import org.mesohub.query.result.ColumnList;
 import org.mesohub.query.result.PartialSums;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.ResultBatches;
+import org.mesohub.query.scan.ColumnProbe;
 import org.mesohub.query.scan.JoinedTasks;
 import org.mesohub.query.scan.PlanCursor;
 import org.mesohub.query.scan.RetainedVersionCursor;
@@ -80,9 +82,13 @@ public final class QueryEngine {
   /** Most stations whose latest rows are searched for day by day; one of many is usually old. */
   private static final int NAMED_MAX = 256;
 
+  /** The largest limit whose rows are scanned once more, to find their columns. */
+  private static final int PROBED_ROWS_MAX = 65_536;
+
   private final ChunkSource chunks;
   private final Planner planner;
   private final PlanColumns planColumns;
+  private final ResultColumns resultColumns;
   private final VersionRank rank;
   private final ListedStations listed;
   private final DayHashCache runNames = new DayHashCache();
@@ -128,6 +134,7 @@ public final class QueryEngine {
     this.chunks = chunks;
     this.planner = new Planner(chunks);
     this.planColumns = new PlanColumns(planner, chunks);
+    this.resultColumns = new ResultColumns(chunks);
     this.rank = rank;
     this.workers = workers;
     this.lookAhead = lookAhead;
@@ -181,7 +188,15 @@ public final class QueryEngine {
       }
     }
     QueryPlan plan = planner.plan(at, scope);
-    Shape shape = shape(at, query, plan, scope);
+    RowPredicate stated = predicate(at, query, plan);
+    Shape shape =
+        shape(
+            at,
+            query,
+            plan,
+            scope,
+            stated,
+            some -> emptyColumns(at, query, plan, scope, stated, some));
     RowPredicate predicate = shape.predicate;
     Projection projection = shape.projection;
     ScanContext scan =
@@ -207,18 +222,85 @@ public final class QueryEngine {
    */
   private Answer openSeries(
       SeriesPlanner tiles, CatalogueState at, Query query, KeyScope scope, QueryPlan columns) {
-    Shape shape = shape(at, query, columns, scope);
-    Set<Column> returned = shape.projection.stored();
-    ScanContext scan =
-        scan(at, scope, columns, shape.predicate, returned, at.commit(), false, false);
+    RowPredicate predicate = predicate(at, query, columns);
+    Shape shape =
+        shape(
+            at,
+            query,
+            columns,
+            scope,
+            predicate,
+            some -> emptyInSeries(tiles, at, scope, query.selection(), columns, some));
+    List<ScanTask> tasks =
+        seriesTasks(tiles, at, query, scope, columns, predicate, shape.projection);
+    return result(query, shape.header(at.commit()), tasks, shape.projection);
+  }
+
+  private List<ScanTask> seriesTasks(
+      SeriesPlanner tiles,
+      CatalogueState at,
+      Query query,
+      KeyScope scope,
+      QueryPlan columns,
+      RowPredicate predicate,
+      Projection projection) {
+    Set<Column> returned = projection.stored();
+    ScanContext scan = scan(at, scope, columns, predicate, returned, at.commit(), false, false);
     Function<KeyScope, List<ScanTask>> fromChunks =
         part -> {
           QueryPlan plan = planner.plan(at, part);
           return JoinedTasks.of(
               plan, scan.withScope(part).keeping(keeps(plan, part, returned.size())));
         };
-    List<ScanTask> tasks = tiles.tasks(at, query, scan, shape.projection, fromChunks);
-    return result(query, shape.header(at.commit()), tasks, shape.projection);
+    return tiles.tasks(at, query, scan, projection, fromChunks);
+  }
+
+  /**
+   * Those of some columns that a result leaves out. The current rows decide for named stations and
+   * within a small limit; otherwise, so that nothing large is scanned twice, all versions do.
+   */
+  private Set<Column> emptyColumns(
+      CatalogueState at,
+      Query query,
+      QueryPlan plan,
+      KeyScope scope,
+      RowPredicate predicate,
+      Set<Column> some) {
+    boolean isLimited = query.limit() > 1 && query.limit() <= PROBED_ROWS_MAX;
+    if (query.versions() != null
+        || some.size() > CellLimits.RESULT_COLUMNS_MAX
+        || (!isLimited && (query.history() || scope.stations() == StationMatcher.EVERY))) {
+      return resultColumns.empty(plan, scope, some);
+    }
+    long commit = commit(at, query.asOfCommit());
+    RowPredicate tested = isLimited ? predicate : RowPredicate.TRUE;
+    ScanContext scan =
+        query.history()
+            ? history(at, scope, tested, plan, commit)
+            : scan(at, scope, plan, tested, some, commit, false, keeps(plan, scope, some.size()));
+    return new ColumnProbe(some, isLimited ? query.limit() : 0).empty(plan, scan);
+  }
+
+  /** As {@link #emptyColumns} for a query of tiles, which plans no more days than it must. */
+  private Set<Column> emptyInSeries(
+      SeriesPlanner tiles,
+      CatalogueState at,
+      KeyScope scope,
+      Selection selection,
+      QueryPlan columns,
+      Set<Column> some) {
+    if (scope.stations() != StationMatcher.EVERY) {
+      Query keys = Query.of(selection.filteredBy(null, List.of())).hinting(ScanHint.BY_STATION);
+      Projection stored = Projection.identity(List.copyOf(some));
+      return new ColumnProbe(some, 0)
+          .empty(seriesTasks(tiles, at, keys, scope, columns, RowPredicate.TRUE, stored));
+    }
+    Set<Column> empty = some;
+    var windows = new DayWindows(at, scope);
+    for (DayWindows.Window window; !empty.isEmpty() && (window = windows.next()) != null; ) {
+      empty = resultColumns.empty(planner.plan(at, window.scope()), window.scope(), empty);
+    }
+    return empty;
   }
 
   private Answer result(
@@ -240,18 +322,21 @@ public final class QueryEngine {
     }
   }
 
-  private Shape shape(CatalogueState at, Query query, QueryPlan plan, KeyScope scope) {
-    RowPredicate predicate =
-        predicate(at, query.selection(), plan).checking(query.quality(), plan.columns());
+  /**
+   * @param empty finds those of some columns that the result leaves out
+   */
+  private Shape shape(
+      CatalogueState at,
+      Query query,
+      QueryPlan plan,
+      KeyScope scope,
+      RowPredicate predicate,
+      UnaryOperator<Set<Column>> empty) {
     VersionRead versions = query.versions();
     if (versions == null) {
       planner.demandKnown(at, query.quality().stored(query.variables()), plan);
     }
-    // A single row is bounded by the plan; it is how callers list the columns of a selection.
-    Projection projection =
-        query.limit() == 1
-            ? Projection.of(query, plan.columns())
-            : ResultColumns.projection(query, plan, scope, chunks);
+    Projection projection = ResultColumns.projection(query, plan.columns(), empty);
     if (versions == null) {
       return new Shape(predicate, projection, null);
     }
@@ -318,18 +403,56 @@ public final class QueryEngine {
     boolean backwards = columns != null && columns.size() <= CellLimits.RESULT_COLUMNS_MAX;
     QueryPlan plan =
         columns != null && backwards ? new QueryPlan(List.of(), columns) : planner.plan(at, scope);
-    Shape shape = shape(at, query.of(selection, 0), plan, scope);
-    RowPredicate predicate = shape.predicate;
-    Projection projection = shape.projection;
-    boolean keeps = keeps(plan, scope, projection.stored().size());
-    ScanContext keys = scan(at, scope, plan, predicate, Set.of(), commit, false, keeps);
-
-    Function<QueryPlan, NavigableMap<StationKey, Long>> search =
-        predicate.isTrue() ? new LatestKeyScan(keys)::find : new LatestScan(keys, wanted)::find;
+    Query unlimited = query.of(selection, 0);
+    RowPredicate predicate = predicate(at, query, plan);
+    // The reader of versions may go on to earlier rows under the same header.
+    if (selection.stations().isEmpty() || query.versions() != null) {
+      Shape shape =
+          shape(
+              at,
+              unlimited,
+              plan,
+              scope,
+              predicate,
+              some -> backwards ? Set.of() : resultColumns.empty(plan, scope, some));
+      boolean keeps = keeps(plan, scope, shape.projection.stored().size());
+      return new LatestResultCursor(
+          shape.header(commit),
+          () -> latestKeys(at, commit, scope, plan, shape.predicate, wanted, backwards, keeps),
+          page -> rows(at, page, shape.projection, keeps, query));
+    }
+    // The latest rows decide the columns of named stations, whose older days are not read.
+    NavigableMap<StationKey, Long> keys =
+        latestKeys(at, commit, scope, plan, predicate, wanted, backwards, true);
+    UnaryOperator<Set<Column>> empty =
+        some -> {
+          if (keys.isEmpty()) {
+            return some;
+          }
+          KeyScope found = KeyScope.of(SortedKeys.of(keys));
+          return emptyColumns(at, unlimited, planner.plan(at, found), found, predicate, some);
+        };
+    Shape shape = shape(at, unlimited, plan, scope, predicate, empty);
     return new LatestResultCursor(
         shape.header(commit),
-        () -> backwards ? searchBackwards(at, scope, wanted, search) : search.apply(plan),
-        page -> rows(at, page, projection, keeps, query));
+        () -> keys,
+        page -> rows(at, page, shape.projection, true, query));
+  }
+
+  /** The time of each station's latest row. */
+  private NavigableMap<StationKey, Long> latestKeys(
+      CatalogueState at,
+      long commit,
+      KeyScope scope,
+      QueryPlan plan,
+      RowPredicate predicate,
+      long wanted,
+      boolean backwards,
+      boolean keeps) {
+    ScanContext keys = scan(at, scope, plan, predicate, Set.of(), commit, false, keeps);
+    Function<QueryPlan, NavigableMap<StationKey, Long>> search =
+        predicate.isTrue() ? new LatestKeyScan(keys)::find : new LatestScan(keys, wanted)::find;
+    return backwards ? searchBackwards(at, scope, wanted, search) : search.apply(plan);
   }
 
   /**
@@ -510,6 +633,10 @@ public final class QueryEngine {
   private ScanContext history(
       CatalogueState at, KeyScope scope, RowPredicate predicate, QueryPlan plan, long commit) {
     return scan(at, scope, plan, predicate, plan.columns(), commit, true, false);
+  }
+
+  private RowPredicate predicate(CatalogueState at, Query query, QueryPlan plan) {
+    return predicate(at, query.selection(), plan).checking(query.quality(), plan.columns());
   }
 
   private RowPredicate predicate(CatalogueState at, Selection selection, QueryPlan plan) {

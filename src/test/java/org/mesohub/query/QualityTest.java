@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.CellState;
@@ -128,6 +130,30 @@ class QualityTest {
           .usingRecursiveComparison()
           .isEqualTo(expected);
     }
+  }
+
+  @Test
+  void bareNumbersFailInTheNumberedNetworksOfSynoptic() {
+    var builder = new BatchBuilder(8);
+    int kelvin = builder.column(KELVIN);
+    int flags = builder.column(FLAGS);
+    for (String network : List.of("1", "153", "farm")) {
+      int station = builder.station(new StationKey(network, "s"));
+      for (int flag = 0; flag < 2; flag++) {
+        builder.addRow(station, flag * MINUTE);
+        builder.decimal(kelvin, 280, 0);
+        builder.text(flags, "" + flag);
+      }
+    }
+    var selection = new Selection(TimeRange.ALL, List.of(), Set.of("153", "farm"), null, List.of());
+    Query query = Query.builder(selection).quality(Quality.REMOVE).build();
+    ObservationBatch left =
+        new RowsQuery(query, COLUMNS)
+            .answer(builder.build(), TimeRange.ALL, Origin.unknown("c"), AnswerMerge.Order.KEYS)
+            .get(0)
+            .rows();
+    assertThat(IntStream.range(0, left.rows()).map(row -> state(left, KELVIN, row)))
+        .containsExactly(0, (int) CellState.MISSING, 0, 0);
   }
 
   private static int state(Integer value, boolean failed) {

@@ -192,6 +192,21 @@ public class QueryEngineTest {
     var seen = new HashSet<Column>();
     rows.forEach(r -> seen.addAll(r.cells().keySet()));
     assertThat(columns).as("header, %s", what).containsAll(seen);
+    Selection selection = query.selection();
+    boolean isLimited = query.limit() > 1;
+    boolean isNamed = !selection.stations().isEmpty() && !query.history();
+    if (isLimited || (isNamed && query.limit() == 0 && !selection.hasFilter())) {
+      assertThat(seen).as("empty columns, %s", what).containsAll(columns);
+    } else if (!isNamed && query.variables().isEmpty() && query.units().equals("source")) {
+      assertThat(columns)
+          .as("columns of all versions, %s", what)
+          .containsExactlyInAnyOrderElementsOf(
+              oracle.versions().stream()
+                  .filter(v -> selection.covers(v.key().station()))
+                  .filter(v -> selection.range().contains(v.key().timeMicros()))
+                  .flatMap(v -> v.cells().keySet().stream())
+                  .collect(Collectors.toSet()));
+    }
     if (query.units().equals("source")) {
       assertThat(columns).as("order of columns, %s", what).isEqualTo(ordered(columns, query));
     }

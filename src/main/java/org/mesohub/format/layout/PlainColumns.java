@@ -137,10 +137,12 @@ final class PlainColumns {
         (index, stem) -> {
           List<Integer> flagged = startingWith(stem, guesses, stems.keySet());
           if (flagged.size() == 1) {
-            Column column =
-                VariableDictionary.flags(
-                    Objects.requireNonNull(guesses.get(flagged.get(0))).column());
-            if (taken.add(column)) {
+            ColumnGuess values = Objects.requireNonNull(guesses.get(flagged.get(0)));
+            Column column = VariableDictionary.flags(values.column());
+            // Beside an own column such as signal, signal_quality is a measurement.
+            boolean isMeasured =
+                values.basis() == Basis.NONE && table.heading(index).key().endsWith("quality");
+            if (!isMeasured && taken.add(column)) {
               guesses.put(index, new ColumnGuess(column, Basis.NAME));
             }
           }
