@@ -25,7 +25,7 @@ class LatestSearchTest {
   }
 
   @Test
-  void rowsAndColumnsAreThoseOfAPlanOfAllDays() {
+  void rowsAreThoseOfAllDaysAndHaveNoEmptyColumns() {
     for (long seed = 0; seed < Seeds.count(20, 60); seed++) {
       var world = new World(seed, 1 + (int) (seed % 17), 1 + (int) (seed % 5) * 9, World.MINUTE);
       var engine = new QueryEngine(world);
@@ -42,10 +42,12 @@ class LatestSearchTest {
         var selection = new Selection(some.range(), stations, some.networks(), null, some.where());
         var query = new Query(selection, random.variables(), random.units(), 0, false, 0);
         Answer latest = engine.latest(world.state(), query);
-        try (Answer all = engine.open(world.state(), query)) {
-          assertThat(latest.header()).as("seed %d: %s", seed, query).isEqualTo(all.header());
-        }
-        assertThat(QueryEngineTest.rows(latest))
+        List<OracleRow> rows = QueryEngineTest.rows(latest);
+        assertThat(latest.header().columns())
+            .as("seed %d: %s", seed, query)
+            .hasSameElementsAs(
+                rows.stream().flatMap(row -> row.cells().keySet().stream()).toList());
+        assertThat(rows)
             .as("seed %d: %s", seed, query)
             .isEqualTo(
                 new Oracle(world, Set.of(), (box, station) -> false)

@@ -1,7 +1,9 @@
 package org.mesohub.format.layout;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +24,7 @@ import org.mesohub.format.table.TextField;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Verdict;
 
 /**
@@ -50,6 +53,22 @@ final class FlagFields {
 
   static boolean holdsFlags(Column column) {
     return column.kind() == ValueKind.TEXT && PlainNames.flagged(column.variable()) != null;
+  }
+
+  /**
+   * Flags that fit no column of a table take the level, sensor and interval of the only column of
+   * their variable. Any other column stays as it is.
+   */
+  static Column aligned(Column column, Collection<Column> all) {
+    if (!holdsFlags(column)) {
+      return column;
+    }
+    List<Column> fitting =
+        all.stream()
+            .map(VariableDictionary::flags)
+            .filter(flags -> flags.variable().equals(column.variable()))
+            .toList();
+    return fitting.size() == 1 && !all.contains(fitting.get(0)) ? fitting.get(0) : column;
   }
 
   /** Whether the sample has a 0 in a network like Synoptic's, which has no such check. */

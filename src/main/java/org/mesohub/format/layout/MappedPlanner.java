@@ -313,7 +313,8 @@ final class MappedPlanner {
 
   private Field configured(String name, int index, String reference, Column column) {
     if (FlagFields.holdsFlags(column)) {
-      return flags.field(index, new TextField(context, name, index, column), false);
+      Column aligned = FlagFields.aligned(column, mapping.values().values());
+      return flags.field(index, new TextField(context, name, index, aligned), false);
     }
     Field field = Fields.named(context, name, index, column);
     if (field instanceof NumberField numbers) {

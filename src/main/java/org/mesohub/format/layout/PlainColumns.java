@@ -133,6 +133,11 @@ final class PlainColumns {
     stems.values().removeIf(List::isEmpty);
     Set<Column> taken = new HashSet<>();
     guesses.values().forEach(guess -> taken.add(guess.column()));
+    for (int index : stems.keySet()) {
+      guesses.computeIfPresent(
+          index, (any, guess) -> guess.with(FlagFields.aligned(guess.column(), taken)));
+      taken.add(Objects.requireNonNull(guesses.get(index)).column());
+    }
     stems.forEach(
         (index, stem) -> {
           List<Integer> flagged = startingWith(stem, guesses, stems.keySet());

@@ -76,6 +76,17 @@ class FlagFieldsTest {
   }
 
   @Test
+  void flagsTakeTheLevelOfTheirValues() {
+    String heading = "station,time,air_temperature[Cel]@9,air_temperature_qc";
+    String mapping =
+        "station = $1\ntime = $2\nair_temperature[Cel]@9 = $3\nair_temperature_qc = $4";
+    for (String one : List.of("", mapping)) {
+      assertThat(table(heading, "farm", one, "bad").rows().get(0))
+          .contains("air_temperature_qc[]@9!text=bad");
+    }
+  }
+
+  @Test
   void aMappingDeclaresCodes() {
     String columns = "station = station\ntime = time\nTMPF = t\nair_temperature_qc = q\n";
     for (Collected read :
