@@ -160,13 +160,15 @@ final class FlagFields {
         return Verdict.PASSED.flag(code);
       }
       Verdict verdict = Verdict.of(cell, atSynoptic);
-      if (verdict == Verdict.FAILED && (isExported || Character.isLetter(cell.charAt(0)))) {
+      boolean isLetter = Character.isLetter(cell.charAt(0));
+      if (isExported && isLetter && verdict != Verdict.UNKNOWN) {
+        return cell;
+      }
+      if (verdict == Verdict.FAILED && (isExported || isLetter)) {
         add(assumed, cell);
         return cell;
       }
-      if (verdict != Verdict.PASSED || !isExported) {
-        add(unknown, cell);
-      }
+      add(unknown, cell);
       return verdict == Verdict.FAILED ? Verdict.PASSED.flag(cell) : cell;
     }
 
