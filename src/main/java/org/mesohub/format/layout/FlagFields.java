@@ -71,14 +71,9 @@ final class FlagFields {
     return fitting.size() == 1 && !all.contains(fitting.get(0)) ? fitting.get(0) : column;
   }
 
-  /** Whether the sample has a 0 in a network like Synoptic's, which has no such check. */
-  boolean excludesSynoptic(int index) {
-    return table.rows().stream().anyMatch(row -> row.cell(index).equals("0") && isSynoptic(row));
-  }
-
-  private boolean isSynoptic(TableRow row) {
+  private String network(TableRow row) {
     String id = network.id(row);
-    return Verdict.isSynoptic(id.isEmpty() ? table.context().options().defaultNetwork() : id);
+    return id.isEmpty() ? table.context().options().defaultNetwork() : id;
   }
 
   /**
@@ -114,13 +109,19 @@ final class FlagFields {
         0);
   }
 
+  /** What the stored form of a flag depends on. */
+  private record Cell(String text, boolean atSynoptic, boolean isExported) {}
+
   private final class Flags implements Field {
     private final int index;
     private final TextField texts;
     private final Map<String, Verdict> codes;
     private final boolean isExported;
-    private final Map<String, String> stored = new HashMap<>();
-    private final Map<String, String> storedAtSynoptic = new HashMap<>();
+    private final Map<Cell, String> stored = new HashMap<>();
+
+    /** The networks with a 0 in the sample, which is not among Synoptic's checks. */
+    private final Set<String> withZeros;
+
     private final SortedSet<String> unknown = new TreeSet<>();
     private final SortedSet<String> assumed = new TreeSet<>();
 
@@ -129,6 +130,11 @@ final class FlagFields {
       this.texts = texts;
       this.codes = codes;
       this.isExported = isExported;
+      this.withZeros =
+          table.rows().stream()
+              .filter(row -> row.cell(index).equals("0"))
+              .map(FlagFields.this::network)
+              .collect(Collectors.toSet());
     }
 
     @Override
@@ -137,15 +143,16 @@ final class FlagFields {
         return;
       }
       String cell = row.fields().string(index);
-      boolean atSynoptic = Character.isDigit(cell.charAt(0)) && isSynoptic(row);
-      Map<String, String> known = atSynoptic ? storedAtSynoptic : stored;
-      if (known.size() > CODES_CACHED_MAX) {
-        known.clear();
+      String id = Character.isDigit(cell.charAt(0)) ? network(row) : "";
+      if (stored.size() > CODES_CACHED_MAX) {
+        stored.clear();
       }
-      texts.write(known.computeIfAbsent(cell, any -> flag(cell, atSynoptic)), out);
+      var key = new Cell(cell, Verdict.isSynoptic(id), isExported && !withZeros.contains(id));
+      texts.write(
+          stored.computeIfAbsent(key, one -> flag(one.text, one.atSynoptic, one.isExported)), out);
     }
 
-    private String flag(String cell, boolean atSynoptic) {
+    private String flag(String cell, boolean atSynoptic, boolean keepsVerdict) {
       String code = CfFlags.plain(Verdict.code(cell));
       Verdict listed = codes.getOrDefault(code, codes.get(code.toLowerCase(Locale.ROOT)));
       if (listed != null) {
@@ -161,10 +168,10 @@ final class FlagFields {
       }
       Verdict verdict = Verdict.of(cell, atSynoptic);
       boolean isLetter = Character.isLetter(cell.charAt(0));
-      if (isExported && isLetter && verdict != Verdict.UNKNOWN) {
+      if (keepsVerdict && isLetter && verdict != Verdict.UNKNOWN) {
         return cell;
       }
-      if (verdict == Verdict.FAILED && (isExported || isLetter)) {
+      if (verdict == Verdict.FAILED && (keepsVerdict || isLetter)) {
         add(assumed, cell);
         return cell;
       }

@@ -332,14 +332,11 @@ final class PlainColumns {
   private Field knownField(int index, Column column, boolean verbatim) {
     if (column.kind() == ValueKind.TEXT) {
       TextField texts = TextField.of(table, index, column);
-      boolean mayBeHttpTable = hasOwnKeys && !isOwn;
-      if (verbatim || mayBeHttpTable) {
+      boolean mayBeExported = verbatim || (hasOwnKeys && !isOwn);
+      if (mayBeExported) {
         texts.verbatim();
       }
-      return FlagFields.holdsFlags(column)
-          ? flags.field(
-              index, texts, verbatim || (mayBeHttpTable && !flags.excludesSynoptic(index)))
-          : texts;
+      return FlagFields.holdsFlags(column) ? flags.field(index, texts, mayBeExported) : texts;
     }
     NumberField numbers = NumberField.of(table, index, column);
     if (hasOwnKeys && !isOwn) {

@@ -62,6 +62,8 @@ class FlagFieldsTest {
     String keyed = "network," + PLAIN;
     assertThat(flags(table(keyed, "153", "", "0", "1"))).containsExactly("0", "passed:1");
     assertThat(flags(table(keyed, "153", "", "3"))).containsExactly("3");
+    String mixed = keyed + "\n7,A,2024-05-01T10:00Z,1,0\n153,A,2024-05-01T10:00Z,1,3\n";
+    assertThat(flags(Collected.of(mixed))).containsExactly("0", "3");
     String own = "network,station,time,air_temperature[Cel],air_temperature_qc";
     assertThat(flags(table(own, "153", "", "1"))).containsExactly("passed:1");
     assertThat(flags(table(own + "[]!text", "153", "", "3", "passed:1", "failed:0")))
