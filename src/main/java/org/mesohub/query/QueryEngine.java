@@ -434,9 +434,7 @@ public final class QueryEngine {
         };
     Shape shape = shape(at, unlimited, plan, scope, predicate, empty);
     return new LatestResultCursor(
-        shape.header(commit),
-        () -> keys,
-        page -> rows(at, page, shape.projection, true, query));
+        shape.header(commit), () -> keys, page -> rows(at, page, shape.projection, true, query));
   }
 
   /** The time of each station's latest row. */

@@ -147,13 +147,20 @@ class QualityTest {
     }
     var selection = new Selection(TimeRange.ALL, List.of(), Set.of("153", "farm"), null, List.of());
     Query query = Query.builder(selection).quality(Quality.REMOVE).build();
+    ObservationBatch stored = builder.build();
     ObservationBatch left =
         new RowsQuery(query, COLUMNS)
-            .answer(builder.build(), TimeRange.ALL, Origin.unknown("c"), AnswerMerge.Order.KEYS)
+            .answer(stored, TimeRange.ALL, Origin.unknown("c"), AnswerMerge.Order.KEYS)
             .get(0)
             .rows();
     assertThat(IntStream.range(0, left.rows()).map(row -> state(left, KELVIN, row)))
         .containsExactly(0, (int) CellState.MISSING, 0, 0);
+    Selection warm = selection.filteredBy(null, List.of(WhereParser.parse("TMPF > 0")));
+    assertThat(
+            new RowsQuery(query.of(warm, 0), COLUMNS)
+                .answer(stored, TimeRange.ALL, Origin.unknown("c"), AnswerMerge.Order.KEYS))
+        .extracting(batch -> batch.rows().rows())
+        .containsExactly(3);
   }
 
   private static int state(Integer value, boolean failed) {

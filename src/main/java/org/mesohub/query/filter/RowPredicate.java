@@ -158,8 +158,6 @@ public record RowPredicate(
 
   private @Nullable ColumnVector checked(ColumnarRows cells, Column column, int rows) {
     ColumnVector vector = cells.column(column);
-    return vector == null || flags == null
-        ? vector
-        : ValueChecks.removed(cells::column, vector, rows);
+    return vector == null || flags == null ? vector : ValueChecks.removed(cells, vector, rows);
   }
 }

@@ -1,5 +1,7 @@
 package org.mesohub.web.pages;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
@@ -7,7 +9,7 @@ import org.mesohub.observation.Decimal;
 
 /** Numbers for pictures: no more digits than an eye can use. */
 final class Compact {
-  /** Digits after the point are at most two. */
+  /** Two digits after the point, unless the pages would round them differently. */
   private static final int SCALE = 100;
 
   private static final long DIGITS_MAX = 1_000_000_000_000_000L;
@@ -31,6 +33,16 @@ final class Compact {
       return;
     }
     long digits = Math.round(scaled);
+    if (Math.abs(scaled - digits) > 1e-6
+        && (Math.abs(digits % 10) == 5 || Math.abs(digits % SCALE) == 50)) {
+      // The pages round again, and would turn 8.746 into 8.8 by way of 8.75.
+      out.append(
+          BigDecimal.valueOf(value)
+              .setScale(6, RoundingMode.HALF_EVEN)
+              .stripTrailingZeros()
+              .toPlainString());
+      return;
+    }
     if (digits < 0) {
       out.append('-');
       digits = -digits;

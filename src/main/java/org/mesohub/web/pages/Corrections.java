@@ -64,7 +64,7 @@ public final class Corrections {
     if (wanted == null) {
       throw new IllegalStateException("no response has begun");
     }
-    List<ColumnVector> vectors = wanted.apply(batch.rows()).columns();
+    List<ColumnVector> vectors = wanted.applyPrecisely(batch.rows()).columns();
     for (int row = 0; row < batch.rows().rows(); row++) {
       long time = batch.rows().timeMicros()[row];
       if (time != currentMicros) {

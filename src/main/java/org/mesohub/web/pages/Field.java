@@ -73,7 +73,7 @@ public final class Field {
     if (wanted == null) {
       throw new IllegalStateException("no response has begun");
     }
-    List<ColumnVector> cells = wanted.apply(batch).columns();
+    List<ColumnVector> cells = wanted.applyPrecisely(batch).columns();
     int others = targets.size();
     for (int row = 0; row < batch.rows(); row++) {
       for (int i = 0; i < others; i++) {

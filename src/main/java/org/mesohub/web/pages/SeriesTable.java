@@ -71,7 +71,7 @@ public final class SeriesTable {
     if (wanted == null) {
       throw new IllegalStateException("no response has begun");
     }
-    List<ColumnVector> vectors = wanted.apply(batch).columns();
+    List<ColumnVector> vectors = wanted.applyPrecisely(batch).columns();
     for (int row = 0; row < batch.rows(); row++) {
       Doubts failed = doubts(vectors, row);
       times.add(batch.timeMicros()[row]);

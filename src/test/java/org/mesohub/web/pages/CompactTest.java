@@ -1,0 +1,37 @@
+package org.mesohub.web.pages;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.mesohub.format.ByteBuilder;
+import org.mesohub.observation.BatchBuilder;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.StationKey;
+import org.mesohub.query.Channels;
+
+class CompactTest {
+  @Test
+  void convertedValuesRoundAsTheExactOnesDo() {
+    Column knots = Column.decimal("wind_speed", 0, "[kn_i]");
+    var builder = new BatchBuilder(200);
+    int column = builder.column(knots);
+    int station = builder.station(new StationKey("n", "s"));
+    for (int speed = 0; speed < 200; speed++) {
+      builder.addRow(station, speed);
+      builder.decimal(column, speed, 0);
+    }
+    var channels = new Channels(List.of(knots), List.of(Column.decimal("wind_speed", 0, "m/s")));
+    ColumnVector cells = channels.applyPrecisely(builder.build()).columns().get(0);
+    for (int speed = 0; speed < 200; speed++) {
+      var out = new ByteBuilder(32);
+      Compact.append(out, Compact.value(cells, speed));
+      double sent = Double.parseDouble(new String(out.toBytes(), UTF_8));
+      double exact = speed * 1_852 / 3_600.0;
+      assertThat(Math.round(sent * 10)).as("%d kt", speed).isEqualTo(Math.round(exact * 10));
+      assertThat(Math.round(sent)).as("%d kt", speed).isEqualTo(Math.round(exact));
+    }
+  }
+}
