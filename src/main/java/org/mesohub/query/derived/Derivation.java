@@ -48,8 +48,6 @@ public final class Derivation {
   /** The last column: the variables of a row that were derived, separated by spaces. */
   public static final Column MARKS = new Column("derived", "", 0, 0, "", ValueKind.TEXT);
 
-  private static final byte INPUT_SCALE = 3;
-
   private final List<Derived> derived;
   private final Map<StationKey, Double> elevations;
   private final List<Input> inputs;
@@ -227,7 +225,7 @@ public final class Derivation {
   private ObservationBatch fill(ObservationBatch batch) {
     int rows = batch.rows();
     List<ColumnVector> given =
-        inputCells.apply(padded(batch)).columns().stream()
+        inputCells.applyPrecisely(batch).columns().stream()
             .map(cells -> ValueChecks.removed(none -> null, cells, rows))
             .toList();
     List<ColumnVector> observed = observedCells.apply(batch).columns();
@@ -251,31 +249,6 @@ public final class Derivation {
     available.add(marks.vector(rows));
     return new ObservationBatch(
         rows, batch.stations(), batch.station(), batch.timeMicros(), available);
-  }
-
-  /** Appends zeros to short decimals, because a converted value keeps only two more digits. */
-  private static ObservationBatch padded(ObservationBatch batch) {
-    List<ColumnVector> vectors =
-        batch.columns().stream()
-            .map(
-                cells -> cells instanceof ColumnVector.Decimals decimals ? padded(decimals) : cells)
-            .toList();
-    return new ObservationBatch(
-        batch.rows(), batch.stations(), batch.station(), batch.timeMicros(), vectors);
-  }
-
-  private static ColumnVector padded(ColumnVector.Decimals cells) {
-    byte[] states = cells.states().clone();
-    long[] unscaled = cells.unscaled().clone();
-    for (int row = 0; row < cells.size(); row++) {
-      if (states[row] >= 0
-          && states[row] < INPUT_SCALE
-          && Math.abs(unscaled[row]) < Integer.MAX_VALUE) {
-        unscaled[row] *= Decimal.pow10(INPUT_SCALE - states[row]);
-        states[row] = INPUT_SCALE;
-      }
-    }
-    return new ColumnVector.Decimals(cells.column(), cells.size(), states, unscaled);
   }
 
   private void read(Air air, List<ColumnVector> given, ObservationBatch batch, int row) {
