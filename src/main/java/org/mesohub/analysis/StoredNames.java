@@ -9,6 +9,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.CustomNames;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.query.Condition;
 import org.mesohub.query.Conditions;
 import org.mesohub.query.Query;
@@ -16,6 +17,8 @@ import org.mesohub.query.Selection;
 import org.mesohub.query.Suggestions;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.statistics.Subject;
 
 /**
  * Resolves the names of a query that may be those of a user's own columns. Each takes a read of a
@@ -23,6 +26,8 @@ import org.mesohub.query.derived.Derived;
  */
 @Internal(shared = true)
 public final class StoredNames {
+  private static final String WIND = "wind";
+
   private StoredNames() {}
 
   /**
@@ -36,6 +41,30 @@ public final class StoredNames {
     return inSequence(query.variables(), name -> variables(node, query, name))
         .map(lists -> lists.stream().flatMap(List::stream).distinct().toList())
         .map(variables -> query.toBuilder().variables(variables).hint(query.hint()).build());
+  }
+
+  /** As {@link #resolveVariables}, for the variables of statistics; changes {@code options}. */
+  public static Future<StatisticsOptions> resolveSubjects(NodeApi node, StatisticsOptions options) {
+    Query rows = Query.builder(options.selection).asOfCommit(options.asOfCommit).build();
+    return inSequence(options.variables, name -> subject(node, rows, name.strip()))
+        .map(
+            subjects -> {
+              options.variables = subjects;
+              return options;
+            });
+  }
+
+  /** A common name of several variables is one subject. */
+  private static Future<String> subject(NodeApi node, Query rows, String name) {
+    if (name.equals(Subject.PRECIPITATION) || name.equals(WIND)) {
+      return Future.succeededFuture(name);
+    }
+    return variables(node, rows, name)
+        .map(
+            ids ->
+                ids.size() == 1
+                    ? ids.get(0)
+                    : ids.contains(PlainNames.PRECIPITATION) ? Subject.PRECIPITATION : WIND);
   }
 
   /** The variables of a name if no column has it; empty if it stands only for itself. */
@@ -55,22 +84,31 @@ public final class StoredNames {
   }
 
   /**
-   * Replaces headings in conditions with their stored names. Fails for a name that is neither
-   * known, stored nor among {@code derived}.
+   * Replaces common names and headings in conditions, as {@link #resolveVariables} does. Fails for
+   * a name that is neither known, stored nor among {@code derived}.
    */
   public static Future<Query> resolveConditions(NodeApi node, Query query, List<Derived> derived) {
     Selection selection = query.selection();
-    if (selection.where().stream().noneMatch(Conditions::isOwn)) {
+    if (selection.where().stream().allMatch(Conditions::isPortable)) {
       return Future.succeededFuture(query);
     }
     return inSequence(
             selection.where(),
             condition ->
-                Conditions.isOwn(condition) && !Derived.isTested(condition, derived)
-                    ? own(node, query, condition)
-                    : Future.succeededFuture(condition))
+                Derived.isTested(condition, derived)
+                    ? Future.succeededFuture(condition)
+                    : Conditions.isOwn(condition)
+                        ? own(node, query, condition)
+                        : known(node, query, condition))
         .map(where -> selection.filteredBy(selection.bbox(), where))
         .map(rows -> query.of(rows, query.limit()).hinting(query.hint()));
+  }
+
+  private static Future<Condition> known(NodeApi node, Query query, Condition asked) {
+    return VariableNames.common(asked.variable()).isEmpty()
+        ? Future.succeededFuture(asked)
+        : variables(node, query, asked.variable())
+            .map(ids -> new Condition(ids.get(0), asked.op(), asked.values(), asked.unit()));
   }
 
   /** A heading never becomes a dictionary id here, because the unit is already decided. */
@@ -116,8 +154,7 @@ public final class StoredNames {
   /** Fails as INVALID for a variable that no cluster has stored. */
   private static Future<List<Column>> columns(NodeApi node, Query query, List<String> variables) {
     Selection rows = query.selection().filteredBy(null, List.of());
-    // With a limit of 1, the header has all columns of the chunks, not only the selection's.
-    return node.query(query.toBuilder().selection(rows).variables(variables).limit(2).build())
+    return node.query(query.toBuilder().selection(rows).variables(variables).limit(1).build())
         .map(
             result -> {
               result.close();

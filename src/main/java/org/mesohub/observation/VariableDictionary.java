@@ -2,8 +2,11 @@ package org.mesohub.observation;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import org.mesohub.Internal;
 
 /**
  * The variables this release knows, with the names that sources give them. Data: {@code
@@ -24,7 +27,15 @@ public final class VariableDictionary {
 
   private static final DictionaryTable TABLE = DictionaryTable.load();
 
+  private static final Set<String> WORDS = Set.of("gust", "feel", "elevation", "snowdepth");
+
   private VariableDictionary() {}
+
+  /** Whether a source's code is also an everyday word, which implies no unit by itself. */
+  @Internal(shared = true)
+  public static boolean isWord(String code) {
+    return WORDS.contains(code.toLowerCase(Locale.ROOT));
+  }
 
   /** All variables, in the order of the table. */
   public static Collection<Variable> variables() {

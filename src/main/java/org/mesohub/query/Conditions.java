@@ -12,6 +12,8 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Units;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.query.filter.Comparison;
 import org.mesohub.query.filter.VariableResolver;
 
@@ -33,15 +35,11 @@ public final class Conditions {
   /** Sources whose names are codes for a variable in one unit; the others' names are words. */
   private static final Set<String> CODED = Set.of("mesowest", "mesowest-dat", "iem", "oklahoma");
 
-  /** Their names that are ordinary words, unless written in capitals. */
-  private static final Set<String> WORDS = Set.of("gust", "feel", "elevation", "snowdepth");
-
   private Conditions() {}
 
   private static boolean isCode(String name, Named named) {
     return CODED.contains(named.source())
-        && (!WORDS.contains(name.toLowerCase(Locale.ROOT))
-            || name.equals(name.toUpperCase(Locale.ROOT)));
+        && (!VariableDictionary.isWord(name) || name.equals(name.toUpperCase(Locale.ROOT)));
   }
 
   /** The selection with the chosen units stated in its conditions. Idempotent. */
@@ -52,8 +50,9 @@ public final class Conditions {
 
   /** The condition with the chosen unit stated, if it applies and changes the meaning. */
   public static Condition inUnits(Condition condition, UnitChoice units) {
-    Named named = withImpliedUnit(condition).orElse(null);
-    if (named == null || isCode(condition.variable(), named)) {
+    String name = Derived.unitVariable(condition.variable());
+    Named named = withImpliedUnit(name, condition).orElse(null);
+    if (named == null || isCode(name, named)) {
       return condition;
     }
     String implied = named.column().unit();
@@ -65,7 +64,11 @@ public final class Conditions {
 
   /** What a condition tests, if its numbers have a unit that it does not state. */
   public static Optional<Named> withImpliedUnit(Condition condition) {
-    return VariableResolver.inCondition(condition.variable())
+    return withImpliedUnit(condition.variable(), condition);
+  }
+
+  private static Optional<Named> withImpliedUnit(String name, Condition condition) {
+    return VariableResolver.inCondition(name)
         .filter(named -> condition.unit().isEmpty() && !named.column().unit().isEmpty());
   }
 

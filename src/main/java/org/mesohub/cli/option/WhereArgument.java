@@ -107,10 +107,9 @@ public final class WhereArgument {
 
   /** Null after a failure that the query itself will report. */
   private static @Nullable List<Column> columns(NodeClient client, QueryRequest.Builder probe) {
-    // With a limit of 1, the header has all columns of the chunks, not only the selection's.
     try (var result =
         QueryResultReader.open(
-            client, ObservationServiceGrpcClient.Query, probe.setLimit(2).build())) {
+            client, ObservationServiceGrpcClient.Query, probe.setLimit(1).build())) {
       return result.columns();
     } catch (CallException e) {
       if (e.isRequestWrong() && String.valueOf(e.getMessage()).startsWith("unknown variable")) {

@@ -91,10 +91,10 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
 
   private static void requireChecked(String name) {
     String id = VariableNames.find(name).map(named -> named.variable().id()).orElse(name);
-    if (!StuckValues.variables().contains(id)) {
+    List<String> checked = StuckValues.variables();
+    if (!checked.contains(id) && VariableNames.common(name).stream().noneMatch(checked::contains)) {
       throw CliException.usage(
-          "--var %s has no checks; use %s"
-              .formatted(name, String.join(", ", StuckValues.variables())));
+          "--var %s has no checks; use %s".formatted(name, String.join(", ", checked)));
     }
   }
 }

@@ -31,6 +31,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Suggestions;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.statistics.Subject;
 
 /**
  * Explains why a result is empty, or lacks a station, network or variable that its request names.
@@ -260,7 +261,7 @@ final class MissingData {
       }
       stations = stations == null ? stations(selection) : stations;
       if (!hasAny(stations, ids)) {
-        boolean derivable = !request.getDerive() && Derived.named(name).isPresent();
+        boolean derivable = !request.getDerive() && !Derived.among(List.copyOf(ids)).isEmpty();
         lines.add(
             "no values of %s: the selected stations have %s%s"
                 .formatted(name, variables(stations), derivable ? "; try --derive" : ""));
@@ -274,11 +275,11 @@ final class MissingData {
   private static Set<String> spellings(String name) {
     Set<String> ids = new HashSet<>(Set.of(name));
     VariableNames.find(name).ifPresent(named -> ids.add(named.variable().id()));
-    switch (name) {
-      case "precipitation", "precip", "rain" ->
-          ids.addAll(List.of("precipitation", PlainNames.PRECIPITATION));
-      case "daily_temperature" -> ids.add("air_temperature_maximum");
-      default -> {}
+    ids.addAll(VariableNames.common(name));
+    if (!VariableNames.common(name).isEmpty() && ids.contains(PlainNames.PRECIPITATION)) {
+      ids.add(Subject.PRECIPITATION);
+    } else if (name.equals("daily_temperature")) {
+      ids.add("air_temperature_maximum");
     }
     return ids;
   }

@@ -30,6 +30,7 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StatsHeader;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsResponse;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.statistics.StatisticsTable;
@@ -74,13 +75,22 @@ public final class StatsCommand implements Callable<Integer>, RefusesOptions {
     StatsRequest request = options.request(rows, read.filter.keys);
     ResultFormat format = read.output.summaryFormat(console);
     var contents = new ResultContents(rows);
-    // Statistics derive what no instrument measures even without --derive.
-    try (NodeClient client = read.connect(console, rows.toBuilder().setDerive(true).build());
+    QueryRequest tested = withImpliedDerive(rows);
+    try (NodeClient client = read.connect(console, tested);
         var messages = ResponseReader.open(client, ObservationServiceGrpcClient.Stats, request)) {
       QueryEnd end =
           read.output.write(console, contents::rows, out -> write(messages, format, contents, out));
-      return notices(client, rows).print(end, contents, NO_PERIOD);
+      return notices(client, tested).print(end, contents, NO_PERIOD);
     }
+  }
+
+  /** Statistics derive what no instrument measures even without {@code --derive}. */
+  private static QueryRequest withImpliedDerive(QueryRequest rows) {
+    boolean implied =
+        rows.getSelection().getWhereList().stream()
+            .flatMap(condition -> Derived.named(condition.getVariable()).stream())
+            .anyMatch(derived -> !derived.isMeasured());
+    return implied ? rows.toBuilder().setDerive(true).build() : rows;
   }
 
   /** Notices take the range in UTC where each station has its own zone. */

@@ -27,9 +27,6 @@ public final class ColumnNames {
   private static final Map<String, Integer> SECONDS =
       Map.of("d", 86_400, "h", 3_600, "min", 60, "s", 1);
 
-  /** Codes that are also everyday words, which imply no unit by themselves. */
-  private static final Set<String> WORDS = Set.of("gust", "feel", "elevation", "snowdepth");
-
   private static final int UNIT_CHARS_MAX = 32;
   private static final int LABEL_CHARS_MAX = 512;
 
@@ -123,8 +120,7 @@ public final class ColumnNames {
 
   /** Whether a name is a code that no table would use in another sense. */
   public static boolean isDistinctCode(String name) {
-    String lower = name.toLowerCase(Locale.ROOT);
-    return code(name).isPresent() && !WORDS.contains(lower) && lower.length() > 3;
+    return code(name).isPresent() && !VariableDictionary.isWord(name) && name.length() > 3;
   }
 
   /** Whether a name, such as {@code air_temp}, stands for a column without saying its unit. */

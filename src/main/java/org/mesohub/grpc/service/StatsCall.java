@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.StatisticsPlan;
 import org.mesohub.analysis.StatisticsStream;
+import org.mesohub.analysis.StoredNames;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.cache.Page;
@@ -23,9 +24,9 @@ import org.mesohub.statistics.StatisticsRequest;
 /** Serves {@code Stats}. */
 record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
   void serve(Call call, NodeApi node, StatsRequest message) {
-    var request =
-        new StatisticsRequest(StatisticsCodec.options(message), System.currentTimeMillis() * 1_000);
-    StatisticsPlan.of(node, request)
+    StoredNames.resolveSubjects(node, StatisticsCodec.options(message))
+        .map(options -> new StatisticsRequest(options, System.currentTimeMillis() * 1_000))
+        .compose(request -> StatisticsPlan.of(node, request))
         .compose(plan -> plan.prepare().map(read -> pages(call, plan, read)))
         .onComplete(pages -> Outbound.pump(call, pages, call::fail), call::fail);
   }

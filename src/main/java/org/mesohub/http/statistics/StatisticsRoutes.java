@@ -2,9 +2,9 @@ package org.mesohub.http.statistics;
 
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.function.Supplier;
 import org.mesohub.analysis.StatisticsPlan;
 import org.mesohub.analysis.StatisticsStream;
+import org.mesohub.analysis.StoredNames;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
@@ -13,6 +13,7 @@ import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
+import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Workspace;
 import org.mesohub.web.statistics.StatisticsFormats;
@@ -36,33 +37,33 @@ public final class StatisticsRoutes {
                   "/stats.:format", (routes, e) -> routes.serve(e, e.pathParam("format")))));
 
   private void serve(Exchange exchange, String format) {
-    var request =
-        new StatisticsRequest(StatisticsParams.options(exchange.params()), exchange.nowMicros());
-    var table =
-        new StatisticsTable(request.columns().stream().map(StatisticsTable.Heading::of).toList());
+    StatisticsOptions options = StatisticsParams.options(exchange.params());
     FormulaGuard guard = exchange.formulaGuard();
-    Supplier<TableWriter> writers = () -> StatisticsFormats.writer(format, table.columns(), guard);
     // No key: the name of the plan's read covers the request, the clock and the stations.
     exchange.serve(
-        writers.get().mediaType(),
+        StatisticsFormats.writer(format, new StatisticsTable(List.of()).columns(), guard)
+            .mediaType(),
         "",
         null,
         node ->
-            StatisticsPlan.of(node, request)
-                .compose(plan -> content(exchange, plan, table, writers)));
+            StoredNames.resolveSubjects(node, options)
+                .map(resolved -> new StatisticsRequest(resolved, exchange.nowMicros()))
+                .compose(request -> StatisticsPlan.of(node, request))
+                .compose(plan -> content(exchange, plan, format, guard)));
   }
 
   private static Future<Content> content(
-      Exchange exchange,
-      StatisticsPlan plan,
-      StatisticsTable table,
-      Supplier<TableWriter> writers) {
+      Exchange exchange, StatisticsPlan plan, String format, FormulaGuard guard) {
+    var table =
+        new StatisticsTable(
+            plan.request().columns().stream().map(StatisticsTable.Heading::of).toList());
     return Content.of(
         PreparedReads.of(plan::prepare),
         (reads, encoder) -> {
           Workspace workspace = exchange.guard().workspace(exchange.caller().name());
           var stream = new StatisticsStream(exchange.vertx(), plan, reads.get(0), workspace);
-          return new StatisticsBody(stream, table, writers.get(), encoder);
+          TableWriter writer = StatisticsFormats.writer(format, table.columns(), guard);
+          return new StatisticsBody(stream, table, writer, encoder);
         });
   }
 }

@@ -67,6 +67,7 @@ public final class Derivation {
       Query query, List<Derived> derived, List<Column> header, Map<StationKey, Double> elevations) {
     query.variables().stream()
         .filter(name -> Derived.named(name).isEmpty() && readsAll(derived))
+        .filter(name -> !name.equals(Quality.FAILED_CHECKS.variable()))
         .filter(name -> header.stream().noneMatch(column -> column.variable().equals(name)))
         .forEach(VariableResolver::resolve);
     this.derived = derived;

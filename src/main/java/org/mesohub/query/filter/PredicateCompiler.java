@@ -30,7 +30,7 @@ import org.mesohub.query.Selection;
  * float nearest to the constant, so that {@code 293.15} finds what is printed as 293.15. Under a
  * plain name, a substitute counts only in the rows whose value it supplies (see {@link
  * PlainNames}). A name also stands for a user's own columns of exactly that name, whose stored unit
- * is the default.
+ * is the default; a {@link CommonNames common name} then stands only for those.
  */
 public final class PredicateCompiler {
   private PredicateCompiler() {}
@@ -56,11 +56,12 @@ public final class PredicateCompiler {
     String name = condition.variable();
     Named named = VariableResolver.inCondition(name).orElse(null);
     var tests = new ArrayList<ColumnPredicate>();
-    if (named != null) {
+    List<Column> own = columns.stream().filter(c -> c.variable().equals(name)).toList();
+    if (named != null && (own.isEmpty() || CommonNames.variables(name).isEmpty())) {
       tests.addAll(known(condition, named, columns));
     }
     if (named == null || !named.variable().id().equals(name)) {
-      addOwn(condition, columns.stream().filter(c -> c.variable().equals(name)).toList(), tests);
+      addOwn(condition, own, tests);
     }
     return tests;
   }

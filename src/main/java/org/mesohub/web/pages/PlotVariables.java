@@ -9,9 +9,6 @@ import org.mesohub.query.VariableNames;
 
 /** Resolves the parameter {@code var} of a plot: the names of panels, or of their curves. */
 final class PlotVariables {
-  /** Characters of a panel's title that stand for it, as in {@code temp} and {@code precip}. */
-  private static final int PREFIX_MIN = 4;
-
   private PlotVariables() {}
 
   /** The variables to read. Throws {@link InvalidQueryException} for one that no panel draws. */
@@ -25,19 +22,23 @@ final class PlotVariables {
   }
 
   private static List<String> of(String name) {
-    String title = name.toLowerCase(Locale.ROOT).replaceFirst("^rain$", "precipitation");
-    String id =
-        VariableNames.find(name)
-            .map(named -> named.variable().id())
-            .orElse(name)
-            .replace("wind_from_direction", "wind_speed");
+    List<String> common = VariableNames.common(name);
+    List<String> ids =
+        common.isEmpty()
+            ? List.of(VariableNames.find(name).map(named -> named.variable().id()).orElse(name))
+            : common;
     for (Panel panel : Panel.ALL) {
       List<String> drawn = panel.curves().stream().map(Panel.Curve::variable).toList();
-      if (title.length() >= PREFIX_MIN && title(panel).startsWith(title)) {
+      if (panel.title().equalsIgnoreCase(name)) {
         return drawn;
       }
-      if (drawn.contains(id)) {
-        return List.of(id);
+      List<String> named =
+          ids.stream()
+              .map(id -> id.replace("wind_from_direction", "wind_speed"))
+              .filter(drawn::contains)
+              .toList();
+      if (!named.isEmpty()) {
+        return named;
       }
     }
     throw new InvalidQueryException(

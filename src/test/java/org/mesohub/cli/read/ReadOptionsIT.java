@@ -167,6 +167,8 @@ class ReadOptionsIT {
         "get -s UM03 --as-of FIRST | there were none at commit",
         "get -s UM02 -v TMPF,RELH | no values of RELH: the selected stations have air_temperature",
         "get -s UM01 -v DWPF | try --derive",
+        "get -s UM01 -v dewpt | try --derive",
+        "stats -s UM01 -v TMPF -w heat_index>0F --min-coverage 1 --cadence 1h | no period has",
         "stats -s UM99 -v TMPF | station UM99 is unknown",
         "stats -s UM01 -v TMPF,rain | no values of rain",
         "stats -s UM01 -v wind | no values of wind",
@@ -185,6 +187,8 @@ class ReadOptionsIT {
         "get -s UM01,UM02 --limit 1",
         "get -s UM01 -v DWPF,heat_index --derive",
         "stats -s UM01 -v TMPF,RELH",
+        "stats -s UM01 -v temp,humidity",
+        "check -s UM01 -v temp",
         "get -s UM99 -q"
       })
   void nothing_is_said_if_nothing_is_missing(String line) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.RecoveryRig;
 
 /** The meaning of conditions, variable names and options on a node. */
 class ConditionsIT {
@@ -36,6 +37,12 @@ class ConditionsIT {
         own,A,2020-01-03T00:00Z,70,0.1,11.8,440,half open,3
         """);
     put("network,station,time,temp[1]\nword,B,2021-01-01T00:00Z,0.7\n");
+    put(
+        """
+        network,station,time,solar[V],surface_downwelling_shortwave_flux_in_air[W/m2],SKNT,DRCT
+        panel,C,2021-01-01T00:00Z,13,0,15,270
+        panel,C,2021-01-01T12:00Z,11,800,5,270
+        """);
   }
 
   @AfterAll
@@ -115,6 +122,37 @@ class ConditionsIT {
         .containsExactly("word,B,2021-01-01T00:00:00Z,0.7");
     assertThat(rows("get|-n|own|-v|Door state")).startsWith("own,A,2020-01-01T00:00:00Z,open");
     assertThat(client.mesohub("stations", "-n", "own", "--var", "precipitation")).contains("own,A");
+  }
+
+  @Test
+  void a_condition_on_an_own_column_ignores_the_variable_of_that_common_name() {
+    assertThat(rows("get|-n|panel|-v|solar|--where|solar<12"))
+        .containsExactly("panel,C,2021-01-01T12:00:00Z,11");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          own&var=temp                          | air_temperature,degF,70.0
+          own&var=temp&where=temp%3C5           | air_temperature,degF,32.0
+          own&var=Rainfall                      | precipitation,[in_i],0.5
+          panel&var=solar                       | solar,V,13.0
+          panel&var=eastward_wind&units=english | eastward_wind,[kn_i],15.0
+          panel&var=solar&units=english&where=eastward_wind%3C10 | solar,V,11.0
+          """)
+  void statistics_resolve_names_as_rows_do(String query, String greatest) {
+    assertThat(client.get("/stats.csv?stat=max&every=all&network=" + query))
+        .hasLineCount(2)
+        .contains(",all," + greatest + ",");
+  }
+
+  @Test
+  void statistics_say_that_a_tested_variable_must_be_derived() {
+    String[] command = "stats -n own -v temp -w dewpt>1".split(" ", -1);
+
+    assertThat(RecoveryRig.run(node, command).succeeded().err()).contains("--derive computes it");
   }
 
   @Test

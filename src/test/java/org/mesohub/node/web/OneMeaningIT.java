@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
+import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StatsRequest;
@@ -42,8 +43,8 @@ class OneMeaningIT {
   private static final int HOUR = 3_600;
   private static final int DAYS = 5;
   private static final int SEEDS = 2;
-  private static final List<String> PASSING = List.of("");
-  private static final List<String> FAILING = List.of("failed:x");
+  private static final List<String> PASSING = List.of("", "0", "1");
+  private static final List<String> FAILING = List.of("failed:x", "bad");
   private static final String AMOUNT = "lwe_thickness_of_precipitation_amount";
   private static final double TRACE = 0.0001;
 
@@ -247,8 +248,7 @@ class OneMeaningIT {
     String command =
         "stats -s %s -v %s --stat %s --units metric"
             .formatted(question.station, variable, statistics);
-    String out = RecoveryRig.run(node, command.split(" ", -1)).succeeded().out();
-    assertAnswer(question, ofCsv(out, all), all);
+    assertAnswer(question, ofCsv(command(command), all), all);
 
     String url = "/stats.csv?station=%s&var=%s&stat=%s&units=metric";
     assertAnswer(
@@ -303,6 +303,55 @@ class OneMeaningIT {
     }
     // Its sum is of stored values too, in which a trace is a small number.
     assertAnswer(question, answer, statistics, question.kind == Kind.AMOUNT ? 24 * TRACE : 1e-4);
+  }
+
+  static Stream<Question> temperatures() {
+    return questions().filter(question -> question.variable.equals("air_temperature"));
+  }
+
+  /** 50.4 °F lies between the seeded values of 10 and 10.5 °C; as °C it would select all. */
+  @ParameterizedTest
+  @MethodSource("temperatures")
+  void aThresholdIsInTheUnitsOfItsRequest(Question question) {
+    long expected = question.values.values().stream().filter(celsius -> celsius <= 10).count();
+    assertThat(expected).isStrictlyBetween(0L, (long) question.values.size());
+    String station = question.station;
+    String options = " -s " + station + " -w air_temperature<=50.4 --units english --qc remove";
+
+    assertThat(command("get --count" + options)).isEqualTo(expected + "\n");
+    assertThat(command("get -v air_temperature" + options).lines().skip(1)).hasSize((int) expected);
+    assertThat(total(command("stats -v temp --stat count" + options))).isEqualTo(expected);
+    String url = "/stats.csv?var=temp&stat=count&units=english&where=temp%3C=50.4&station=";
+    assertThat(total(get(url + station))).isEqualTo(expected);
+    String table =
+        "/erddap/tabledap/observations.csv0?time&air_temperature%3C=50.4&.units=english&.qc=remove";
+    assertThat(get(table + "&station=%22" + station + "%22")).hasLineCount((int) expected);
+
+    var request = StatsRequest.newBuilder().addVariables("air_temperature").addStatistics("count");
+    request
+        .setUnits("english")
+        .getSelectionBuilder()
+        .addStations(station)
+        .addWhereBuilder()
+        .setVariable("air_temperature")
+        .setOp(Condition.Op.LE)
+        .addValues("50.4");
+    assertThat(
+            NodeFixture.await(
+                    node.call(ObservationServiceGrpcClient.Stats, List.of(request.build())))
+                .stream()
+                .flatMap(response -> response.getRows().getRowsList().stream())
+                .mapToDouble(row -> row.getValues(0).getNumber())
+                .sum())
+        .isEqualTo(expected);
+  }
+
+  private static String command(String line) {
+    return RecoveryRig.run(node, line.split(" ", -1)).succeeded().out();
+  }
+
+  private static double total(String csv) {
+    return ofCsv(csv, "count").values.values().stream().mapToDouble(count -> count).sum();
   }
 
   private static JsonObject synoptic(String station, String request) {

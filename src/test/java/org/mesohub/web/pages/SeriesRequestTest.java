@@ -44,6 +44,13 @@ class SeriesRequestTest {
     assertThat(query.asOfCommit()).isEqualTo(7);
   }
 
+  @Test
+  void a_common_name_selects_the_curves_of_its_variables() {
+    assertThat(parse("var=temp,gusts,slp").variables())
+        .containsExactly("air_temperature", "wind_speed_of_gust", "air_pressure_at_mean_sea_level");
+    assertThat(parse("var=rain").variables()).isEqualTo(parse("var=precipitation").variables());
+  }
+
   @ParameterizedTest
   @CsvSource({
     "zone=station, only stats",
