@@ -40,6 +40,7 @@ final class FlagFields {
   private final KeyField network;
   private final ToIntFunction<String> position;
   private final Set<String> used = new HashSet<>();
+  private final Set<Integer> foreign = new HashSet<>();
 
   /**
    * @param position of the column that a mapping names
@@ -71,6 +72,11 @@ final class FlagFields {
     return fitting.size() == 1 && !all.contains(fitting.get(0)) ? fitting.get(0) : column;
   }
 
+  /** Notes that a column's heading is the source's own, so its codes are not those of MADIS. */
+  void markForeign(int index) {
+    foreign.add(index);
+  }
+
   private String network(TableRow row) {
     String id = network.id(row);
     return id.isEmpty() ? table.context().options().defaultNetwork() : id;
@@ -87,7 +93,10 @@ final class FlagFields {
             .orElse("");
     used.add(name);
     return new Flags(
-        index, texts, declared.byColumn().getOrDefault(name, declared.all()), isExported);
+        index,
+        texts,
+        declared.byColumn().getOrDefault(name, declared.all()),
+        isExported && !foreign.contains(index));
   }
 
   /** Refuses codes that were declared for no column of flags. */
@@ -119,8 +128,8 @@ final class FlagFields {
     private final boolean isExported;
     private final Map<Cell, String> stored = new HashMap<>();
 
-    /** The networks with a 0 in the sample, which is not among Synoptic's checks. */
-    private final Set<String> withZeros;
+    /** The networks whose flags in the sample are not Synoptic's. */
+    private final Set<String> notSynoptic = new HashSet<>();
 
     private final SortedSet<String> unknown = new TreeSet<>();
     private final SortedSet<String> assumed = new TreeSet<>();
@@ -130,11 +139,20 @@ final class FlagFields {
       this.texts = texts;
       this.codes = codes;
       this.isExported = isExported;
-      this.withZeros =
-          table.rows().stream()
-              .filter(row -> row.cell(index).equals("0"))
-              .map(FlagFields.this::network)
-              .collect(Collectors.toSet());
+      boolean isTyped = table.name(index).endsWith("!text");
+      table.rows().stream()
+          .collect(
+              Collectors.groupingBy(
+                  FlagFields.this::network,
+                  Collectors.mapping(row -> row.cell(index), Collectors.toSet())))
+          .forEach(
+              (id, cells) -> {
+                // Synoptic has no check 0, and no flag for a value that passes.
+                if (cells.contains("0")
+                    || (!isTyped && cells.contains("1") && !cells.contains(""))) {
+                  notSynoptic.add(id);
+                }
+              });
     }
 
     @Override
@@ -147,7 +165,7 @@ final class FlagFields {
       if (stored.size() > CODES_CACHED_MAX) {
         stored.clear();
       }
-      var key = new Cell(cell, Verdict.isSynoptic(id), isExported && !withZeros.contains(id));
+      var key = new Cell(cell, Verdict.isSynoptic(id), isExported && !notSynoptic.contains(id));
       texts.write(
           stored.computeIfAbsent(key, one -> flag(one.text, one.atSynoptic, one.isExported)), out);
     }
@@ -171,7 +189,7 @@ final class FlagFields {
       if (keepsVerdict && isLetter && verdict != Verdict.UNKNOWN) {
         return cell;
       }
-      if (verdict == Verdict.FAILED && (keepsVerdict || isLetter)) {
+      if (verdict == Verdict.FAILED && (keepsVerdict || (isLetter && !foreign.contains(index)))) {
         add(assumed, cell);
         return cell;
       }

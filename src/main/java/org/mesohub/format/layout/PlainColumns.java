@@ -149,6 +149,7 @@ final class PlainColumns {
                 values.basis() == Basis.NONE && table.heading(index).key().endsWith("quality");
             if (!isMeasured && taken.add(column)) {
               guesses.put(index, new ColumnGuess(column, Basis.NAME));
+              flags.markForeign(index);
             }
           }
         });

@@ -62,12 +62,15 @@ class FlagFieldsTest {
     String keyed = "network," + PLAIN;
     assertThat(flags(table(keyed, "153", "", "0", "1"))).containsExactly("0", "passed:1");
     assertThat(flags(table(keyed, "153", "", "3"))).containsExactly("3");
+    assertThat(flags(table(keyed, "153", "", "1", "1", "4")))
+        .containsExactly("passed:1", "passed:1", "passed:4");
+    assertThat(flags(table(keyed, "153", "", "", "1"))).containsExactly("1");
     String mixed = keyed + "\n7,A,2024-05-01T10:00Z,1,0\n153,A,2024-05-01T10:00Z,1,3\n";
     assertThat(flags(Collected.of(mixed))).containsExactly("0", "3");
     String own = "network,station,time,air_temperature[Cel],air_temperature_qc";
     assertThat(flags(table(own, "153", "", "1"))).containsExactly("passed:1");
-    assertThat(flags(table(own + "[]!text", "153", "", "3", "passed:1", "failed:0")))
-        .containsExactly("3", "passed:1", "failed:0");
+    assertThat(flags(table(own + "[]!text", "153", "", "1", "passed:1", "failed:0")))
+        .containsExactly("1", "passed:1", "failed:0");
   }
 
   @ParameterizedTest
@@ -75,6 +78,13 @@ class FlagFieldsTest {
   void flagsBelongToTheColumnThatTheirHeadingNames(String values, String heading) {
     assertThat(flags(table("station,time," + values + "," + heading, "farm", "", "bad")))
         .containsExactly("bad");
+  }
+
+  @Test
+  void codesUnderASourcesOwnHeadingAreNeitherMadisNorSynoptic() {
+    Collected read = table("network,station,time,temp_c,temp_flag", "153", "", "B", "3", "", "bad");
+    assertThat(flags(read)).containsExactly("passed:B", "passed:3", "bad");
+    assertThat(read.warnings).singleElement().asString().contains("'3', 'B' of", "pass");
   }
 
   @Test
