@@ -28,9 +28,9 @@ import org.mesohub.segment.VersionBatch;
  */
 public interface FederationApi {
   /** The highest federation protocol version that this release supports. */
-  int PROTOCOL = 2;
+  int PROTOCOL = 3;
 
-  /** The lowest supported version, which is that of the previous release. */
+  /** The lowest supported version. */
   int PROTOCOL_MIN = 1;
 
   /** Name of this cluster. */

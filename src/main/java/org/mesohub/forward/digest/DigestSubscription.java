@@ -183,6 +183,7 @@ public final class DigestSubscription {
                       update.getProtocol(), FederationApi.PROTOCOL_MIN, FederationApi.PROTOCOL)));
       return;
     }
+    book.negotiated(update.getProtocol());
     long now = System.nanoTime();
     long sentMicros = update.getUptimeUs();
     long onWayNanos = sentMicros == 0 ? 0 : delay.arrived(1_000 * sentMicros, now);

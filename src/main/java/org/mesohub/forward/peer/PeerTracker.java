@@ -50,6 +50,9 @@ public final class PeerTracker {
   private static final long PAUSE_MIN_NANOS = 1_000_000_000L;
   private static final long PAUSE_MAX_NANOS = 30_000_000_000L;
 
+  /** The first protocol whose clusters check values as this one does. */
+  private static final int CHECKS_PROTOCOL = 3;
+
   private final FederationSettings.Peer peer;
   private final IntSupplier links;
   private final Breaker breaker = new Breaker(FAILURES_MAX, PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
@@ -76,6 +79,7 @@ public final class PeerTracker {
   private final WarningThrottle troubles = new WarningThrottle();
   private volatile long heardNanos;
   private volatile boolean heard;
+  private volatile int protocol;
 
   private final Silence silence = new Silence();
 
@@ -103,6 +107,19 @@ public final class PeerTracker {
   /** Who was met under this name. */
   public PeerIdentityLog sightings() {
     return sightings;
+  }
+
+  /** Records the protocol version that its digest stream has negotiated. */
+  public void negotiated(int version) {
+    protocol = version;
+  }
+
+  /**
+   * Whether it may apply the quality checks and the dictionary of an older release. The rows of a
+   * 2018 cluster are checked here.
+   */
+  public boolean hasOlderRules() {
+    return peer.dial() != Dial.CONTRACT && protocol < CHECKS_PROTOCOL;
   }
 
   /** What the peer says of itself; null: nothing yet. */

@@ -6,9 +6,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.Conditions;
+import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.VersionRead;
 import org.mesohub.routing.Copies;
@@ -22,6 +24,7 @@ import org.mesohub.routing.Share;
  * @param overlap days and networks of which several clusters may have rows or deletions
  * @param sharesNetwork whether several clusters may have rows of one network, on any days
  * @param soleSource whether one peer is queried, and this cluster adds no rows or station lists
+ * @param olderRules whether a queried peer may have the checks and dictionary of an older release
  * @param owned (network, cluster) pairs, as in {@code FederationSettings}
  * @param name equal for equal shares; part of the key by which concurrent reads are coalesced
  */
@@ -30,10 +33,11 @@ public record FanOutPlan(
     VersionRead overlap,
     boolean sharesNetwork,
     boolean soleSource,
+    boolean olderRules,
     Set<String> owned,
     String name) {
   static final FanOutPlan NO_PEERS =
-      new FanOutPlan(List.of(), new VersionRead(List.of()), false, false, Set.of(), "");
+      new FanOutPlan(List.of(), new VersionRead(List.of()), false, false, false, Set.of(), "");
 
   /**
    * Takes time proportional to days and networks: do not call it on an event loop.
@@ -44,6 +48,7 @@ public record FanOutPlan(
       List<Share> shares,
       SortedMap<Integer, SortedSet<String>> local,
       boolean hasLists,
+      boolean olderRules,
       Set<String> owned) {
     List<DaysPart> parts = Copies.of(shares, local).parts();
     VersionRead overlap =
@@ -60,6 +65,7 @@ public record FanOutPlan(
         overlap,
         Copies.shareNetwork(shares, local),
         shares.size() == 1 && local.isEmpty() && !hasLists,
+        olderRules,
         owned,
         shares.stream().map(Share::name).collect(Collectors.joining(" ")));
   }
@@ -70,9 +76,15 @@ public record FanOutPlan(
         || (order == Order.KEYS ? !overlap.unfiltered().isEmpty() : sharesNetwork)
         || (query.selection().bbox() != null && !soleSource)
         || !query.selection().where().stream().allMatch(Conditions::isPortable)
-        // A cluster rejects a variable that it has never stored, except in a version read.
-        || query.variables().stream()
-            .anyMatch(variable -> VariableDictionary.named(variable).isEmpty());
+        // The merge checks the values of a version read.
+        || (olderRules && query.quality() != Quality.KEEP)
+        || query.quality().stored(query.variables()).stream().anyMatch(this::mayBeRejected);
+  }
+
+  /** A cluster rejects a variable that it neither knows nor stores, except in a version read. */
+  private boolean mayBeRejected(String variable) {
+    return VariableDictionary.named(variable).isEmpty()
+        || (olderRules && variable.equals(Day.TABLE_DATE.variable()));
   }
 
   /** The version read that each cluster runs for a query. */
@@ -109,6 +121,7 @@ public record FanOutPlan(
         overlap,
         sharesNetwork,
         soleSource,
+        olderRules,
         owned,
         name + " without " + peers);
   }

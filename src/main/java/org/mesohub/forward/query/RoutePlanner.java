@@ -92,6 +92,9 @@ public record RoutePlanner(
         shares,
         localDays.with(deleted.days()).days(),
         !state.stationPages().isEmpty(),
+        peers.stream()
+            .filter(PeerTracker::hasOlderRules)
+            .anyMatch(older -> shares.stream().anyMatch(one -> one.peer().equals(older.cluster()))),
         relation.owned(settings.owned(), settings.cluster(), wanted));
   }
 

@@ -42,7 +42,7 @@ import org.mesohub.proto.v1.Scope;
  * next, and its messages have fields that nobody here knows.
  */
 class LaterPeerIT {
-  private static final int LATEST = 3;
+  private static final int LATEST = 4;
 
   /** What later releases add. */
   private static final UnknownFieldSet NEWS =
@@ -154,7 +154,7 @@ class LaterPeerIT {
     var talk = here.talk(FederationServiceGrpcClient.Digests);
     talk.send(asking);
     talk.end();
-    assertThat(talk.next().getProtocol()).isEqualTo(2);
+    assertThat(talk.next().getProtocol()).isEqualTo(3);
     talk.cancel();
   }
 
@@ -176,6 +176,6 @@ class LaterPeerIT {
     assertThatThrownBy(
             () ->
                 NodeFixture.await(here.call(FederationServiceGrpcClient.Digests, List.of(asking))))
-        .hasMessageContaining("supports protocols 1 to 2, not 3 to 3");
+        .hasMessageContaining("supports protocols 1 to 3, not 4 to 4");
   }
 }
