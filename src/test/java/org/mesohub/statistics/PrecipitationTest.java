@@ -213,10 +213,15 @@ class PrecipitationTest {
       long spike | gauge | 100*50 160*50 100*45 | 0 | false
       rain, then emptied | gauge | 50*50 54*1 58*1 62*50 50*43 | 12 | false
       overflow | gauge | 30*60 31*6 2.5*6 4.5*73 | 3 | false
+      spike of an empty gauge | gauge | 0*50 60*8 0*87 | 0 | false
+      spike in rain | daily | 0*36 2*36 40*8 6*65 | 6 | false
+      spike on a dry day | daily | 0*36 40*8 0*101 | 0 | false
+      zeros in rain | daily | 0*36 10*36 0*8 15*65 | 15 | false
+      zeros until midnight | daily | 0*72 1*36 3*37 0*36 2*36 0*72 | 5 | false
       zeros | daily | 0*36 10*36 0*8 10*65 | 10 | true
       hours of zeros | daily | 0*36 10*36 0*30 10*43 | 10 | false
       spike | daily | 0*36 10*36 40*8 10*65 | 10 | true
-      correction | daily | 0*36 10*36 4*36 5*37 | 11 | false
+      correction | daily | 0*36 10*36 4*36 5*37 | 5 | false
       restart | daily | 0*36 10*36 0*36 2*37 | 12 | true
       """)
   void countersInventNoRainAndAdmitDoubt(
@@ -278,6 +283,48 @@ class PrecipitationTest {
     assertDays("a gauge and amounts in turn", "UTC", 0);
   }
 
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void amountsSinceTheMorningKeepTheirStatedIntervals(int seed) {
+    rain(seed);
+    every(
+        180,
+        minute -> {
+          int length = Math.floorMod(minute - 181, DAY) + 1;
+          report(AMOUNT + "/" + 60 * length + "s", minute, minute - length);
+        });
+    assertDays("3 to 24 hours since 03 UTC", "UTC", 0);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aSummaryAnHourLateIsPreferredToAMorningReport(int seed) {
+    rain(seed);
+    every(
+        1,
+        minute -> {
+          if (minute % DAY == 300 || (minute % DAY == 712 && minute / DAY % 3 != 0)) {
+            report(AMOUNT + "/86400s", minute, minute - DAY);
+          }
+        });
+    List<StatisticsRow> days =
+        data.run("var=precipitation&from=2020-01-03&to=2020-01-11&zone=-04:00");
+    assertThat(days).hasSize(8).allMatch(day -> day.coverage() == 1);
+    for (int day = 2; day < 10; day++) {
+      assertThat(days.get(day - 2).values()[0])
+          .isCloseTo(
+              (fallen[(day + 1) * DAY + 300] - fallen[day * DAY + 300]) / 10.0, within(1e-6));
+    }
+  }
+
+  @Test
+  void aTraceAmongSamplesIsNeitherConvertedNorAdded() {
+    data.add("surface_snow_thickness[[in_i]]", "1T06:00=0 1T12:00=0.0001 2T06:00=0.0001 2T12:00=2");
+    assertThat(data.run("var=surface_snow_thickness&stat=min,max,mean&units=metric"))
+        .map(row -> Arrays.toString(row.values()))
+        .containsExactly("[0.0, 1.0E-4, 1.0E-4]", "[1.0E-4, 5.08, 2.54]");
+  }
+
   /** Whatever is missing or wrong: the days add up, and those with full coverage are right. */
   @ParameterizedTest
   @MethodSource("seeds")
@@ -322,10 +369,17 @@ class PrecipitationTest {
     String query = "var=precipitation&stat=sum&zone=America/New_York&from=2020-07-01&to=2020-07-02";
     assertThat(data.lines(query)).containsExactly("2020-07-01 [0.6] 1.0");
     assertThat(data.lines("var=precipitation&stat=sum&from=2020-07-02&to=2020-07-03"))
-        .containsExactly("2020-07-02 [0.6] 0.9583");
+        .containsExactly("2020-07-02 [0.6] 0.9757");
     assertThat(data.run("var=precipitation&stat=sum&every=hour"))
         .map(row -> row.values()[0])
         .containsOnly(0d, 0.25);
+  }
+
+  @Test
+  void aDailySummaryCoversItsDayWhenTheHoursBesideItShift() {
+    data.add(HOURLY, "1T22:56=0 1T23:56=0 3T00:51=0 3T01:51=0").add("P24I", "2T23:59=0.60");
+    assertThat(data.lines("var=precipitation&stat=sum&from=2020-03-02&to=2020-03-03"))
+        .containsExactly("2020-03-02 [0.6] 1.0");
   }
 
   @Test

@@ -11,10 +11,21 @@ import org.mesohub.observation.TimeRange;
  * @param kind the position of its kind of report in {@link Reports#kinds}
  * @param spread if this is an estimated share of a longer report: the time within which the shares
  *     add up to what was measured; else null
+ * @param agreement from 0 to 1: how far shorter reports bear out an estimated share
  */
 @Internal(shared = true)
 public record Amount(
-    long start, long end, double millimetres, int kind, @Nullable TimeRange spread) {
+    long start,
+    long end,
+    double millimetres,
+    int kind,
+    @Nullable TimeRange spread,
+    double agreement) {
+  /** One that no shorter report bears out. */
+  public Amount(long start, long end, double millimetres, int kind, @Nullable TimeRange spread) {
+    this(start, end, millimetres, kind, spread, 0);
+  }
+
   public long length() {
     return end - start;
   }
@@ -31,6 +42,6 @@ public record Amount(
   /** The share of a part of its time. */
   public Amount part(long from, long to) {
     double share = isWet() ? millimetres * (double) (to - from) / (double) length() : millimetres;
-    return new Amount(from, to, share, kind, spread);
+    return new Amount(from, to, share, kind, spread, agreement);
   }
 }

@@ -9,6 +9,9 @@ abstract class Counter implements ReportDecoder {
   /** Millimetres by which readings of the same level may differ. */
   static final double JITTER = 0.5;
 
+  /** Millimetres above which a single step that is taken back is suspect at any level. */
+  static final double JUMP = 5;
+
   /** A level that lasts longer than this before it is taken back may have been real. */
   static final long GLITCH_MAX = 3 * Micros.HOUR;
 

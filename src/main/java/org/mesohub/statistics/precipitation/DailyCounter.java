@@ -59,6 +59,20 @@ final class DailyCounter extends Counter {
       if (!expected && isOutage(change)) {
         return skipTo(change, stated || isSoon(change));
       }
+      if (!expected
+          && zoneKnown
+          && mark > JUMP
+          && change > 0
+          && isSoon(change)
+          && readings.value(change) >= mark) {
+        return skipTo(change, false); // an outage in rain, or a reset in another zone
+      }
+      if (!expected
+          && isResetTimeKnown()
+          && last - midnight > Micros.LAG
+          && nextMidnight - time > Micros.LAG) {
+        doubt(); // the zeros may be an outage that lasts until the reset
+      }
       // Away from midnight, a fall that ends above zero may be a correction.
       boolean ambiguous = !expected && value > JITTER && time - last <= Micros.HOUR;
       if (!expected && !stated && time - last <= Micros.HOUR) {
@@ -77,6 +91,9 @@ final class DailyCounter extends Counter {
     int end = value > mark + JITTER ? endOfSpike(value) : 0;
     if (end > 0 && isSpike(end)) {
       return skipTo(end, isSoon(end));
+    }
+    if (end > 0 && value > mark + JUMP && mayBeSpike(end)) {
+      return skipTo(end, false);
     }
     rise(time, value);
     return true;
@@ -97,6 +114,15 @@ final class DailyCounter extends Counter {
         && (readings.value(end) > JITTER
             ? isBack(readings.value(end), mark)
             : isResetTimeKnown() && isSoon(end));
+  }
+
+  /** Whether a fall within the day may end a spike, although it has other explanations. */
+  private boolean mayBeSpike(int end) {
+    if (readings.value(end) > JITTER) {
+      return readings.time(end) <= nextMidnight;
+    }
+    return readings.time(end) < nextMidnight - Micros.LAG
+        && (isResetTimeKnown() || (zoneKnown && isSoon(end)));
   }
 
   private boolean isResetTimeKnown() {

@@ -5,14 +5,23 @@ import org.mesohub.statistics.time.Periods;
 
 /**
  * Amounts of a fixed interval. Where they are reported more often than that, as rolling 24-hour
- * totals are, the last report before each multiple of the interval counts.
+ * totals are, the last report before each multiple of the interval counts. A daily total that ends
+ * up to an hour after the day, as a summary does on summer time, counts if none is as near.
  */
 final class FixedPeriods implements ReportDecoder {
   private final long interval;
   private final long tolerance;
+
+  /** How early or late a reading may be and still cover the time since the one before. */
+  private final long drift;
+
   private final Periods periods;
   private final Amounts out;
   private boolean held;
+
+  /** Whether the held report closes the day before its time. */
+  private boolean closing;
+
   private long heldTime;
   private double heldAmount;
   private long previousTime = Long.MIN_VALUE;
@@ -23,6 +32,8 @@ final class FixedPeriods implements ReportDecoder {
     this.interval = interval;
     // A day may be an hour short, and a time stamp a minute off.
     this.tolerance = Math.max(interval / 24, Math.min(Micros.MINUTE, interval / 5));
+    // An observer's daily reading varies by hours; synoptic reports mean their stated interval.
+    this.drift = interval < Micros.DAY ? Math.min(interval / 4, Micros.HOUR) : interval / 4;
     this.periods = periods;
     this.out = new OverlapFilter(tolerance, out);
   }
@@ -32,7 +43,9 @@ final class FixedPeriods implements ReportDecoder {
     if (held) {
       long gap = time - heldTime;
       rollingUntil = 4 * gap < 3 * interval ? time + 2 * interval : rollingUntil;
-      if (time > rollingUntil || gap >= interval - tolerance || time > boundary()) {
+      boolean separate = closing || time > rollingUntil || gap >= interval - tolerance;
+      closing = interval == Micros.DAY && closesDay(time);
+      if (separate || (time > boundary() && !closing)) {
         finish();
       }
       previousTime = heldTime;
@@ -40,6 +53,11 @@ final class FixedPeriods implements ReportDecoder {
     held = true;
     heldTime = time;
     heldAmount = millimetres;
+  }
+
+  private boolean closesDay(long time) {
+    long end = boundary();
+    return time > end && time - end <= Micros.LAG && end - heldTime > Micros.LAG;
   }
 
   private long boundary() {
@@ -53,7 +71,10 @@ final class FixedPeriods implements ReportDecoder {
   public void finish() {
     if (held) {
       // Unless totals roll, a reading that is early or late covers the time since the one before.
-      boolean consecutive = heldTime > rollingUntil && previousTime >= heldTime - interval * 5 / 4;
+      boolean consecutive =
+          heldTime > rollingUntil
+              && previousTime >= heldTime - interval - drift
+              && previousTime <= heldTime - interval + drift;
       out.add(consecutive ? previousTime : heldTime - interval, heldTime, heldAmount);
     }
     held = false;

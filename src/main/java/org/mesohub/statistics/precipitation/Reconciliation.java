@@ -1,5 +1,7 @@
 package org.mesohub.statistics.precipitation;
 
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
@@ -88,6 +91,13 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
       merged = merged == null ? layer.amounts : new Reconciliation(kinds, periods, merged, layer);
     }
     return merged == null ? () -> null : merged;
+  }
+
+  /** As {@link #of}, for amounts as reported: a daily total fills gaps but corrects no hours. */
+  public static Supplier<@Nullable Amount> asReported(
+      List<Column> kinds, List<Layer> layers, ZoneId zone) {
+    var hours = new Periods(Every.parse("hour"), zone, LocalTime.MIDNIGHT, TimeRange.ALL, false);
+    return of(kinds, layers, hours);
   }
 
   @Override
@@ -203,6 +213,9 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     long to = next != null && next.start() <= end + early ? next.start() : end;
     long from =
         lastEnd >= start - early ? lastEnd : start - Math.min(early, Math.max(0, over.end() - to));
+    if (isDailySummary(over) && fitsDay(over)) {
+      from = Math.min(from, to - over.length()); // whatever the minutes of the reports beside it
+    }
     return new Amount(from, to, over.millimetres(), over.kind(), null);
   }
 
@@ -250,6 +263,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
 
   /** The amounts, in their proportions, with the total of a report: an estimate within its time. */
   private static List<Amount> scaled(Amount over, List<Amount> inside, double known) {
+    double agreement = Math.min(known, over.measured()) / Math.max(known, over.measured());
     return inside.stream()
         .map(
             one ->
@@ -261,7 +275,8 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
                             ? one.millimetres() * over.millimetres() / known
                             : over.millimetres(),
                         over.kind(),
-                        new TimeRange(over.start(), over.end()))
+                        new TimeRange(over.start(), over.end()),
+                        agreement)
                     : one)
         .toList();
   }

@@ -34,6 +34,8 @@ final class RunningGauge extends Counter {
     } else if (value > mark + JITTER && isSpike(endOfSpike(value))) {
       int end = endOfSpike(value);
       return skipTo(end, isSoon(end) || value - mark <= RESET);
+    } else if (value > mark + JUMP && isSoonBack(endOfSpike(value))) {
+      return skipTo(endOfSpike(value), false); // or a shower, after which the gauge was emptied
     } else if (value - mark > HOURLY_MAX * Math.sqrt((double) (time - last) / Micros.HOUR)) {
       mark = value; // refilled or replaced
     } else {
@@ -47,6 +49,10 @@ final class RunningGauge extends Counter {
   private boolean isSpike(int end) {
     double next = readings.value(end);
     return end > 0 && (next > RESET || (next > 0 && next == mark));
+  }
+
+  private boolean isSoonBack(int end) {
+    return end > 0 && isSoon(end) && isBack(readings.value(end), mark);
   }
 
   private boolean fall(long time, double value) {

@@ -117,9 +117,9 @@ final class PeriodTotals {
     if (span > Micros.length(period) / 2 * 3) {
       return; // nobody knows in which period it fell
     }
-    if (spread == null || contains(period.intersect(periods.range()), spread)) {
-      covered += amount.end() - (count == 0 ? amount.start() : Math.max(amount.start(), last));
-    }
+    long added = amount.end() - (count == 0 ? amount.start() : Math.max(amount.start(), last));
+    boolean certain = spread == null || contains(period.intersect(periods.range()), spread);
+    covered += certain ? added : (long) ((double) added * amount.agreement());
     first = count++ == 0 ? amount.start() : first;
     last = amount.end();
     lastLength = amount.length();

@@ -2,8 +2,10 @@ package org.mesohub.statistics.series;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.query.aggregate.Percentiles;
 import org.mesohub.query.aggregate.Sums;
@@ -14,7 +16,9 @@ import org.mesohub.statistics.StatisticsRequest;
 /** The extremes, moments and percentiles of one period. */
 final class Scalars {
   private final Units.Conversion conversion;
-  private final Sums exact = new Sums();
+  private final @Nullable Trace storedTrace;
+  private final @Nullable Trace shownTrace;
+  private final Sums exact;
   private @Nullable Percentiles percentiles;
   private long count;
   private double min = Double.NaN;
@@ -28,8 +32,11 @@ final class Scalars {
   private double deviations;
   private double squares;
 
-  Scalars(StatisticsRequest request, Units.Conversion conversion) {
-    this.conversion = conversion;
+  Scalars(StatisticsRequest request, String variable, String storedUnit, String unit) {
+    this.conversion = Units.conversion(storedUnit, unit);
+    this.storedTrace = Trace.of(variable, storedUnit);
+    this.shownTrace = Trace.of(variable, unit);
+    this.exact = Sums.of(Column.decimal(variable, 0, storedUnit), 0);
     this.percentiles = request.has(one -> one == Measure.PERCENTILE) ? new Percentiles() : null;
   }
 
@@ -39,15 +46,31 @@ final class Scalars {
   }
 
   void add(long time, double value) {
+    double amount = measured(value);
     if (count++ == 0) {
-      origin = value;
+      origin = amount;
     }
     addExtremes(time, value, value);
-    deviations += value - origin;
-    squares += (value - origin) * (value - origin);
+    deviations += amount - origin;
+    squares += (amount - origin) * (amount - origin);
     if (percentiles != null) {
       percentiles.add(value);
     }
+  }
+
+  /** A stored value, with a trace as zero. */
+  double measured(double value) {
+    return isTrace(value) ? 0 : value;
+  }
+
+  private boolean isTrace(double value) {
+    return storedTrace != null && storedTrace.matches(value);
+  }
+
+  private double shown(double value) {
+    return shownTrace != null && isTrace(value)
+        ? shownTrace.code().toDouble()
+        : conversion.apply(value);
   }
 
   /** Candidates for the extremes alone; either may be NaN. */
@@ -64,15 +87,14 @@ final class Scalars {
 
   double value(Statistic statistic) {
     return switch (statistic.measure()) {
-      case MIN -> conversion.apply(min);
-      case MAX -> conversion.apply(max);
+      case MIN -> shown(min);
+      case MAX -> shown(max);
       case MIN_TIME -> Double.isNaN(min) ? Double.NaN : (double) minTime;
       case MAX_TIME -> Double.isNaN(max) ? Double.NaN : (double) maxTime;
-      case SUM -> conversion.apply(sum());
-      case MEAN -> conversion.apply(sum() / count);
+      case SUM -> shown(sum());
+      case MEAN -> isTrace(sum()) ? shown(sum()) : conversion.apply(sum() / count);
       case STD -> conversion.apply(Math.sqrt(variance())) - conversion.apply(0);
-      case PERCENTILE ->
-          conversion.apply(Objects.requireNonNull(percentiles).at(statistic.argument()));
+      case PERCENTILE -> shown(Objects.requireNonNull(percentiles).at(statistic.argument()));
       default -> throw new IllegalArgumentException(statistic.name());
     };
   }

@@ -65,7 +65,7 @@ final class ValueSeries implements Series {
     this.log = log;
     this.shift = -Micros.anchor(-interval, 0);
     this.times = new ReportTimes(request.cadence(), interval);
-    this.scalars = new Scalars(request, conversion);
+    this.scalars = new Scalars(request, column.variable(), storedUnit, unit);
     this.weights = request.has(one -> one == Measure.TIME_WEIGHTED_MEAN) ? new TimeWeights() : null;
     boolean both = kind == Subject.Kind.DAILY_EXTREMES;
     var single =
@@ -142,10 +142,10 @@ final class ValueSeries implements Series {
   private void addValue(long time, double value) {
     scalars.add(time, value);
     if (days != null) {
-      days.add(time - shift, value, value);
+      days.add(time - shift, scalars.measured(value), scalars.measured(value));
     }
     if (weights != null) {
-      weights.add(time, value);
+      weights.add(time, scalars.measured(value));
     }
   }
 
