@@ -2,11 +2,13 @@ package org.mesohub.web.erddap;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.web.table.Cells;
+import org.mesohub.web.table.RowReader;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumns;
@@ -15,9 +17,9 @@ import org.mesohub.web.table.TableColumns;
  * Removes the directions of calms before they are averaged.
  *
  * @param direction position among the columns of a request
- * @param speed read beside it, whether or not the request names it
+ * @param quantity of the direction
  */
-record CalmFilter(int direction, TableColumn speed) {
+record CalmFilter(int direction, Column quantity) {
   static List<CalmFilter> of(TableRequest request) {
     if (request.calls().stream().noneMatch(call -> call.name().equals("orderByMean"))) {
       return List.of();
@@ -28,26 +30,52 @@ record CalmFilter(int direction, TableColumn speed) {
       if (quantity != null
           && quantity.kind() != ValueKind.TEXT
           && !Calms.speedOf(quantity.variable()).isEmpty()) {
-        var speed =
-            new Column(
-                Calms.speedOf(quantity.variable()),
-                quantity.level(),
-                quantity.sensor(),
-                quantity.intervalSeconds(),
-                "m/s",
-                ValueKind.DECIMAL);
-        filters.add(new CalmFilter(i, TableColumns.of(speed, false)));
+        filters.add(new CalmFilter(i, quantity));
       }
     }
     return filters;
   }
 
-  Rows apply(Rows rows, int speedPosition) {
+  /** A column that makes the query read the speeds, whether or not the request names them. */
+  TableColumn speed() {
+    return speed(quantity.intervalSeconds());
+  }
+
+  private TableColumn speed(int intervalSeconds) {
+    return TableColumns.of(
+        new Column(
+            Calms.speedOf(quantity.variable()),
+            quantity.level(),
+            quantity.sensor(),
+            intervalSeconds,
+            "m/s",
+            ValueKind.DECIMAL),
+        false);
+  }
+
+  /** Reads the speeds of an answer, in the order of {@link Calms#speedsOf}. */
+  RowReader speeds(List<Column> answer) {
+    return new RowReader(
+        Calms.speedsOf(quantity, answer).stream()
+            .map(one -> speed(one.intervalSeconds()))
+            .distinct()
+            .toList(),
+        answer);
+  }
+
+  /**
+   * @param speeds as {@link #speeds} reads them from the batch
+   * @param picks the row in the batch of each row
+   */
+  Rows apply(Rows rows, Rows speeds, IntUnaryOperator picks) {
     var directions = (Cells.Numbers) rows.cells().get(direction);
-    Cells speeds = rows.cells().get(speedPosition);
     byte[] states = directions.states().clone();
     for (int row = 0; row < rows.count(); row++) {
-      if (speeds.number(row) == 0) {
+      double speed = Double.NaN;
+      for (int i = 0; i < speeds.cells().size() && Double.isNaN(speed); i++) {
+        speed = speeds.cells().get(i).number(picks.applyAsInt(row));
+      }
+      if (speed == 0) {
         states[row] = CellState.MISSING;
       }
     }

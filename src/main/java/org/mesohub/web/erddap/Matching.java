@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
@@ -26,6 +27,7 @@ final class Matching {
   private final List<CalmFilter> calms;
   private final ScanHint.@Nullable Sums sums;
   private @Nullable RowReader reader;
+  private List<RowReader> speeds = List.of();
   private boolean summed;
 
   /** Which rows to look at. */
@@ -56,6 +58,7 @@ final class Matching {
   /** An answer begins, with the columns of its header. */
   void begin(List<Column> columns) {
     reader = new RowReader(needed, columns);
+    speeds = calms.stream().map(filter -> filter.speeds(columns)).toList();
     summed = sums != null && columns.equals(sums.columns());
   }
 
@@ -87,6 +90,7 @@ final class Matching {
     Rows rows =
         new Rows(
             batch.rows(), places.fill(named(from.read(batch)), needed, batch).cells(), credits);
+    IntUnaryOperator source = IntUnaryOperator.identity();
     if (!filters.isEmpty() || choice != null) {
       var picks = new int[rows.count()];
       int count = 0;
@@ -101,9 +105,10 @@ final class Matching {
         count = retain(picks, count, filters.get(i).over(rows.cells().get(tested[i])));
       }
       rows = count == rows.count() ? rows : rows.gather(picks, count);
+      source = row -> picks[row];
     }
-    for (CalmFilter filter : calms) {
-      rows = filter.apply(rows, index(filter.speed()));
+    for (int i = 0; i < calms.size(); i++) {
+      rows = calms.get(i).apply(rows, speeds.get(i).read(batch), source);
     }
     return new Rows(rows.count(), rows.cells().subList(0, wanted), rows.credits());
   }

@@ -1,6 +1,7 @@
 package org.mesohub.web.mesonet;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -9,12 +10,15 @@ import org.mesohub.observation.Calms;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.segment.Origin;
+import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.web.Site;
 
@@ -42,6 +46,10 @@ final class Inputs {
   private final Kind kind;
   private final List<Sensor> sensors;
   private final int productCount;
+
+  /** Whether the last sensor is {@link Day#TABLE_DATE}. */
+  private final boolean dated;
+
   private final @Nullable Reports reports;
 
   Inputs(MesonetRequest request, List<Column> header, List<Sensor> requested) {
@@ -78,6 +86,10 @@ final class Inputs {
         columns.add(Column.decimal(id, 0, stored.size() == 1 ? stored.get(0) : usual));
       }
     }
+    dated = needsDates(kind) && header.contains(Day.TABLE_DATE);
+    if (dated) {
+      columns.add(Day.TABLE_DATE);
+    }
     sensors = columns.stream().map(one -> new Sensor(Sensor.name(one), 1, false, one)).toList();
   }
 
@@ -90,7 +102,15 @@ final class Inputs {
           case SPEEDS -> speeds(request.wanted().asked().stream());
           case NONE, ARRIVAL -> List.<String>of();
         });
+    if (needsDates(request.product().inputs())) {
+      variables.add(Day.TABLE_DATE.variable());
+    }
     return variables;
+  }
+
+  /** Totals and statistics keep the rows of a daily table on their dates. */
+  private static boolean needsDates(Kind kind) {
+    return kind == Kind.PRECIPITATION || kind == Kind.SPEEDS;
   }
 
   private static List<String> speeds(Stream<String> variables) {
@@ -107,7 +127,7 @@ final class Inputs {
         ValueKind.DECIMAL);
   }
 
-  /** Those of the product, then those of derived variables. */
+  /** Those of the product, those of derived variables, then the dates of a daily table. */
   List<Sensor> sensors() {
     return sensors;
   }
@@ -134,9 +154,11 @@ final class Inputs {
     if (reports != null) {
       reports.read(read);
       for (int i = 0; i < productCount; i++) {
-        columns.set(
-            first + i,
-            Series.decimals(sensors.get(i).column(), reports.millimetres(i), read.rows()));
+        double[] depths =
+            Arrays.stream(reports.millimetres(i), 0, read.rows())
+                .map(depth -> depth == Amounts.TRACE ? Trace.CODE.toDouble() : depth)
+                .toArray();
+        columns.set(first + i, Series.decimals(sensors.get(i).column(), depths, read.rows()));
       }
     } else if (kind == Kind.ARRIVAL) {
       columns.set(first, read.columns().get(read.columns().size() - 1));
@@ -156,8 +178,12 @@ final class Inputs {
     }
     int end = all.sensors.size();
     int first = end - sensors.size();
+    Series own = all.slice(first, first + productCount);
+    if (dated) {
+      own.dates = all.textsByTime(--end);
+    }
     return DerivedSensors.add(
             request, site, all.slice(0, first), all.slice(first + productCount, end))
-        .withInputs(all.slice(first, first + productCount));
+        .withInputs(own);
   }
 }

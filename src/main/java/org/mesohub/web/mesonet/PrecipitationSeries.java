@@ -1,6 +1,5 @@
 package org.mesohub.web.mesonet;
 
-import java.time.LocalTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,14 +12,15 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.statistics.precipitation.Amount;
+import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.statistics.precipitation.Reconciliation;
 import org.mesohub.statistics.precipitation.ReportDecoder;
 import org.mesohub.statistics.precipitation.Reports;
-import org.mesohub.statistics.time.Every;
-import org.mesohub.statistics.time.Periods;
 import org.mesohub.web.Site;
 
 /** {@code precip=1}: amounts without overlap, and their running sum, replace the reports. */
@@ -57,11 +57,14 @@ record PrecipitationSeries(TimeRange range) implements Product {
     }
     String unit = PrecipitationWindow.unit(request.units());
     Units.Conversion conversion = Units.conversion("mm", unit);
+    Trace code = Trace.of(PlainNames.PRECIPITATION, unit);
+    double shownTrace = code == null ? 0 : code.code().toDouble();
     var sums = new double[series.rows];
     double sum = 0;
     for (int row = 0; row < series.rows; row++) {
-      amounts[row] = conversion.apply(amounts[row]);
-      sum += Double.isNaN(amounts[row]) ? 0 : amounts[row];
+      boolean trace = amounts[row] == Amounts.TRACE;
+      amounts[row] = trace ? shownTrace : conversion.apply(amounts[row]);
+      sum += trace || Double.isNaN(amounts[row]) ? 0 : amounts[row];
       sums[row] = Double.isNaN(amounts[row]) ? Double.NaN : sum;
     }
     return with(with(series, INTERVALS, unit, amounts), ACCUMULATED, unit, sums)
@@ -82,12 +85,9 @@ record PrecipitationSeries(TimeRange range) implements Product {
     for (int kind = 0; kind < kinds.size(); kind++) {
       layers.addAll(layers(site, series, (ColumnVector.Decimals) kinds.get(kind), kind, ownRows));
     }
-    // Hours, so that a daily total fills gaps but does not replace the reports of its day.
     Supplier<@Nullable Amount> merged =
-        Reconciliation.of(
-            kinds.stream().map(ColumnVector::column).toList(),
-            layers,
-            new Periods(Every.parse("hour"), Times.zone(site), LocalTime.MIDNIGHT, range, false));
+        Reconciliation.asReported(
+            kinds.stream().map(ColumnVector::column).toList(), layers, Times.zone(site));
     var amounts = new double[series.rows];
     Arrays.fill(amounts, Double.NaN);
     for (Amount amount; (amount = merged.get()) != null; ) {
@@ -95,7 +95,9 @@ record PrecipitationSeries(TimeRange range) implements Product {
       if (amount.end() > range.fromMicros()
           && range.contains(amount.end())
           && range.contains(series.time[row])) {
-        amounts[row] = amount.measured() + (Double.isNaN(amounts[row]) ? 0 : amounts[row]);
+        double before = Double.isNaN(amounts[row]) ? 0 : amounts[row];
+        amounts[row] =
+            amount.isWet() ? before + amount.millimetres() : Math.max(before, amount.millimetres());
       }
     }
     return amounts;
@@ -125,8 +127,8 @@ record PrecipitationSeries(TimeRange range) implements Product {
             (start, end, depth) -> amounts.add(new Amount(start, end, depth, kind, null)));
     for (int row = 0; row < series.rows; row++) {
       if (reports.isPresent(row)) {
-        decoder.add(
-            series.time[row], Decimal.toDouble(reports.unscaled()[row], reports.states()[row]));
+        double depth = Decimal.toDouble(reports.unscaled()[row], reports.states()[row]);
+        decoder.add(series.time[row], Trace.is(reports.column(), depth) ? Amounts.TRACE : depth);
       }
     }
     decoder.finish();

@@ -143,7 +143,7 @@ record PrecipitationTotals(
       int before = found;
       for (List<ColumnVector> choice : choices) {
         for (var total :
-            window.totals(site, series.batch(site, choice), request.units(), nowMicros)) {
+            window.totals(site, series.datedBatch(site, choice), request.units(), nowMicros)) {
           found++;
           if (mode.isEmpty()) {
             put(flat, "_" + found, request.times(), site, total, choice);

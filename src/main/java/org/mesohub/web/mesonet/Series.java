@@ -3,14 +3,18 @@ package org.mesohub.web.mesonet;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.AnswerSources.Source;
@@ -42,6 +46,9 @@ final class Series {
 
   /** By row. */
   final List<List<Source>> sources = new ArrayList<>();
+
+  /** Of {@link #inputs()}: the {@link Day#TABLE_DATE} of the times that have one. */
+  Map<Long, String> dates = Map.of();
 
   private @Nullable Series inputs;
 
@@ -144,6 +151,34 @@ final class Series {
 
   ObservationBatch batch(Site site, List<ColumnVector> columns) {
     return new ObservationBatch(rows, List.of(site.key()), new int[rows], time, columns);
+  }
+
+  /** Some columns, followed by the dates of a daily table's rows if there are any. */
+  ObservationBatch datedBatch(Site site, List<ColumnVector> columns) {
+    Map<Long, String> byTime = inputs().dates;
+    if (byTime.isEmpty()) {
+      return batch(site, columns);
+    }
+    var cells = new ColumnBuilder(Day.TABLE_DATE, rows);
+    for (int row = 0; row < rows; row++) {
+      String date = byTime.get(time[row]);
+      if (date != null) {
+        cells.text(row, date);
+      }
+    }
+    return batch(site, Stream.concat(columns.stream(), Stream.of(cells.vector(rows))).toList());
+  }
+
+  Map<Long, String> textsByTime(int sensor) {
+    var byTime = new HashMap<Long, String>();
+    @Nullable String[] own = texts[sensor];
+    for (int row = 0; own != null && row < rows; row++) {
+      String text = own[row];
+      if (text != null) {
+        byTime.put(time[row], text);
+      }
+    }
+    return byTime;
   }
 
   /** Computed values as cells; NaN is absent. */

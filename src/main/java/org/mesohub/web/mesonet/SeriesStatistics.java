@@ -13,6 +13,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Compass;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Trace;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Selection;
@@ -106,14 +107,20 @@ final class SeriesStatistics {
     }
     vectors.add(new ColumnVector.Decimals(column, series.rows, cells.states(), cells.unscaled()));
     options.variables = List.of(column.variable());
-    ObservationBatch rows = series.batch(site, vectors);
     return intervals.length > 1
-        ? runAnchored(options, rows, row -> series.intervalSeconds(sensor, row), nowMicros)
-        : run(options, rows, nowMicros);
+        ? runAnchored(
+            options,
+            series.batch(site, vectors),
+            row -> series.intervalSeconds(sensor, row),
+            nowMicros)
+        : run(options, series.datedBatch(site, vectors), nowMicros);
   }
 
   /** A file's own variable is renamed, because the engine reserves names such as rain. */
   private static Column subject(Column own, int intervalSeconds) {
+    if (Trace.of(own) != null) {
+      return Column.decimal(own.variable() + "_value", intervalSeconds, own.unit());
+    }
     if (!Compass.isDirection(own)) {
       return Column.decimal("sensor_value", intervalSeconds, "");
     }

@@ -144,8 +144,10 @@ class SynopticServicesIT {
             totals(
                 query + "&obtimezone=local&timeformat=%25d.%25H",
                 "interval total first_report coverage"))
-        .containsExactly("1 24.0 09.22 1.0", "2 24.0 10.22 1.0", "3 6.0 11.23 0.25");
-    assertThat(totals(query + "&interval=25", "total")).containsExactly("25.0", "25.0", "4.0");
+        .as("the daily inch corrects the gauge's 24 mm, across the bounds of the intervals")
+        .containsExactly("1 25.4 09.22 0.9449", "2 25.4 10.22 0.9449", "3 6.35 11.23 0.2362");
+    assertThat(totals(query + "&interval=25", "total"))
+        .containsExactly("26.458333", "26.458333", "4.233333");
     assertThat(
             totals(
                 "?stid=gauge&pmode=intervals&interval=month&start=201801010000&end=201803030000",
@@ -181,7 +183,7 @@ class SynopticServicesIT {
     JsonObject asos =
         member("timeseries" + DAY + "stid=asos&precip=1&units=english", "OBSERVATIONS");
     assertThat(values(asos, names))
-        .isEqualTo("[0.0,null,0.1,null,0.2,0.0] [0.0,null,0.1,null,0.3,0.3]");
+        .isEqualTo("[1.0E-4,null,0.1,null,0.2,0.0] [0.0,null,0.1,null,0.3,0.3]");
     assertThat(asos.fieldNames()).hasSize(3);
     assertThat(
             get("timeseries?start=201803160000&end=201803160200&stid=gauge&precip=1&vars=air_temp&hfmetars=0&output=csv")
@@ -202,6 +204,23 @@ class SynopticServicesIT {
     assertThat(values(all.getJsonObject("wind_direction_set_1"), "average maximum"))
         .isEqualTo("180.0 null");
     assertThat(get(query + "&qc=off&units=english").body()).contains("\"maximum\":500.0");
+  }
+
+  @Test
+  void aDailyTableKeepsItsDatesAndACalmOfAnotherIntervalHasNoDirection() {
+    put(
+        "air_temperature[Cel],lwe_thickness_of_precipitation_amount[mm],table_date",
+        "9,TOKYO,2016-06-30T15:00:00Z,35,9,2016-07-01\n9,TOKYO,2016-07-01T15:00:00Z,20,2,2016-07-02\n");
+    assertThat(get("statistics?stid=tokyo&vars=air_temp&start=20160701&end=20160701").body())
+        .contains("\"max\":35.0");
+    assertThat(get("precipitation?stid=tokyo&start=201607010000&end=201607020000").body())
+        .contains("\"total_precip_value_1\":9.0");
+
+    put(
+        "wind_from_direction[deg],wind_speed[m/s]/600s",
+        "9,LOGGER,2016-07-01T10:00:00Z,0,0\n9,LOGGER,2016-07-01T10:10:00Z,90,3\n");
+    String mean = "wind_from_direction,station&station=%22LOGGER%22&orderByMean(%22station%22)";
+    assertThat(node.page("/erddap/tabledap/observations.csv0?" + mean)).startsWith("90");
   }
 
   @Test
