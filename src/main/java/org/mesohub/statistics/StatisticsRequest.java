@@ -182,7 +182,8 @@ public final class StatisticsRequest {
     long period = Math.min(Micros.length(range), timing.every().seconds() * Micros.SECOND);
     long margin = period >= 23 * Micros.HOUR ? 25 * Micros.HOUR : 0;
     if (amounts) {
-      margin = period >= 7 * Micros.DAY ? 8 * Micros.DAY : Reports.MARGIN;
+      // Independent of the periods, so that the days of a range add up to its total.
+      margin = Micros.length(range) >= 7 * Micros.DAY ? 8 * Micros.DAY : Reports.MARGIN;
     }
     var read =
         new TimeRange(

@@ -51,7 +51,7 @@ class VariablesPageTest {
 
   private static List<Row> rows() throws IOException {
     return Files.readAllLines(Path.of("docs/VARIABLES.md")).stream()
-        .filter(line -> line.startsWith("| `"))
+        .filter(line -> line.startsWith("| `") && line.split("\\|", -1).length > 4)
         .map(line -> line.replace("`", "").split("\\|"))
         .map(cells -> new Row(items(cells[1]), cells[2].strip(), items(cells[3])))
         .toList();
