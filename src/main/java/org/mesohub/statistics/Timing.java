@@ -39,7 +39,9 @@ record Timing(
   Timing measuredUntil(long nowMicros) {
     long step = (every.seconds() < 3_600 ? 1 : 15) * Micros.MINUTE;
     long overrun = every.unit() == Every.Unit.ALL ? 0 : 2 * every.seconds() * Micros.SECOND;
+    // A whole range without an end ends with its data.
     return widest().toMicros() + overrun <= nowMicros
+            || (overrun == 0 && widest().toMicros() >= TimeRange.TIME_END_MICROS - Micros.DAY)
         ? this
         : new Timing(
             from,

@@ -177,7 +177,7 @@ class CliIT {
         .isZero();
     assertThat(text(out).lines()).hasSize(3);
     assertThat(text(out)).contains("KSLC", "35.60", "2018-03-16");
-    var selection = node.queries.get(0).getSelection();
+    var selection = node.queries.get(1).getSelection(); // the first asks for the units
     assertThat(selection.getToUs() - selection.getFromUs()).isEqualTo(86_400_000_000L);
     assertThat(selection.getStationsList()).containsExactly("1/KSLC", "KPVU");
     assertThat(selection.getWhere(0).getVariable()).isEqualTo("TMPF");

@@ -218,12 +218,13 @@ class HttpInterfacesIT {
 
   @Test
   void theETagOfStatisticsChangesWithTheClockOnlyIfThePeriodDoes() {
-    Reply fixed = get(STATS);
+    String past = STATS + "&to=2018-03-02";
+    Reply fixed = get(past);
     String recent = STATS + "&from=now-30d";
     Reply before = get(recent);
     CLOCK.addAndGet(25 * 86_400 * SECOND);
     assertThat(revalidate(recent, before).expect(200).text()).isNotEqualTo(before.text());
-    revalidate(STATS, fixed).expect(304);
+    revalidate(past, fixed).expect(304);
   }
 
   @Test
