@@ -537,6 +537,11 @@ public final class Node {
     return started(store).stopped().applyToEither(started(raft).log().stopped(), stop -> stop);
   }
 
+  /** Fails the liveness check: nothing in this process restarts the node. */
+  void failLiveness(String reason) {
+    ports.fatal.complete(reason);
+  }
+
   /** The API of this cluster alone, without federation or access control. */
   NodeApi api() {
     return started(api);
