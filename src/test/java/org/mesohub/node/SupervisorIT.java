@@ -41,7 +41,7 @@ class SupervisorIT {
   /** Some MB, which go to the store as chunks. */
   private static final int ROWS = 200_000;
 
-  private static final int SMALL_ROWS = 400;
+  private static final int SMALL_ROWS = 600;
 
   @TempDir Path folder;
 
@@ -67,7 +67,10 @@ class SupervisorIT {
   @Tag("long")
   void a_node_that_ran_out_of_file_descriptors_stores_again_by_itself() throws Exception {
     int port = FreePorts.one();
-    try (var process = new NodeProcess(folder.resolve("data"), port, "");
+    // With one jar, loading a class opens no file.
+    try (var process =
+            new NodeProcess(
+                folder.resolve("data"), port, "", "-cp", System.getProperty("mesohub.jar"));
         var node = new NodeFixture(port)) {
       node.put(small(0));
       limit(process, "nofile", "8");
