@@ -62,7 +62,8 @@ public class WorkbookTest {
                 + Stream.of(0, 14, 22, 20, 9, 46, 164)
                     .map("<xf numFmtId='%d'/>"::formatted)
                     .collect(Collectors.joining())
-                + "</cellXfs></styleSheet>"));
+                // The format of a conditional style must not replace the built-in date format.
+                + "</cellXfs><dxfs><dxf><numFmt numFmtId='14' formatCode='0.00%'/></dxf></dxfs></styleSheet>"));
     return parts;
   }
 
