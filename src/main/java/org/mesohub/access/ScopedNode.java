@@ -198,6 +198,13 @@ public final class ScopedNode implements NodeApi {
                         principal));
   }
 
+  @Override
+  public Future<Erased> erase(Selection selection, boolean dryRun) {
+    return selection.equals(Selection.ALL)
+        ? forbidden("all networks")
+        : narrow(view(), selection, false).compose(narrowed -> node.erase(narrowed, dryRun));
+  }
+
   /** Lists are filtered afterwards: they have no limit, and include networks without rows. */
   private Future<Selection> listed(Selection asked) {
     return Future.succeededFuture(node.canonical(asked))

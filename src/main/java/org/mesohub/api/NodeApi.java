@@ -36,6 +36,18 @@ public interface NodeApi {
   Future<DeleteOutcome> delete(
       Selection selection, PutOptions.@Nullable Token token, boolean dryRun, String principal);
 
+  /**
+   * Erases the deleted versions of a selection from every commit, and frees their space.
+   * Idempotent.
+   *
+   * @param dryRun only counts, as if the selection had been deleted
+   */
+  @Internal(shared = true)
+  default Future<Erased> erase(Selection selection, boolean dryRun) {
+    return Future.failedFuture(
+        new ApiException(ApiException.Reason.INVALID, "this node cannot purge rows"));
+  }
+
   /** Starts a query on a linearizable snapshot. */
   Future<AnswerStream> query(Query query);
 
@@ -277,6 +289,17 @@ public interface NodeApi {
 
   /** Writes, reads and commits a probe; fails when the node cannot serve. */
   Future<Void> ready();
+
+  /**
+   * Outcome of {@link #erase}.
+   *
+   * @param archivedSources the sources of the versions that name archived files, which stay
+   */
+  @Internal(shared = true)
+  record Erased(long versions, List<String> archivedSources) {
+    /** The prefix of the ids of archived source files. */
+    public static final String SOURCE_FOLDER = "sources/";
+  }
 
   /** Outcome of a deletion; commit 0 when nothing matched. */
   record DeleteOutcome(long deleted, long commit, List<CopyHolder> copies) {
