@@ -25,10 +25,12 @@ public final class BallastFile implements AutoCloseable {
   private static final String FILE = "spare";
 
   /** Many times what the log takes in the seconds until all nodes know. */
-  static final int BYTES = 4 << 20;
+  @Internal(shared = true)
+  public static final int BYTES = 4 << 20;
 
   /** Free space below which the file is given up, bytes: less than the log may ask for at once. */
-  static final long LOW_BYTES = 1 << 20;
+  @Internal(shared = true)
+  public static final long LOW_BYTES = 1 << 20;
 
   private static final int BLOCK_BYTES = 64 << 10;
 
@@ -67,7 +69,7 @@ public final class BallastFile implements AutoCloseable {
   /** Releases the file of an earlier run if the disk is full, so that the node can start. */
   @Internal(shared = true)
   public static void releaseIfFull(Path data) {
-    if (Files.isDirectory(data) && DiskSpace.of(data).usableBytes() < LOW_BYTES) {
+    if (Files.isDirectory(data) && DiskSpace.of(data).usableBytes() < BYTES) {
       try (var spare = new BallastFile(data.resolve(FILE), () -> 0)) {
         spare.look();
       }

@@ -343,11 +343,9 @@ public final class Upkeep implements AutoCloseable {
 
   private static ApiException incomplete(String what, RuntimeException cause) {
     ApiException failure = ApiErrors.toApi(cause);
-    boolean full = cause instanceof StoreException s && s.reason() == StoreException.Reason.FULL;
-    String next = full ? "free space on that disk, then repeat" : "repeat";
     return new ApiException(
         failure.reason(),
-        "%s: %s; %s the command".formatted(what, failure.getMessage(), next),
+        "%s; repeat the command when this is mended: %s".formatted(what, failure.getMessage()),
         cause);
   }
 

@@ -168,9 +168,11 @@ class PurgeTest {
           () -> Future.failedFuture(new StoreException(StoreException.Reason.FULL, "full", null));
 
       assertThatThrownBy(() -> upkeep.compactNow().get(1, TimeUnit.MINUTES))
-          .hasMessageContaining("others could not be: full; free space");
+          .hasMessageContaining(
+              "others could not be; repeat the command when this is mended: full");
       assertThatThrownBy(() -> erase(upkeep, selection("A", 0, DAY), false))
-          .hasMessageContaining("not completely erased: full; free space");
+          .hasMessageContaining(
+              "not completely erased; repeat the command when this is mended: full");
 
       world.storing = Future::succeededFuture;
       assertThat(erase(upkeep, selection("A", 0, DAY), false).versions()).isOne();

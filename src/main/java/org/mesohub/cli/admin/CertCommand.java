@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.host.OwnerGuard;
+import org.mesohub.recovery.OwnerGuard;
 import org.mesohub.tls.Authority;
 import org.mesohub.tls.Certified;
 import picocli.CommandLine.Command;

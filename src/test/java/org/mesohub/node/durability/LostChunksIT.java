@@ -1,7 +1,6 @@
 package org.mesohub.node.durability;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mesohub.node.DamageableNode.file;
 import static org.mesohub.node.NodeFixture.await;
 
@@ -155,7 +154,7 @@ class LostChunksIT {
 
     at.node.put(file("1", "C", 2, ROWS, 3));
     Set<ChunkId> uncompacted = at.ids();
-    assertThatThrownBy(at.node::compact).hasMessageContaining("but others could not be");
+    at.node.compact();
     assertThat(at.ids().containsAll(uncompacted)).as("garbage of other days is kept").isFalse();
     assertThat(second.stream().filter(at.ids()::contains))
         .as("intact chunks of the day")

@@ -1,10 +1,12 @@
-package org.mesohub.host;
+package org.mesohub.node;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.mesohub.Internal;
+import org.mesohub.host.BallastFile;
 import org.mesohub.placement.Room;
+import org.mesohub.recovery.FolderAccess;
 import org.mesohub.store.DiskSpace;
 
 /** Separates a full disk and missing permissions from damage when a node starts. Blocks. */
@@ -21,7 +23,10 @@ public final class StartupChecks {
     return denied;
   }
 
-  /** The message for a failed start. Where a write found no space, it replaces the failure's. */
+  /**
+   * The message for a failed start. On a full disk it replaces the failure's, which may be a
+   * consequence, such as a timeout, and advise a restore.
+   */
   public static String explain(Path data, Throwable failure) {
     Path existing = data.toAbsolutePath();
     while (!Files.exists(existing) && existing.getParent() != null) {
@@ -31,10 +36,10 @@ public final class StartupChecks {
   }
 
   static String explain(Path data, Throwable failure, long freeBytes) {
-    if (!lackedSpace(failure)) {
+    if (freeBytes >= BallastFile.LOW_BYTES && !lackedSpace(failure)) {
       return String.valueOf(failure.getMessage());
     }
-    return ("the disk of %s is full (%d KiB free); nothing is damaged. Free space there or enlarge"
+    return ("the disk of %s is full (%d KiB free); this is not damage. Free space there or enlarge"
             + " the disk, then start the node: it needs %d MiB for reads and deletions, and %d MiB"
             + " for 'mesohub delete --purge'")
         .formatted(data, freeBytes >> 10, BallastFile.BYTES >> 20, Room.FREE_BYTES_MIN >> 20);

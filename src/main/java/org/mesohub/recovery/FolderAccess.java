@@ -1,4 +1,4 @@
-package org.mesohub.host;
+package org.mesohub.recovery;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,8 +8,6 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
-import org.mesohub.recovery.CommitMark;
-import org.mesohub.recovery.FolderOwner;
 
 /**
  * Checks that this process may use a data folder. The log and the store take a file that they

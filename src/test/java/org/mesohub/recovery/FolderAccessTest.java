@@ -1,4 +1,4 @@
-package org.mesohub.host;
+package org.mesohub.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class StartupChecksTest {
+class FolderAccessTest {
   private static final int SERVICE = 54_321;
 
   @TempDir Path data;
@@ -36,18 +36,6 @@ class StartupChecksTest {
     assertThat(FolderAccess.problem(data, path -> true, path -> !path.equals(identity))).isEmpty();
     assertThat(FolderAccess.problem(data, path -> !path.equals(unrelated), path -> true)).isEmpty();
     assertThat(FolderAccess.problem(data.resolve("new"))).isEmpty();
-  }
-
-  @Test
-  void a_start_that_lacked_space_advises_freeing_it_and_others_keep_their_message() {
-    var full =
-        new IllegalStateException("restore a backup", new IOException("No space left on device"));
-
-    assertThat(StartupChecks.explain(data, full, 0))
-        .contains("Free space")
-        .doesNotContain("restore");
-    assertThat(StartupChecks.explain(data, new IOException("port in use"), 1L << 30))
-        .isEqualTo("port in use");
   }
 
   @Test

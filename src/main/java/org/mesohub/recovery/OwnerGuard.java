@@ -1,4 +1,4 @@
-package org.mesohub.host;
+package org.mesohub.recovery;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
