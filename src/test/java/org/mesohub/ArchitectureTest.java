@@ -64,7 +64,7 @@ class ArchitectureTest {
       retrieval: observation station segment catalog query store cluster api admission;
       cache: concurrent hash observation query routing api;
       ingest: proto hash concurrent observation station format segment catalog query store cluster api
-          retrieval;
+          admission retrieval;
       objects: proto concurrent observation segment catalog query store cluster api admission
           retrieval ingest;
       upkeep: proto concurrent observation segment catalog query store cluster api access retrieval

@@ -91,7 +91,7 @@ public final class PutCollector implements RowSink {
   private boolean spilled;
   private final ConcatSize size = new ConcatSize();
   private final PutMemory memory;
-  private final PutMemory.Reservation readerMemory;
+  private PutMemory.Reservation readerMemory;
 
   /** What {@link #batches} count in {@link #rowsInMemory}. */
   private long buffered;
@@ -119,7 +119,7 @@ public final class PutCollector implements RowSink {
     this.networks = networks;
     this.rowsInMemory = rowsInMemory;
     this.memory = memory;
-    this.readerMemory = memory.reservation();
+    this.readerMemory = memory.reservation("");
     this.spills = new SpillWriter(spillFolder, encoders);
     this.clockMicros = clockMicros;
   }
@@ -152,6 +152,11 @@ public final class PutCollector implements RowSink {
   /** Fails the put at the first row or station of a network outside the scope. */
   public void limitTo(NetworkScope permitted) {
     scope = permitted;
+  }
+
+  /** Names the caller whose share the reader's buffers count towards; call it before any input. */
+  public void chargeTo(String caller) {
+    readerMemory = memory.reservation(caller);
   }
 
   private void requireInScope(ObservationBatch batch) {

@@ -1,5 +1,7 @@
 package org.mesohub.ingest.buffer;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
@@ -19,8 +21,12 @@ public final class PutMemory {
   /** Share of the limit that stands for one put whose wide rows are merged, bytes. */
   private static final int WIDE_PUT_BYTES = 30 << 20;
 
+  /** Divides the limit into the part that the caller with the most memory cannot deny others. */
+  private static final int GUARANTEED_PART = 4;
+
   private final Semaphore wideSlots;
   private final long bytesMax;
+  private final Map<String, Long> byCaller = new HashMap<>();
   private long reserved;
 
   public PutMemory(long bytesMax) {
@@ -48,11 +54,16 @@ public final class PutMemory {
 
   /** The reservation of one put, empty at first. */
   final class Reservation {
+    private final String caller;
     private long own;
+
+    private Reservation(String caller) {
+      this.caller = caller;
+    }
 
     /**
      * Raises the reservation. The only put that has one may exceed the limit, so that every file
-     * can be read.
+     * can be read. So may the others together by a quarter, however much one caller holds.
      *
      * @throws ApiException OVERLOADED when other puts hold the memory
      */
@@ -62,14 +73,29 @@ public final class PutMemory {
           return;
         }
         long others = reserved - own;
-        if (others > 0 && others + bytes > bytesMax) {
+        if (others > 0 && others + bytes > bytesMax && !isGuaranteed(others + bytes)) {
           // Released at once, so that of several growing puts the last one goes on.
           release();
           throw new ApiException(
               ApiException.Reason.OVERLOADED,
               "other puts hold the memory that reading this file needs; nothing was stored, try again later");
         }
-        reserved = others + bytes;
+        resize(bytes);
+      }
+    }
+
+    private boolean isGuaranteed(long total) {
+      return byCaller.entrySet().stream()
+          .anyMatch(
+              other ->
+                  !other.getKey().equals(caller)
+                      && total - other.getValue() <= bytesMax / GUARANTEED_PART);
+    }
+
+    private void resize(long bytes) {
+      if (bytes != own) {
+        byCaller.merge(caller, bytes - own, (held, more) -> held + more == 0 ? null : held + more);
+        reserved += bytes - own;
         own = bytes;
       }
     }
@@ -77,13 +103,12 @@ public final class PutMemory {
     /** Idempotent. */
     void release() {
       synchronized (PutMemory.this) {
-        reserved -= own;
-        own = 0;
+        resize(0);
       }
     }
   }
 
-  Reservation reservation() {
-    return new Reservation();
+  Reservation reservation(String caller) {
+    return new Reservation(caller);
   }
 }
