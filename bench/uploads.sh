@@ -25,9 +25,12 @@ node=$!
 senders=()
 trap 'kill "${senders[@]}" "$node" 2>/dev/null || true' EXIT
 
-# A table with a row of each of COUNT stations, on day DAY.
+# Arguments: stations, year, and optionally minutes; prints a row for each station and minute.
 table() {
-  awk -v count="$1" -v day="$2" 'BEGIN { print "station,time,air_temperature (degC)"; for (i = 0; i < count; i++) printf "S%d,%d-01-01T00:00:00Z,1.5\n", i, 1970 + day }'
+  awk -v count="$1" -v year="$2" -v minutes="${3:-1}" 'BEGIN {
+    print "station,time,air_temperature (degC)"
+    for (m = 0; m < minutes; m++) for (i = 0; i < count; i++) printf "S%d,%d-01-01T00:%02d:00Z,1.5\n", i, 1970 + year, m
+  }'
 }
 # Prints the status and the seconds of a put of standard input.
 put() {
@@ -36,7 +39,7 @@ put() {
 summary() { awk '$1 != 200 { failed++ } $2 > most { most = $2 } END { printf "%.2f | %d", most, failed }' "$1"; }
 cpu_ticks() { awk '{ print $14 + $15 }' "/proc/$node/stat"; }
 
-day=0
+year=0
 # Arguments: a label, then the options with which curl sends the other token's upload.
 scenario() {
   local label=$1 before
@@ -48,9 +51,9 @@ scenario() {
   sleep 4
   rm -f "$work/small" "$work/large"
   for _ in $(seq "${ROUNDS:-5}"); do
-    table 1 $((++day % 50)) >"$work/put.csv"
+    table 1 $((++year % 50)) >"$work/put.csv"
     put <"$work/put.csv" >>"$work/small"
-    table 20000 $((++day % 50)) >"$work/put.csv"
+    table 1000 $((++year % 50)) 20 >"$work/put.csv"
     put <"$work/put.csv" >>"$work/large"
   done
   kill "${senders[@]}" 2>/dev/null || true
@@ -62,19 +65,24 @@ scenario() {
   echo "| $label | $(summary "$work/small") | $(summary "$work/large") | $((($(cpu_ticks) - before) * 50 / $(getconf CLK_TCK))) |" | tee -a "$work.md"
 }
 
-table 400000 0 >"$work/slow.csv"
+table 7000 0 60 >"$work/slow.csv"
+table 400000 0 >"$work/stations.csv"
 head -c 256M /dev/zero | tr '\0' '\n' | zstd -q >"$work/frame.zst"
 (table 1 0 | zstd -q && for _ in $(seq 24); do cat "$work/frame.zst"; done) >"$work/empty-lines.zst"
 until curl -sf -o /dev/null "$url/health/ready"; do
   kill -0 "$node"
   sleep 1
 done
-table 20000 0 | put >/dev/null
+for minutes in 1 20 1 20; do # warm-up
+  year=$((year + 1))
+  table 1000 "$year" "$minutes" | put >/dev/null
+done
 {
   echo "| ${COPIES:-32} uploads of another token | small put: longest, s | failed | large put: longest, s | failed | % of a core, 10 s after they left |"
   echo "|---|---|---|---|---|---|"
 } | tee "$work.md"
 scenario "at 200 kB/s" --limit-rate 200k --data-binary "@$work/slow.csv"
+scenario "at 200 kB/s, 400,000 stations each" --limit-rate 200k --data-binary "@$work/stations.csv"
 for file in "$work/empty-lines.zst" "$@"; do
   scenario "$(basename "$file")" --data-binary "@$file"
 done

@@ -60,6 +60,9 @@ public final class PutCollector implements RowSink {
   /** Distinct stations of a put that spills, so that counting them takes bounded memory. */
   private static final int STATIONS_MAX = 500_000;
 
+  /** Heap of a distinct station in the tables of a reader and of this class, bytes. */
+  private static final int STATION_BYTES = 256;
+
   private static final int NOTES_MAX = 200;
   private static final int WARNINGS_MAX = 20;
 
@@ -73,7 +76,7 @@ public final class PutCollector implements RowSink {
   private final AtomicLong rowsInMemory;
   private final Origin spillOrigin;
   private final LongSupplier clockMicros;
-  private final Set<StationKey> stations = new HashSet<>();
+  private Set<StationKey> stations = new HashSet<>();
   private final Set<Integer> days = new HashSet<>();
   private final Set<Column> columns = new HashSet<>();
   private final List<Rejected> firstRejects = new ArrayList<>();
@@ -92,11 +95,12 @@ public final class PutCollector implements RowSink {
   private final ConcatSize size = new ConcatSize();
   private final PutMemory memory;
   private PutMemory.Reservation readerMemory;
+  private PutMemory.Reservation stationMemory;
 
   /** What {@link #batches} count in {@link #rowsInMemory}. */
   private long buffered;
 
-  private int stationsInMemory;
+  private int stationCount;
   private long rows;
   private long rejected;
   private long rejectedCells;
@@ -120,6 +124,7 @@ public final class PutCollector implements RowSink {
     this.rowsInMemory = rowsInMemory;
     this.memory = memory;
     this.readerMemory = memory.reservation("");
+    this.stationMemory = memory.stationReservation("");
     this.spills = new SpillWriter(spillFolder, encoders);
     this.clockMicros = clockMicros;
   }
@@ -130,6 +135,7 @@ public final class PutCollector implements RowSink {
         networks.canonical(
             read.stations().size() > read.rows() ? Batches.withOwnStations(read) : read);
     requireInScope(batch);
+    reserveStations(Math.max(stations.size(), batch.stations().size()));
     noteColumns(batch);
     noteDays(batch);
     withoutPosition += withoutPosition(batch);
@@ -154,9 +160,19 @@ public final class PutCollector implements RowSink {
     scope = permitted;
   }
 
-  /** Names the caller whose share the reader's buffers count towards; call it before any input. */
+  /** Names the caller whose share of the memory the put uses; call it before any input. */
   public void chargeTo(String caller) {
     readerMemory = memory.reservation(caller);
+    stationMemory = memory.stationReservation(caller);
+  }
+
+  /**
+   * Reserves memory for this many distinct stations, until the rows are ready.
+   *
+   * @throws ApiException OVERLOADED when other puts hold it
+   */
+  public void reserveStations(int count) {
+    stationMemory.growTo((long) STATION_BYTES * count);
   }
 
   private void requireInScope(ObservationBatch batch) {
@@ -329,7 +345,7 @@ public final class PutCollector implements RowSink {
     if (!described.isEmpty()) {
       return described.stream().map(StationDescription::key).distinct().count();
     }
-    return spilled ? stations.size() : stationsInMemory;
+    return Math.max(stations.size(), stationCount);
   }
 
   public long days() {
@@ -347,18 +363,23 @@ public final class PutCollector implements RowSink {
   public PutRows rowsReady(Origin origin) {
     readerMemory.release();
     if (!spilled) {
+      stationMemory.release();
       ObservationBatch all = joined();
-      stationsInMemory = all.stations().size();
+      stationCount = all.stations().size();
       return isFew(all)
           ? new PutRows.Few(all, withdrawals())
           : new PutRows.Sorted(Sorter.sort(all, origin).batch(), withdrawals());
     }
     spill();
+    Set<String> named =
+        stations.stream().map(StationKey::network).collect(Collectors.toUnmodifiableSet());
+    stationCount = stations.size();
+    releaseStations();
     return new PutRows.Spilled(
         spills.finish(merge -> memory.process(columns, merge)),
         spillOrigin,
         rows,
-        stations.stream().map(StationKey::network).collect(Collectors.toUnmodifiableSet()),
+        named,
         Set.copyOf(columns),
         withdrawals(),
         false);
@@ -390,8 +411,14 @@ public final class PutCollector implements RowSink {
   /** Forgets everything. */
   public void discard() {
     readerMemory.release();
+    releaseStations();
     releaseMemory();
     spills.discard();
+  }
+
+  private void releaseStations() {
+    stations = new HashSet<>();
+    stationMemory.release();
   }
 
   private ObservationBatch joined() {

@@ -12,7 +12,8 @@ import org.mesohub.observation.ValueKind;
 
 /**
  * Bounds the memory that puts need apart from their buffered rows: the large buffers of readers,
- * which a small compressed file can fill, and the merging and encoding of wide rows. Thread-safe.
+ * which a small compressed file can fill, the tables of distinct stations, and the merging and
+ * encoding of wide rows. Thread-safe.
  */
 public final class PutMemory {
   /** Buffers up to this size are bounded by the number of puts, bytes. */
@@ -25,12 +26,26 @@ public final class PutMemory {
   private static final int GUARANTEED_PART = 4;
 
   private final Semaphore wideSlots;
-  private final long bytesMax;
-  private final Map<String, Long> byCaller = new HashMap<>();
-  private long reserved;
+  private final Pool buffers;
+  private final Pool stations;
 
+  /** Memory of one kind, guarded by its own monitor. */
+  private static final class Pool {
+    final long bytesMax;
+    final Map<String, Long> byCaller = new HashMap<>();
+    long reserved;
+
+    Pool(long bytesMax) {
+      this.bytesMax = bytesMax;
+    }
+  }
+
+  /**
+   * @param bytesMax of the readers' buffers; station tables may take twice as much
+   */
   public PutMemory(long bytesMax) {
-    this.bytesMax = bytesMax;
+    this.buffers = new Pool(bytesMax);
+    this.stations = new Pool(2 * bytesMax);
     this.wideSlots =
         new Semaphore((int) Math.max(1, Math.min(1_024, bytesMax / WIDE_PUT_BYTES)), true);
   }
@@ -53,11 +68,13 @@ public final class PutMemory {
   }
 
   /** The reservation of one put, empty at first. */
-  final class Reservation {
+  static final class Reservation {
+    private final Pool pool;
     private final String caller;
     private long own;
 
-    private Reservation(String caller) {
+    private Reservation(Pool pool, String caller) {
+      this.pool = pool;
       this.caller = caller;
     }
 
@@ -68,12 +85,12 @@ public final class PutMemory {
      * @throws ApiException OVERLOADED when other puts hold the memory
      */
     void growTo(long bytes) {
-      synchronized (PutMemory.this) {
+      synchronized (pool) {
         if (bytes <= Math.max(own, UNCOUNTED_BYTES)) {
           return;
         }
-        long others = reserved - own;
-        if (others > 0 && others + bytes > bytesMax && !isGuaranteed(others + bytes)) {
+        long others = pool.reserved - own;
+        if (others > 0 && others + bytes > pool.bytesMax && !isGuaranteed(others + bytes)) {
           // Released at once, so that of several growing puts the last one goes on.
           release();
           throw new ApiException(
@@ -85,30 +102,35 @@ public final class PutMemory {
     }
 
     private boolean isGuaranteed(long total) {
-      return byCaller.entrySet().stream()
+      return pool.byCaller.entrySet().stream()
           .anyMatch(
               other ->
                   !other.getKey().equals(caller)
-                      && total - other.getValue() <= bytesMax / GUARANTEED_PART);
+                      && total - other.getValue() <= pool.bytesMax / GUARANTEED_PART);
     }
 
     private void resize(long bytes) {
       if (bytes != own) {
-        byCaller.merge(caller, bytes - own, (held, more) -> held + more == 0 ? null : held + more);
-        reserved += bytes - own;
+        pool.byCaller.merge(
+            caller, bytes - own, (held, more) -> held + more == 0 ? null : held + more);
+        pool.reserved += bytes - own;
         own = bytes;
       }
     }
 
     /** Idempotent. */
     void release() {
-      synchronized (PutMemory.this) {
+      synchronized (pool) {
         resize(0);
       }
     }
   }
 
   Reservation reservation(String caller) {
-    return new Reservation(caller);
+    return new Reservation(buffers, caller);
+  }
+
+  Reservation stationReservation(String caller) {
+    return new Reservation(stations, caller);
   }
 }

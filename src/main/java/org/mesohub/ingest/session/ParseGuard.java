@@ -36,7 +36,7 @@ final class ParseGuard extends ForwardingSink {
   static final int BARREN_NANOS_PER_BYTE = 20_000;
 
   /** CPU time left to a complete input without a client, which need not await its response. */
-  static final long ABANDONED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+  static final long ABANDONED_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** Reading the CPU clock is a system call, made once for this many unpacked bytes. */
   private static final int CLOCK_BYTES = 32 << 10;
@@ -175,8 +175,10 @@ final class ParseGuard extends ForwardingSink {
     clockNanos += spent;
     sliceNanos += spent;
     barrenNanos = progressed ? 0 : barrenNanos + spent;
+    // Checked before it is charged, so that a put of one batch is stored even by a cold JVM.
+    boolean overdue = abandonedNanos > ABANDONED_NANOS;
     abandonedNanos += abandoned ? spent : 0;
-    if (abandonedNanos > ABANDONED_NANOS) {
+    if (overdue) {
       cancel();
     } else if (barrenNanos > BARREN_NANOS + BARREN_NANOS_PER_BYTE * received) {
       abort("took %d s of CPU time".formatted(TimeUnit.NANOSECONDS.toSeconds(barrenNanos)));

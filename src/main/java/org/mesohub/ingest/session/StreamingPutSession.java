@@ -314,6 +314,8 @@ public final class StreamingPutSession implements PutSession {
     if (reader != null) {
       reader.close();
     }
+    reader = null;
+    stations = null;
     collector.discard();
   }
 
@@ -324,6 +326,7 @@ public final class StreamingPutSession implements PutSession {
     if (reader != null) {
       guard.read(reader::finish);
       format = reader.format();
+      reader = null; // its tables are not counted while the put waits for its commit
       if (!options.format().isEmpty() && !options.format().equals(format)) {
         throw new ApiException(
             ApiException.Reason.INVALID,
@@ -375,6 +378,7 @@ public final class StreamingPutSession implements PutSession {
         }
         FormatReader feeding = current;
         guard.read(() -> feeding.feed(bytes.data(), bytes.from(), bytes.length()));
+        collector.reserveStations(stations == null ? 0 : stations.size());
       } else if (piece instanceof Piece.Message message) {
         digest(message.data(), 0, message.data().length);
         guard.received(message.data().length);

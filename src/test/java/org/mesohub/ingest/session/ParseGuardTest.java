@@ -78,6 +78,7 @@ class ParseGuardTest {
   void an_abandoned_input_gets_a_short_grace() {
     guard.abandon();
     read(() -> work(ParseGuard.ABANDONED_NANOS, PIECE));
+    read(() -> work(1, PIECE));
     assertThatThrownBy(() -> read(() -> work(1, PIECE))).hasMessageContaining("cancelled");
   }
 

@@ -1,6 +1,7 @@
 package org.mesohub.ingest.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.Zstd;
 import io.vertx.core.Future;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,6 +29,8 @@ import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.Space;
+import org.mesohub.ingest.buffer.PutCollector;
+import org.mesohub.ingest.buffer.PutMemory;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
@@ -34,6 +38,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.segment.Origin;
 
 /** What a put takes in while nobody reads it: every worker is kept busy with something else. */
 class StreamingPutSessionTest {
@@ -268,6 +273,37 @@ class StreamingPutSessionTest {
         .failsWithin(LONG)
         .withThrowableThat()
         .withMessageContaining("without yielding rows; nothing was stored");
+  }
+
+  @Test
+  void the_station_tables_of_concurrent_puts_are_bounded() {
+    var memory = new PutMemory(16 << 20);
+    PutCollector first = collector(memory);
+    PutCollector second = collector(memory);
+    first.reserveStations(130_000);
+    ObservationBatch many =
+        IngestWorld.batch(
+            IntStream.range(0, 10_000)
+                .mapToObj(i -> new IngestWorld.Row("S" + i, 0, i))
+                .toArray(IngestWorld.Row[]::new));
+    assertThatThrownBy(() -> second.batch(many)).hasMessageContaining("other puts hold the memory");
+
+    first.rowsReady(Origin.local("", ""));
+    second.batch(many);
+    assertThat(second.rowsReady(Origin.local("", "")).rows()).isEqualTo(10_000);
+  }
+
+  private PutCollector collector(PutMemory memory) {
+    return new PutCollector(
+        "put",
+        Origin.local("", ""),
+        new IngestLimits(1_000_000, SPILLED_ROWS, 10, Long.MAX_VALUE, 1),
+        new NetworkRules("1", Map.of(), Map.of()),
+        new AtomicLong(),
+        memory,
+        spill,
+        Runnable::run,
+        () -> IngestWorld.NOON);
   }
 
   /** It has the only place. */
