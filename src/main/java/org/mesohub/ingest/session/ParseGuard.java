@@ -2,18 +2,14 @@ package org.mesohub.ingest.session;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.Reject;
+import org.mesohub.format.MeteredSink;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.StationRecord;
-import org.mesohub.format.read.ForwardingSink;
-import org.mesohub.observation.ObservationBatch;
 
 /**
  * The sink that a put gives to its reader. At every call it may end the reader's time slice, or
@@ -21,7 +17,7 @@ import org.mesohub.observation.ObservationBatch;
  * the input. Work is unpacked bytes and thread CPU time, so a busy node refuses nothing more than
  * an idle one. Rejected rows are not progress. One thread at a time, except for cancellation.
  */
-final class ParseGuard extends ForwardingSink {
+final class ParseGuard extends MeteredSink {
   static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   /** Unpacked bytes allowed between rows. Readers report rows by the batch, of up to 65,000. */
@@ -135,30 +131,7 @@ final class ParseGuard extends ForwardingSink {
   }
 
   @Override
-  public void batch(ObservationBatch batch) {
-    super.batch(batch);
-    progress();
-  }
-
-  @Override
-  public void stations(List<StationRecord> stations) {
-    super.stations(stations);
-    progress();
-  }
-
-  @Override
-  public void reject(Reject reject) {
-    super.reject(reject);
-    checkpoint(0);
-  }
-
-  @Override
-  public void rejectCell(Reject reject) {
-    super.rejectCell(reject);
-    checkpoint(0);
-  }
-
-  private void progress() {
+  protected void progress() {
     barrenBytes = 0;
     clock(true);
     requireAlive();
