@@ -295,6 +295,11 @@ public final class QueryEngine {
       return new ColumnProbe(some, 0)
           .empty(seriesTasks(tiles, at, keys, scope, columns, RowPredicate.TRUE, stored));
     }
+    return emptyByWindows(at, scope, some);
+  }
+
+  /** Searches from the newest days on, and stops when every column has been seen. */
+  private Set<Column> emptyByWindows(CatalogueState at, KeyScope scope, Set<Column> some) {
     Set<Column> empty = some;
     var windows = new DayWindows(at, scope);
     for (DayWindows.Window window; !empty.isEmpty() && (window = windows.next()) != null; ) {
@@ -414,7 +419,10 @@ public final class QueryEngine {
               plan,
               scope,
               predicate,
-              some -> backwards ? Set.of() : resultColumns.empty(plan, scope, some));
+              some ->
+                  backwards
+                      ? emptyInNetworks(at, scope, some)
+                      : resultColumns.empty(plan, scope, some));
       boolean keeps = keeps(plan, scope, shape.projection.stored().size());
       return new LatestResultCursor(
           shape.header(commit),
@@ -435,6 +443,12 @@ public final class QueryEngine {
     Shape shape = shape(at, unlimited, plan, scope, predicate, empty);
     return new LatestResultCursor(
         shape.header(commit), () -> keys, page -> rows(at, page, shape.projection, true, query));
+  }
+
+  /** Those of some columns that only networks outside a scope have. */
+  private Set<Column> emptyInNetworks(CatalogueState at, KeyScope scope, Set<Column> some) {
+    var all = new Selection(scope.range(), List.of(), scope.networks(), null, List.of());
+    return emptyByWindows(at, KeyScope.of(all), some);
   }
 
   /** The time of each station's latest row. */
