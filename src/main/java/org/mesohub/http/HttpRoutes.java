@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.erddap.ErddapRoutes;
 import org.mesohub.http.events.EventRoutes;
@@ -105,6 +106,7 @@ public final class HttpRoutes {
       getOrHead(router, "/pages/:file").handler(assets::file);
       getOrHead(router, "/pages/:version/:file").handler(assets::file);
       getOrHead(router, "/").handler(assets::index);
+      getOrHead(router, "/metrics").handler(rc -> admitScrape(web, rc));
       String description = description();
       getOrHead(router, "/openapi.json").handler(rc -> describe(web, rc, description));
     }
@@ -209,6 +211,16 @@ public final class HttpRoutes {
               }
               json(rc, result.ready() ? 200 : 503, body);
             });
+  }
+
+  private static void admitScrape(Web web, RoutingContext rc) {
+    try {
+      web.access().scrape(Credentials.token(rc.request().getHeader("authorization")));
+    } catch (ApiException e) {
+      Exchange.sendRefusal(web, rc, e);
+      return;
+    }
+    rc.next();
   }
 
   /** Scrapes on a worker, at most once a second however many clients there are. */

@@ -24,6 +24,7 @@ import org.mesohub.http.body.BatchDrain;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.Horizon;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
@@ -158,7 +159,7 @@ final class StatusPageData {
     var reporting = new Reporting();
     var latest = Query.builder(Selection.ALL).variables(List.of("latitude")).stamped(true).build();
     Future<?> delays =
-        node.latest(latest)
+        node.latest(latest.within(Horizon.limit(TimeRange.ALL, exchange.nowMicros())))
             .compose(result -> BatchDrain.of(result, reporting::latest))
             .recover(failure -> Future.succeededFuture());
 
