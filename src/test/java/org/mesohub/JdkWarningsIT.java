@@ -143,7 +143,8 @@ class JdkWarningsIT {
     int code = run.process().waitFor();
     String output = Files.readString(run.log());
     assertThat(code).as(output).isEqualTo(expectedCode);
-    assertThat(output).doesNotContainPattern(WARNING);
+    // On a busy machine the node logs the stacks of blocked threads.
+    assertThat(output.replaceAll("(?m)^\\tat .*$", "")).doesNotContainPattern(WARNING);
     return output;
   }
 

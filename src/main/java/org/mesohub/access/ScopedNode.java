@@ -139,7 +139,9 @@ public final class ScopedNode implements NodeApi {
     NetworkView before = view();
     return narrow(
             before, query.selection(), federated && !query.history() && query.asOfCommit() == 0)
-        .compose(selection -> open.apply(query.of(selection, query.limit()).hinting(query.hint())))
+        .map(selection -> query.of(selection, query.limit()).hinting(query.hint()))
+        .compose(narrowed -> requireVisibleVariables(before, narrowed).map(narrowed))
+        .compose(open)
         .compose(
             result -> {
               if (before.equals(view())) {
@@ -148,6 +150,12 @@ public final class ScopedNode implements NodeApi {
               close.accept(result);
               return read(query, open, close);
             });
+  }
+
+  private Future<?> requireVisibleVariables(NetworkView view, Query query) {
+    return view.showsAll()
+        ? Future.succeededFuture()
+        : VisibleVariables.require(node, query, () -> narrow(view, Selection.ALL, federated));
   }
 
   @Override

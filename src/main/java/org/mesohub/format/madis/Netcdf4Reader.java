@@ -173,6 +173,7 @@ public final class Netcdf4Reader implements FormatReader {
           throw damaged(e);
         }
         rows.record(record, 0, number + 1);
+        sink.checkpoint(0);
       }
     }
   }

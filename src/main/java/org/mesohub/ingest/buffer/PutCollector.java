@@ -82,6 +82,7 @@ public final class PutCollector implements RowSink {
   private final List<Rejected> firstRejects = new ArrayList<>();
   private final MessageList notes = new MessageList(NOTES_MAX);
   private final MessageList warnings = new MessageList(WARNINGS_MAX);
+  private final ImplausibleRows ahead = new ImplausibleRows(System.currentTimeMillis() * 1_000);
   private final List<StationDescription> described = new ArrayList<>();
   private final SpillWriter spills;
   private final Map<Column, Set<Column>> moves = new HashMap<>();
@@ -138,6 +139,7 @@ public final class PutCollector implements RowSink {
     reserveStations(Math.max(stations.size(), batch.stations().size()));
     noteColumns(batch);
     noteDays(batch);
+    ahead.add(batch);
     withoutPosition += withoutPosition(batch);
     rows += batch.rows();
     if (!staysInMemory && widensTooMuch(batch)) {
@@ -281,7 +283,7 @@ public final class PutCollector implements RowSink {
   }
 
   public PutFindings findings() {
-    return new PutFindings(rejectedCells, notes.toList(), warnings.toList());
+    return new PutFindings(rejectedCells, notes.toList(), ahead.before(warnings.toList()));
   }
 
   private void keep(Reject reject) {
