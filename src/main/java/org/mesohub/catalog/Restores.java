@@ -33,7 +33,7 @@ public final class Restores {
 
   /** What is said when there are commits. */
   public static final String NOT_EMPTY =
-      "the catalogue is not empty: restore into a new cluster; nothing was changed";
+      "the catalogue is not empty: restore into a new cluster, at an address that no feed uses; nothing was changed";
 
   private Restores() {}
 

@@ -1,6 +1,8 @@
 package org.mesohub.cli.write;
 
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
@@ -77,6 +79,9 @@ public final class RevertCommand implements Callable<Integer> {
         return ExitCode.OK;
       }
       warn(preview);
+      if (preview.getRemoved() + preview.getCorrected() > 0) {
+        nameLaterPuts(client, request.build(), preview);
+      }
 
       String plan =
           "reverting "
@@ -130,14 +135,28 @@ public final class RevertCommand implements Callable<Integer> {
           .filter(copy -> copy.getEffect() != CopyHolder.Effect.HAS_ORIGINALS)
           .forEach(copy -> console.message(DeleteCommand.describe(copy)));
     }
+  }
 
-    if (preview.getRemoved() + preview.getCorrected() > 0
-        && (commit == null || commit < preview.getBasis())) {
-      console.message(
-          "values that a later file repeated unchanged go with "
-              + target()
-              + ": put such a file again");
+  private void nameLaterPuts(NodeClient client, RevertRequest request, RevertResponse preview) {
+    var later = new LaterPuts(List.of(), false);
+    try {
+      later = LaterPuts.read(client, request, preview.getNetworksList());
+    } catch (CallException e) {
+      console.message("later puts cannot be listed: " + e.getMessage());
     }
+    console.message(
+        "values that a later file repeated unchanged go with "
+            + target()
+            + ": put such a file again");
+    if (!later.sources().isEmpty()) {
+      console.message(
+          "these later files repeated stored rows; after the revert, put them again in this order:"
+              + later.sources().stream().map(name -> "\n  " + name).collect(Collectors.joining()));
+    }
+    console.message(
+        later.complete()
+            ? "a put that changed nothing is not recorded, so its file cannot be named"
+            : "puts that changed nothing or that mesohub commits does not list cannot be named");
   }
 
   private void revert(NodeClient client, RevertRequest request) {
