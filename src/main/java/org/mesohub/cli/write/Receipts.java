@@ -44,6 +44,7 @@ final class Receipts {
   /** The store forgets a token after 31 days. */
   static final long VALID_MICROS = TimeUnit.DAYS.toMicros(30);
 
+  private static final String SOURCE = "mesohub-receipt";
   private static final long RENEW_MICROS = TimeUnit.HOURS.toMicros(12);
   private static final long IDLE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final Pattern LINE = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18}) (\\S{1,64})");
@@ -222,7 +223,8 @@ final class Receipts {
   }
 
   private PutResponse putNothing(PutToken token, boolean dryRun) {
-    PutHeader header = PutHeader.newBuilder().setToken(token).setDryRun(dryRun).build();
+    PutHeader header =
+        PutHeader.newBuilder().setSource(SOURCE).setToken(token).setDryRun(dryRun).build();
     GrpcClientRequest<PutRequest, PutResponse> request =
         client.await(client.open(ObservationServiceGrpcClient.Put), client.silenceMax());
     Future<PutResponse> response = client.answer(request);

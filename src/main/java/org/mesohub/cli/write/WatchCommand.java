@@ -77,6 +77,9 @@ public final class WatchCommand implements Callable<Integer> {
   /** Rows of the last look that came without a position. */
   private long withoutPosition;
 
+  /** Whether the last put had an old token, which says nothing about the puts since. */
+  private boolean replayed;
+
   /** The last that was told. */
   private MissingPositionWarning unplaced = MissingPositionWarning.NONE;
 
@@ -305,8 +308,9 @@ public final class WatchCommand implements Callable<Integer> {
   private boolean take(NodeClient client, WatchedFolder watched, Receipts receipts, Found file)
       throws IOException {
     try {
+      replayed = false;
       String note = put(client, file, watched.path(file), watched.isLater(file));
-      if (as == As.rows) {
+      if (as == As.rows && !replayed) {
         receipts.add(token(file));
       } else {
         receipts.renew();
@@ -344,6 +348,7 @@ public final class WatchCommand implements Callable<Integer> {
       done = new PutUpload(client, sent -> {}).send(header, in);
     } catch (CallException e) {
       if (e.status().equals(EXPIRED)) {
+        replayed = true;
         console.report("stored before  " + file.path());
         return "";
       }
@@ -352,6 +357,7 @@ public final class WatchCommand implements Callable<Integer> {
       }
       throw e;
     }
+    replayed = done.getReplayed();
     String rejects =
         done.getFirstRejectsList().stream()
             .map(reject -> PutReport.rejectLine(file.path().toString(), reject))
