@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionService;
 import java.util.concurrent.ExecutionException;
@@ -85,7 +86,7 @@ record UrlPoller(
         try {
           stop.sleep(Duration.ZERO);
           if (receipts.reconcile(AFTER_LOSS, micros -> known.set(Validators.NONE))) {
-            known.set(poll(put, address, known.get(), receipts));
+            known.set(poll(put, address, Objects.requireNonNull(known.get()), receipts));
           }
         } catch (FetchException e) {
           retryAfter = e.retryAfter();
