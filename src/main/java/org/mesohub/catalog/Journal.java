@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.RecordedPut;
 import org.pcollections.TreePMap;
 
 /**
@@ -43,6 +45,12 @@ public record Journal(TreePMap<Long, ByteString> records, long bytes) {
   /** The commits of a put, ascending; only one that replaces its source has several. */
   public List<CommitRecord> ofPut(String id) {
     return all().filter(r -> r.getPutsList().stream().anyMatch(p -> p.getId().equals(id))).toList();
+  }
+
+  /** The source of one put of a commit. */
+  @Internal(shared = true)
+  public static String source(CommitRecord record, RecordedPut put) {
+    return put.getSource().isEmpty() ? record.getSource() : put.getSource();
   }
 
   /** All records, ascending. */

@@ -269,6 +269,7 @@ public final class Node {
     Future<?> guarded = startGuard(cluster);
     Engine engine = engine(catalogue, localStore, pins, disk, cluster);
     ingest = ingest(engine);
+    ingest.committer().limitTo(engine.featureLevel);
     ObjectModule objects = objects(engine);
     startMaintenance(engine, objects, unguarded, cluster);
     var metrics = new NodeMetrics(registry);
