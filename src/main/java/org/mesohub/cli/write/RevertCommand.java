@@ -78,6 +78,9 @@ public final class RevertCommand implements Callable<Integer> {
         console.line(target() + " is already reverted");
         return ExitCode.OK;
       }
+      if (commit != null && put == null) {
+        SharedCommit.warning(client, commit).ifPresent(console::message);
+      }
       warn(preview);
       if (preview.getRemoved() + preview.getCorrected() > 0) {
         nameLaterPuts(client, request.build(), preview);
@@ -127,7 +130,7 @@ public final class RevertCommand implements Callable<Integer> {
     }
     if (preview.getDroppedDays() > 0) {
       console.message(
-          "retention or a repair has dropped %d days of %s; they do not return"
+          "retention, a purge or a repair has dropped %d days of %s; they do not return"
               .formatted(preview.getDroppedDays(), target()));
     }
     if (preview.getRemoved() + preview.getCorrected() > 0) {

@@ -94,7 +94,7 @@ final class RevertSurvey {
                   + " objects, copies and rows past retention cannot be reverted")
           : refuse.because(
               Reason.HISTORY_EXPIRED,
-              "retention or a repair has dropped its rows; only a backup has them");
+              "retention, a purge or a repair has dropped its rows; only a backup has them");
     }
     return pending;
   }
