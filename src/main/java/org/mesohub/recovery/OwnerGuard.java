@@ -4,16 +4,18 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.FileVisitOption;
-import java.nio.file.FileVisitResult;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.SecureDirectoryStream;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,125 +23,165 @@ import org.mesohub.Internal;
 
 /**
  * Gives the files that root creates in another user's folder to that user, when it is closed or the
- * process is interrupted. Files that root owned before are left alone: the folder may hold others,
- * and its owner could have linked to any. Does nothing for other users. Blocks.
+ * process is interrupted. Files that root owned before are left alone. The user may change the
+ * folder meanwhile, so entries are addressed through open directories and no link is followed. Does
+ * nothing for other users. Blocks.
  */
 @Internal(shared = true)
 public final class OwnerGuard implements Closeable {
-  private static final int ROOT = 0;
+  private static final String ROOT = "root";
 
   private final Path folder;
-  private final @Nullable Owner owner;
-  private final Set<Path> before;
+  private final @Nullable PosixFileAttributes owner;
+
+  /** The real paths of the guarded trees, and their open parents. */
+  private final Map<Path, SecureDirectoryStream<Path>> trees = new LinkedHashMap<>();
+
+  private final TreeSet<Path> before = new TreeSet<>();
   private final Thread onExit = new Thread(this::handOverOnExit, "mesohub-owner");
 
-  private record Owner(int uid, int gid, String name) {}
+  private interface Visitor {
+    void visit(Path path, PosixFileAttributeView file) throws IOException;
+  }
 
-  private OwnerGuard(Path folder, @Nullable Owner owner) throws IOException {
+  private OwnerGuard(Path folder, @Nullable PosixFileAttributes owner) {
     this.folder = folder;
     this.owner = owner;
-    this.before = owner == null ? Set.of() : ownedByRoot(folder);
   }
 
   /**
    * @param folder if it does not exist, its parent's owner applies
-   * @param witnesses entries whose owner applies if the folder itself is root's, as a volume's
-   *     mount point often is
+   * @param entries their owner applies if the folder itself is root's, as a volume's mount point
+   *     often is. One that links to another folder of the owner is guarded there.
    */
-  public static OwnerGuard of(Path folder, String... witnesses) throws IOException {
-    Path absolute = folder.toAbsolutePath().normalize();
+  public static OwnerGuard of(Path folder, String... entries) throws IOException {
+    Path real = real(folder.toAbsolutePath());
     boolean applies =
-        "root".equals(System.getProperty("user.name"))
-            && absolute.getFileSystem().supportedFileAttributeViews().contains("unix");
-    var guard = new OwnerGuard(absolute, applies ? owner(absolute, witnesses) : null);
-    if (guard.owner != null) {
+        ROOT.equals(System.getProperty("user.name"))
+            && real.getFileSystem().supportedFileAttributeViews().contains("posix");
+    PosixFileAttributes owner = applies ? owner(real, entries) : null;
+    var guard = new OwnerGuard(real, owner);
+    if (owner != null) {
+      guard.add(real);
+      for (String entry : entries) {
+        Path target = real(real.resolve(entry));
+        if (!target.startsWith(real) && Files.getOwner(target).equals(owner.owner())) {
+          guard.add(target);
+        }
+      }
+      guard.visitFilesOfRoot((path, file) -> guard.before.add(path));
       Runtime.getRuntime().addShutdownHook(guard.onExit);
     }
     return guard;
   }
 
-  private static @Nullable Owner owner(Path folder, String... witnesses) throws IOException {
+  /** Resolves the links of the part of a path that exists. */
+  private static Path real(Path path) throws IOException {
+    Path parent = path.getParent();
+    return parent == null || Files.exists(path)
+        ? path.toRealPath()
+        : real(parent).resolve(path.getFileName()).normalize();
+  }
+
+  private static @Nullable PosixFileAttributes owner(Path folder, String... entries)
+      throws IOException {
     List<Path> candidates = new ArrayList<>();
     candidates.add(
         Files.exists(folder) || folder.getParent() == null ? folder : folder.getParent());
-    Stream.of(witnesses).map(folder::resolve).forEach(candidates::add);
+    Stream.of(entries).map(folder::resolve).forEach(candidates::add);
     for (Path path : candidates) {
-      if (Files.exists(path) && (int) Files.getAttribute(path, "unix:uid") != ROOT) {
-        return new Owner(
-            (int) Files.getAttribute(path, "unix:uid"),
-            (int) Files.getAttribute(path, "unix:gid"),
-            Files.getOwner(path).getName());
+      if (Files.exists(path) && !Files.getOwner(path).getName().equals(ROOT)) {
+        return Files.readAttributes(path, PosixFileAttributes.class);
       }
     }
     return null;
+  }
+
+  private void add(Path tree) throws IOException {
+    if (tree.getParent() != null && !trees.containsKey(tree)) {
+      DirectoryStream<Path> parent = Files.newDirectoryStream(tree.getParent());
+      if (parent instanceof SecureDirectoryStream<Path> secure) {
+        trees.put(tree, secure);
+      } else {
+        parent.close(); // the next start names the files that stay root's
+      }
+    }
   }
 
   /**
    * What root owned below some entries of the folder beforehand, with the command that mends it.
    */
   public Optional<String> problem(String... entries) {
-    Owner user = owner;
-    return user == null
-        ? Optional.empty()
-        : before.stream()
-            .filter(path -> Stream.of(entries).map(folder::resolve).anyMatch(path::startsWith))
-            .findFirst()
-            .map(
-                path ->
-                    "%s belongs to root, so a node that runs as %s may be denied permission; run: chown -R %s %s"
-                        .formatted(path, user.name, user.name, folder));
+    return before.stream()
+        .filter(path -> Stream.of(entries).map(folder::resolve).anyMatch(path::startsWith))
+        .findFirst()
+        .map(
+            path ->
+                "%s belongs to root, so a node that runs as %s may be denied permission; %s"
+                    .formatted(path, user(), remedy()));
   }
 
-  /** Follows links, since a subfolder may be on another disk. Unreadable entries are skipped. */
-  private static Set<Path> ownedByRoot(Path folder) throws IOException {
-    Set<Path> found = new TreeSet<>();
-    Files.walkFileTree(
-        folder,
-        Set.of(FileVisitOption.FOLLOW_LINKS),
-        Integer.MAX_VALUE,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes)
-              throws IOException {
-            boolean roots = (int) Files.getAttribute(path, "unix:uid") == ROOT;
-            if (roots && Files.isSymbolicLink(path) && !path.equals(folder)) {
-              return FileVisitResult.SKIP_SUBTREE;
-            }
-            return visitFile(path, attributes);
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path path, BasicFileAttributes attributes)
-              throws IOException {
-            if (!Files.isSymbolicLink(path)
-                && (int) Files.getAttribute(path, "unix:uid", NOFOLLOW_LINKS) == ROOT) {
-              found.add(path);
-            }
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path path, IOException failure) {
-            return FileVisitResult.CONTINUE;
-          }
-        });
-    return found;
+  private String user() {
+    return owner == null ? ROOT : owner.owner().getName();
   }
 
-  private void handOver(Owner user) throws IOException {
-    for (Path path : ownedByRoot(folder)) {
-      if (!before.contains(path)) {
-        Files.setAttribute(path, "unix:gid", user.gid, NOFOLLOW_LINKS);
-        Files.setAttribute(path, "unix:uid", user.uid, NOFOLLOW_LINKS);
+  private String remedy() {
+    return "run: chown -R %s %s".formatted(user(), folder);
+  }
+
+  private void visitFilesOfRoot(Visitor visitor) throws IOException {
+    for (Map.Entry<Path, SecureDirectoryStream<Path>> tree : trees.entrySet()) {
+      walk(tree.getValue(), tree.getKey(), visitor);
+    }
+  }
+
+  private static void walk(SecureDirectoryStream<Path> parent, Path path, Visitor visitor)
+      throws IOException {
+    Path name = path.getFileName();
+    var file = parent.getFileAttributeView(name, PosixFileAttributeView.class, NOFOLLOW_LINKS);
+    try {
+      PosixFileAttributes attributes = file.readAttributes();
+      if (attributes.isDirectory()) {
+        try (SecureDirectoryStream<Path> children =
+            parent.newDirectoryStream(name, NOFOLLOW_LINKS)) {
+          for (Path child : children) {
+            walk(children, path.resolve(child.getFileName()), visitor);
+          }
+        }
       }
+      // A file with a second name may be anybody's link to a file elsewhere.
+      if (attributes.owner().getName().equals(ROOT)
+          && (attributes.isDirectory()
+              || (attributes.isRegularFile()
+                  && (int) Files.getAttribute(path, "unix:nlink", NOFOLLOW_LINKS) == 1))) {
+        visitor.visit(path, file);
+      }
+    } catch (NoSuchFileException expected) {
+      // Not created yet, or removed meanwhile.
+    }
+  }
+
+  private synchronized void handOver() throws IOException {
+    PosixFileAttributes user = owner;
+    try {
+      visitFilesOfRoot(
+          (path, file) -> {
+            if (user != null && !before.contains(path)) {
+              file.setGroup(user.group());
+              file.setOwner(user.owner());
+            }
+          });
+    } finally {
+      for (Closeable parent : trees.values()) {
+        parent.close();
+      }
+      trees.clear();
     }
   }
 
   private void handOverOnExit() {
     try {
-      if (owner != null) {
-        handOver(owner);
-      }
+      handOver();
     } catch (IOException expected) {
       // The next start names what is left.
     }
@@ -147,15 +189,11 @@ public final class OwnerGuard implements Closeable {
 
   @Override
   public void close() throws IOException {
-    if (owner == null) {
-      return;
-    }
     try {
-      handOver(owner);
+      handOver();
     } catch (IOException e) {
       throw new IOException(
-          "cannot give the new files in %s to %s (%s); run: chown -R %s %s"
-              .formatted(folder, owner.name, e, owner.name, folder),
+          "cannot give the new files in %s to %s (%s); %s".formatted(folder, user(), e, remedy()),
           e);
     } finally {
       Runtime.getRuntime().removeShutdownHook(onExit);

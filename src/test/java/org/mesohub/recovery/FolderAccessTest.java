@@ -55,4 +55,42 @@ class FolderAccessTest {
     assertThat(Files.getAttribute(data.resolve("raft"), "unix:uid")).isEqualTo(SERVICE);
     assertThat(Files.getAttribute(older, "unix:uid")).isEqualTo(0);
   }
+
+  @Test
+  void links_that_appear_meanwhile_give_no_file_away(@TempDir Path other) throws IOException {
+    assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+    Path linked = Files.createFile(other.resolve("linked"));
+    Path below = Files.createFile(other.resolve("below"));
+    Files.setAttribute(other, "unix:uid", SERVICE + 1);
+    Files.setAttribute(data, "unix:uid", SERVICE);
+
+    try (var unused = OwnerGuard.of(data, FolderAccess.entries());
+        var unusedOfNew = OwnerGuard.of(data.resolve("new"))) {
+      Files.createSymbolicLink(data.resolve("raft"), other);
+      Files.createSymbolicLink(data.resolve("new"), other);
+      Files.createLink(data.resolve("hard"), linked);
+    }
+
+    assertThat(Files.getAttribute(linked, "unix:uid")).isEqualTo(0);
+    assertThat(Files.getAttribute(below, "unix:uid")).isEqualTo(0);
+  }
+
+  @Test
+  void a_linked_log_folder_and_a_new_folder_get_the_owner(@TempDir Path disk) throws IOException {
+    assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+    Files.setAttribute(disk, "unix:uid", SERVICE);
+    Files.setAttribute(data, "unix:uid", SERVICE);
+    Files.createSymbolicLink(data.resolve("raft"), disk);
+
+    try (var unused = OwnerGuard.of(data, FolderAccess.entries())) {
+      create("raft/group/log");
+    }
+    try (var unused = OwnerGuard.of(data.resolve("new"))) {
+      create("new/key.pem");
+    }
+
+    for (String name : new String[] {"raft/group/log", "new", "new/key.pem"}) {
+      assertThat(Files.getAttribute(data.resolve(name), "unix:uid")).as(name).isEqualTo(SERVICE);
+    }
+  }
 }
