@@ -62,12 +62,11 @@ record Erasure(Tombstone selector, List<Tombstone> deletions) {
 
   /** The versions that stay; null if none does. */
   @Nullable VersionBatch retain(VersionBatch versions) {
-    BitSet kept = RevertDiff.hidden(versions, List.of(selector));
-    kept.and(RevertDiff.hidden(versions, deletions));
-    if (kept.isEmpty()) {
+    BitSet kept = RevertDiff.visible(versions, List.of(selector));
+    kept.or(RevertDiff.visible(versions, deletions));
+    if (kept.cardinality() == versions.rows().rows()) {
       return versions;
     }
-    kept.flip(0, versions.rows().rows());
     int[] rows = kept.stream().toArray();
     return rows.length == 0 ? null : Batches.gather(versions, rows, rows.length);
   }
