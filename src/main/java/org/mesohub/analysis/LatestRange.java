@@ -17,13 +17,14 @@ public final class LatestRange {
    * A range with the rows of {@link Horizon#limit}. It ends with the previous day if the day of the
    * horizon has no rows, so that cache keys and ETags do not change every minute.
    *
-   * @param federated whether the read may include other clusters, whose days are not known here
+   * @param otherDays whether the read may include days that this cluster does not list now: those
+   *     of other clusters or of an earlier commit
    */
   public static Future<TimeRange> of(
-      NodeApi node, boolean federated, TimeRange asked, long nowMicros) {
+      NodeApi node, boolean otherDays, TimeRange asked, long nowMicros) {
     TimeRange exact = Horizon.limit(asked, nowMicros);
     Day last = Day.of(Horizon.at(nowMicros));
-    if (federated || exact.equals(asked) || asked.fromMicros() >= last.startMicros()) {
+    if (otherDays || exact.equals(asked) || asked.fromMicros() >= last.startMicros()) {
       return Future.succeededFuture(exact);
     }
     return node.days(last.range())
@@ -34,7 +35,8 @@ public final class LatestRange {
   /** The query with its range limited by {@link #of}. */
   public static Future<Query> limit(NodeApi node, Query query, long nowMicros) {
     return node.peerVersions(false)
-        .compose(peers -> of(node, !peers.isEmpty(), query.selection().range(), nowMicros))
+        .map(peers -> !peers.isEmpty() || query.asOfCommit() != 0)
+        .compose(otherDays -> of(node, otherDays, query.selection().range(), nowMicros))
         .map(query::within);
   }
 }
