@@ -149,6 +149,9 @@ class ArchitectureTest {
           "FederatedNode.latest/3",
           "LocalNode.latest/3",
           "ScopedNode.latest/3",
+          // Equal to listDays for a node without access control.
+          "FederatedNode.countDays/1",
+          "LocalNode.countDays/1",
           // The innermost node has no peers and no access control, as these defaults assume.
           "LocalNode.asksPeers/1",
           "LocalNode.checkAccess/1",

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.Reach;
 import org.mesohub.hash.PartialFingerprint;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.ObservationBatch;
@@ -31,7 +32,7 @@ import org.mesohub.segment.Origin;
  */
 record DayContent(long version, String fingerprint) {
   /**
-   * Reads the keys and origins of the versions.
+   * Reads the keys and origins of the versions in this cluster.
    *
    * @param commit 0 for the latest
    */
@@ -40,12 +41,14 @@ record DayContent(long version, String fingerprint) {
         Query.builder(day).variables(Query.KEYS_ONLY).history(true).asOfCommit(commit).build();
     var hasher = new Hasher();
     Function<AnswerBatch, Boolean> add = hasher::add;
-    return node.query(versions)
+    NodeApi local = node.reaching(Reach.LOCAL);
+    return local
+        .query(versions)
         .compose(
             result ->
                 Future.<Void>future(done -> drain(result, add, done))
                     .andThen(done -> result.close()))
-        .compose(done -> rules(node, hasher.network))
+        .compose(done -> rules(local, hasher.network))
         .map(hasher::finish);
   }
 

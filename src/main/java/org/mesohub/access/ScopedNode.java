@@ -139,6 +139,8 @@ public final class ScopedNode implements NodeApi {
     NetworkView before = view();
     return narrow(
             before, query.selection(), federated && !query.history() && query.asOfCommit() == 0)
+        // Only a selection that lists its networks is sure to get no columns of others.
+        .map(rows -> before.showsAll() ? rows : before.select(rows, rows.namedNetworks()))
         .map(selection -> query.of(selection, query.limit()).hinting(query.hint()))
         .compose(narrowed -> requireVisibleVariables(before, narrowed).map(narrowed))
         .compose(open)
@@ -262,7 +264,12 @@ public final class ScopedNode implements NodeApi {
 
   @Override
   public Future<Listed<Map.Entry<Day, DayEntry>>> listDays(TimeRange range) {
-    return node.listDays(range).compose(all -> shared.days.list(node, view(), all));
+    return node.listDays(range).compose(all -> shared.days.list(node, view(), all, true));
+  }
+
+  @Override
+  public Future<Listed<Map.Entry<Day, DayEntry>>> countDays(TimeRange range) {
+    return node.listDays(range).compose(all -> shared.days.list(node, view(), all, false));
   }
 
   @Override

@@ -15,7 +15,6 @@ import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
-import org.mesohub.api.Reach;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.query.Selection;
@@ -38,9 +37,14 @@ final class VisibleDays {
   private final Cache<Key, DayContent> contents =
       Caffeine.newBuilder().maximumSize(COUNTS_MAX).executor(Runnable::run).build();
 
-  /** The days with visible rows, with the number and the version of those rows. */
+  /**
+   * The days with visible rows, and the numbers of those rows.
+   *
+   * @param versioned whether a day with hidden networks gets the version of its visible rows, which
+   *     reads all their keys; otherwise its version is 0
+   */
   Future<Listed<Map.Entry<Day, DayEntry>>> list(
-      NodeApi node, NetworkView view, Listed<Map.Entry<Day, DayEntry>> all) {
+      NodeApi node, NetworkView view, Listed<Map.Entry<Day, DayEntry>> all, boolean versioned) {
     var days = new ArrayList<Map.Entry<Day, DayEntry>>();
     var peers = new ArrayList<>(all.peers());
     Future<String> versions =
@@ -52,7 +56,7 @@ final class VisibleDays {
                 sequentially(
                     all.items(),
                     whole ->
-                        visible(node, view, view.day(whole), context, peers)
+                        visible(node, view, view.day(whole), context, peers, versioned)
                             .map(
                                 entry ->
                                     entry.rows() > 0
@@ -65,18 +69,26 @@ final class VisibleDays {
       NetworkView view,
       Map.Entry<Day, DayEntry> day,
       String context,
-      List<PeerOutcome> peers) {
+      List<PeerOutcome> peers,
+      boolean versioned) {
     DayEntry entry = day.getValue();
     if (entry.rows() > 0 || entry.networks().isEmpty()) {
       return Future.succeededFuture(entry);
     }
     var key = new Key(day.getKey(), entry.version(), context);
     Selection rows = view.select(selection(day.getKey()), entry.networks());
+    // Versions are of this cluster alone, so they outlive changes at peers.
+    var ownKey = new Key(day.getKey(), entry.version(), "list " + view.key());
     return count(key, () -> node.count(rows, 0), peers)
         .compose(
-            count ->
-                content(key, () -> DayContent.read(node.reaching(Reach.LOCAL), rows, 0))
-                    .map(own -> new DayEntry(own.version(), entry.runs(), count, entry.present())));
+            count -> {
+              Future<Long> version =
+                  versioned && count > 0
+                      ? content(ownKey, () -> DayContent.read(node, rows, 0))
+                          .map(DayContent::version)
+                      : Future.succeededFuture(0L);
+              return version.map(own -> new DayEntry(own, entry.runs(), count, entry.present()));
+            });
   }
 
   /**

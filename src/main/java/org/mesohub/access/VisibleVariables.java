@@ -57,7 +57,14 @@ final class VisibleVariables {
 
   /** None if a peer has failed: it may have any of them, and the read reports the failure. */
   private static Future<List<String>> missing(NodeApi node, Selection rows, List<String> names) {
-    return node.query(Query.builder(rows).limit(1).build())
+    // Listing all columns may read a station's whole history, so it is left to unknown names. The
+    // engine's own refusal would reveal that the names before the unknown one are stored.
+    return node.query(Query.builder(rows).variables(names).limit(1).build())
+        .recover(
+            failure ->
+                failure instanceof ApiException e && e.reason() == ApiException.Reason.INVALID
+                    ? node.query(Query.builder(rows).limit(1).build())
+                    : Future.failedFuture(failure))
         .map(
             result -> {
               var left = new ArrayList<>(names);

@@ -160,6 +160,12 @@ public interface NodeApi {
     return days(range).map(Listed::own);
   }
 
+  /** As {@link #listDays}, but versions may be 0. Cheaper for a caller with hidden networks. */
+  @Internal(shared = true)
+  default Future<Listed<Map.Entry<Day, DayEntry>>> countDays(TimeRange range) {
+    return listDays(range);
+  }
+
   /** Lists the rejected rows of one put, or of all puts for a null id. */
   Future<List<Rejected>> rejects(@Nullable String putId, int limit);
 

@@ -91,9 +91,9 @@ public final class ForwardedQueryHandler {
                     ? node.query(sums == null ? some : unstamped(some))
                     : node.latest(some);
     Future<AnswerStream> result =
-        denied.isEmpty() || (forwards && query.selection().networks().isEmpty())
+        denied.isEmpty() || (forwards && query.selection().namedNetworks().isEmpty())
             ? read.apply(query)
-            : narrowed(node, query, denied).compose(read);
+            : narrowed(node, query, denied, forwards).compose(read);
     boolean allParts = parts.isEmpty() || order == Order.STATIONS;
     if (!allParts || !denied.isEmpty()) {
       result =
@@ -104,9 +104,11 @@ public final class ForwardedQueryHandler {
   }
 
   /** Filtering the rows is not enough: the header would list the columns of denied networks. */
-  private Future<Query> narrowed(NodeApi node, Query query, SortedSet<String> denied) {
+  private Future<Query> narrowed(
+      NodeApi node, Query query, SortedSet<String> denied, boolean forwards) {
     Selection asked = query.selection();
-    return candidates(node, asked)
+    // A query that is passed on must not name other networks of this cluster.
+    return (forwards ? Future.succeededFuture(asked.namedNetworks()) : candidates(node, asked))
         .map(
             all -> {
               var networks = new TreeSet<>(all);

@@ -167,7 +167,7 @@ final class StatusPageData {
         exchange.caller().scope().isAll()
             ? node.rejects(null, REJECTS_MAX)
             : Future.succeededFuture(List.of());
-    return Future.all(node.listDays(TimeRange.ALL).map(Listed::items), rejects, delays, warning)
+    return Future.all(node.countDays(TimeRange.ALL).map(Listed::items), rejects, delays, warning)
         .map(
             all -> {
               long time = FieldRequest.latest(sites, web.clockMicros().getAsLong());

@@ -176,6 +176,17 @@ class HiddenMetadataIT {
   }
 
   @Test
+  void a_visible_custom_column_is_read_and_an_unknown_name_reveals_no_other() {
+    ops.ok("put - --network=open", "station,time,TMPF,pollen\nP,2016-03-01T12:00:00Z,50,17\n");
+    String range = " --from=2016-01-01 --to=2018-04-01";
+    for (Client client : List.of(anonymous, feed)) {
+      assertThat(client.ok("latest --station=open/P --var=pollen" + range)).contains(",17");
+      assertThat(client.refused("get --var=pollen --var=radon --var=radom" + range, ""))
+          .contains("unknown variable 'radon'");
+    }
+  }
+
+  @Test
   void a_forwarded_query_has_no_private_columns() {
     for (String method : List.of("Query", "Latest")) {
       for (String stations : List.of("", "\"open/A\"")) {
