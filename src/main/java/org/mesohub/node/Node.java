@@ -483,6 +483,7 @@ public final class Node {
             started(ingest).committer(),
             engine.space,
             engine.featureLevel),
+        engine.queries,
         new LocalRepairs(vertx, repairer, started(upkeep)),
         started(damage));
   }

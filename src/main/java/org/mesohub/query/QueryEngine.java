@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.CellLimits;
@@ -636,7 +637,8 @@ public final class QueryEngine {
   }
 
   /** Versions without those that are deleted. */
-  VersionCursor existing(CatalogueState at, VersionCursor versions) {
+  @Internal(shared = true)
+  public VersionCursor existing(CatalogueState at, VersionCursor versions) {
     return new RetainedVersionCursor(
         versions, new Fold(Long.MAX_VALUE, at.tombstones(), rank), new HistoryTrim(0, rank));
   }

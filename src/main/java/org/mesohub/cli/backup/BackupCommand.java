@@ -31,6 +31,7 @@ import org.mesohub.proto.v1.BackupHeader;
 import org.mesohub.proto.v1.RestoreResponse;
 import org.mesohub.recovery.BackupLineage;
 import org.mesohub.recovery.BackupLineage.Relation;
+import org.mesohub.recovery.OwnerGuard;
 import org.mesohub.segment.ChunkId;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -168,7 +169,8 @@ public final class BackupCommand implements Callable<Integer> {
 
   private int save(NodeClient client, Path target) throws IOException {
     Instant taken = Instant.now();
-    try (BackupFolder files = BackupFolder.toWrite(target, disk);
+    try (var unused = OwnerGuard.of(target);
+        BackupFolder files = BackupFolder.toWrite(target, disk);
         BackupStream copy = BackupStream.open(client, skipDamaged)) {
       byte[] catalogue = catalogue(copy);
       boolean diverges = !replace && checkBefore(target, copy.header(), catalogue);
@@ -400,7 +402,7 @@ public final class BackupCommand implements Callable<Integer> {
         BackupStream copy = BackupStream.open(from, skipDamaged);
         var restore =
             new RestoreStream(
-                into, copy.header().toBuilder().clearLeftOut().build(), done::addAndGet);
+                into, copy.header().toBuilder().clearLeftOut().build(), false, done::addAndGet);
         var meter = ProgressMeter.ofBytes(console, !quiet.quiet, done, copy.header().getBytes())) {
       copy.catalogue(restore::catalogue);
       copy.fetch(copy.chunks().keySet().iterator(), bytesPerSecond, restore::chunk);

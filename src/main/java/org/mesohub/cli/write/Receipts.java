@@ -149,7 +149,7 @@ final class Receipts {
    * Has lost puts repeated.
    *
    * @param action what the feed does about a loss and what it cannot do, for the message
-   * @return false while the store is empty after a loss: a put would make its restore fail
+   * @return false while the store is empty after a loss: a restore may make repetition unnecessary
    */
   boolean reconcile(String action, Repetition repetition) throws IOException {
     dropExpired();

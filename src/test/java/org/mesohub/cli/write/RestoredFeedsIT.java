@@ -68,6 +68,48 @@ class RestoredFeedsIT {
   }
 
   @Test
+  void aRestoreKeepsTheRowsThatWerePutFirst() {
+    node = new NodeFixture(root.resolve("old"));
+    put("old", row("A", 0) + row("A", 1) + row("A", 8));
+    succeed("backup", path("backup"));
+    node.close();
+
+    node = new NodeFixture(root.resolve("new"));
+    put("logger", row("A", 1).replace("1.5", "2.5"));
+    put("logger", row("A", 1).replace("1.5", "3.5"));
+    put("logger", row("A", 2));
+    succeed("restore", path("backup"));
+    assertThat(printed).contains("commit 4 restored: 4 rows");
+    put("logger", row("A", 8) + row("A", 9));
+    assertThat(node.status().getRows()).as("the key index knows the restored rows").isEqualTo(5);
+    assertThat(rows()).isEqualTo(5);
+    succeed("get", "--format", "csv");
+    assertThat(printed).containsOnlyOnce("3.5").doesNotContain("2.5");
+
+    assertThat(run("restore", path("backup"), "--merge")).isEqualTo(ExitCode.REFUSED);
+    assertThat(printed).contains("as after a completed restore");
+    succeed("backup", path("backup"));
+    assertThat(printed).doesNotContain("this cluster lacks");
+  }
+
+  @Test
+  void otherDataNeedsMerge() {
+    node = new NodeFixture(root.resolve("old"));
+    put("old", row("A", 0));
+    succeed("backup", path("backup"));
+    node.close();
+
+    node = new NodeFixture(root.resolve("new"));
+    put("other", row("A", 1) + row("GONE", 1));
+    succeed("delete", "--station", "GONE", "--yes");
+    assertThat(run("restore", path("backup"))).isEqualTo(ExitCode.REFUSED);
+    assertThat(printed).contains("deletions", "--merge");
+    assertThat(rows()).isEqualTo(1);
+    succeed("restore", path("backup"), "--merge");
+    assertThat(rows()).isEqualTo(2);
+  }
+
+  @Test
   void feedsRepeatLostPutsAndTheBackupFolderContinues() throws IOException {
     node = new NodeFixture(root.resolve("old"));
     Path log = Files.writeString(root.resolve("log.csv"), HEADING);
