@@ -63,6 +63,11 @@ class RestoredFeedsIT {
     node.putFrom(source, (HEADING + rows).getBytes(StandardCharsets.UTF_8));
   }
 
+  private void list(String station) {
+    node.put(
+        ("network,station,latitude,longitude\n" + station + "\n").getBytes(StandardCharsets.UTF_8));
+  }
+
   private long rows() {
     return node.count(QueryRequest.newBuilder());
   }
@@ -96,17 +101,21 @@ class RestoredFeedsIT {
   void otherDataNeedsMerge() {
     node = new NodeFixture(root.resolve("old"));
     put("old", row("A", 0));
+    list("farm,A,40.25,-100");
     succeed("backup", path("backup"));
     node.close();
 
     node = new NodeFixture(root.resolve("new"));
     put("other", row("A", 1) + row("GONE", 1));
+    list("farm,B,41.75,-100");
     succeed("delete", "--station", "GONE", "--yes");
     assertThat(run("restore", path("backup"))).isEqualTo(ExitCode.REFUSED);
     assertThat(printed).contains("deletions", "--merge");
     assertThat(rows()).isEqualTo(1);
     succeed("restore", path("backup"), "--merge");
     assertThat(rows()).isEqualTo(2);
+    succeed("stations");
+    assertThat(printed).contains("40.25", "41.75");
   }
 
   @Test
