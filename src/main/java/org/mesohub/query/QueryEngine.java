@@ -422,7 +422,7 @@ public final class QueryEngine {
               predicate,
               some ->
                   backwards
-                      ? emptyInNetworks(at, scope, some)
+                      ? emptyInNetworks(at, selection, some)
                       : resultColumns.empty(plan, scope, some));
       boolean keeps = keeps(plan, scope, shape.projection.stored().size());
       return new LatestResultCursor(
@@ -446,10 +446,13 @@ public final class QueryEngine {
         shape.header(commit), () -> keys, page -> rows(at, page, shape.projection, true, query));
   }
 
-  /** Those of some columns that only networks outside a scope have. */
-  private Set<Column> emptyInNetworks(CatalogueState at, KeyScope scope, Set<Column> some) {
-    var all = new Selection(scope.range(), List.of(), scope.networks(), null, List.of());
-    return emptyByWindows(at, KeyScope.of(all), some);
+  /**
+   * Those of some columns that only networks outside a selection have. The search may read all
+   * days, so it is made only if the selection lists networks, as it does wherever some are hidden.
+   */
+  private Set<Column> emptyInNetworks(CatalogueState at, Selection selection, Set<Column> some) {
+    var all = new Selection(selection.range(), List.of(), selection.networks(), null, List.of());
+    return all.networks().isEmpty() ? Set.of() : emptyByWindows(at, KeyScope.of(all), some);
   }
 
   /** The time of each station's latest row. */
