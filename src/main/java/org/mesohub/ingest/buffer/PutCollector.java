@@ -146,7 +146,7 @@ public final class PutCollector implements RowSink {
       spill();
     }
     long all = buffer(batch);
-    if (staysInMemory || (buffered < limits.rowsPerPutMax() && all <= limits.rowsInMemoryMax())) {
+    if (staysInMemory || (buffered < limits.rowsPerPutMax() && all <= sharedRowsMax())) {
       return;
     }
     boolean narrow = buffered == size.rows();
@@ -155,6 +155,14 @@ public final class PutCollector implements RowSink {
     } else {
       spill();
     }
+  }
+
+  /**
+   * What all puts may hold before this one spills. Large puts exceed the limit while they sort; a
+   * small put that spilled then would lose its group commit and queue behind their drafts.
+   */
+  private long sharedRowsMax() {
+    return (!spilled && buffered <= FEW_ROWS_MAX ? 2 : 1) * limits.rowsInMemoryMax();
   }
 
   /** Fails the put at the first row or station of a network outside the scope. */

@@ -34,6 +34,12 @@ final class ParseGuard extends MeteredSink {
   /** CPU time left to a complete input without a client, which need not await its response. */
   static final long ABANDONED_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** Replaces {@link #ABANDONED_NANOS} for a small input; it covers class loading in a cold JVM. */
+  static final long ABANDONED_SMALL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+  /** Most bytes of a small input, received and unpacked together. */
+  static final long SMALL_BYTES = 4 << 20;
+
   /** Reading the CPU clock is a system call, made once for this many unpacked bytes. */
   private static final int CLOCK_BYTES = 32 << 10;
 
@@ -49,6 +55,7 @@ final class ParseGuard extends MeteredSink {
 
   private @Nullable ApiException failure;
   private long received;
+  private long unpacked;
   private long barrenBytes;
   private long barrenNanos;
   private long sliceNanos;
@@ -72,7 +79,7 @@ final class ParseGuard extends MeteredSink {
     cancelled = true;
   }
 
-  /** Aborts parsing unless it ends within {@link #ABANDONED_NANOS}. */
+  /** Aborts parsing unless it ends within a grace period that depends on the input's size. */
   void abandon() {
     abandoned = true;
   }
@@ -119,6 +126,7 @@ final class ParseGuard extends MeteredSink {
 
   @Override
   public void checkpoint(long unpackedBytes) {
+    unpacked += unpackedBytes;
     barrenBytes += unpackedBytes;
     if (barrenBytes > BARREN_BYTES + BARREN_BYTES_PER_BYTE * received) {
       abort("expanded to %,d MiB".formatted(barrenBytes >> 20));
@@ -148,10 +156,9 @@ final class ParseGuard extends MeteredSink {
     clockNanos += spent;
     sliceNanos += spent;
     barrenNanos = progressed ? 0 : barrenNanos + spent;
-    // Checked before it is charged, so that a put of one batch is stored even by a cold JVM.
-    boolean overdue = abandonedNanos > ABANDONED_NANOS;
     abandonedNanos += abandoned ? spent : 0;
-    if (overdue) {
+    long grace = received + unpacked <= SMALL_BYTES ? ABANDONED_SMALL_NANOS : ABANDONED_NANOS;
+    if (abandonedNanos > grace) {
       cancel();
     } else if (barrenNanos > BARREN_NANOS + BARREN_NANOS_PER_BYTE * received) {
       abort("took %d s of CPU time".formatted(TimeUnit.NANOSECONDS.toSeconds(barrenNanos)));

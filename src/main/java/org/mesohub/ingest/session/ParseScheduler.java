@@ -6,9 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.ingest.Committer;
 
 /**
  * Schedules the parsing of puts fairly between callers. Callers with work divide the slots equally
@@ -83,9 +85,10 @@ public final class ParseScheduler {
   private <T> void start(Lane lane, Function<Runnable, T> task, CompletableFuture<T> result) {
     try {
       threads.execute(() -> run(lane, task, result));
-    } catch (RuntimeException | OutOfMemoryError e) { // the system has no thread to spare
+    } catch (RuntimeException | OutOfMemoryError e) { // shutdown, or no thread to spare
       retire(lane);
-      result.completeExceptionally(e);
+      result.completeExceptionally(
+          e instanceof RejectedExecutionException ? Committer.shuttingDown() : e);
     }
   }
 

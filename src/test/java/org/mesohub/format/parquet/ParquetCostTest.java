@@ -6,8 +6,18 @@ import static org.mesohub.format.parquet.ParquetFiles.dictionary;
 import static org.mesohub.format.parquet.ParquetFiles.file;
 import static org.mesohub.format.parquet.ParquetFiles.indexes;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
+import java.util.List;
+import org.apache.parquet.format.ColumnChunk;
+import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.CompressionCodec;
+import org.apache.parquet.format.FileMetaData;
+import org.apache.parquet.format.RowGroup;
+import org.apache.parquet.format.Type;
+import org.apache.parquet.format.Util;
 import org.junit.jupiter.api.Test;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReadCost;
@@ -39,6 +49,26 @@ class ParquetCostTest {
     byte[] hundredGroups = Archives.concat(new byte[] {(byte) 201, 1}, new byte[100]);
     check.runs(ByteBuffer.wrap(hundredGroups), 1);
     assertThat(check.bufferBytes()).isEqualTo(800 * Integer.BYTES + 100);
+  }
+
+  @Test
+  void a_footer_cannot_take_more_heap_than_is_reserved_for_it() throws Exception {
+    int chunks = 250_000;
+    var least =
+        new ColumnMetaData(
+            Type.INT32, List.of(), List.of("x"), CompressionCodec.UNCOMPRESSED, 1, 1, 1, 4);
+    assertThat(reread(new ColumnChunk(0).setMeta_data(least), chunks).getColumns()).hasSize(chunks);
+    assertThatThrownBy(() -> reread(new ColumnChunk(0), chunks))
+        .hasMessageContaining("its metadata is invalid");
+  }
+
+  private static RowGroup reread(ColumnChunk chunk, int copies) throws IOException {
+    var group = new RowGroup(Collections.nCopies(copies, chunk), 0, 0);
+    var metadata = new FileMetaData(1, List.of(), 0, List.of(group));
+    byte[] footer = Archives.written(out -> Util.writeFileMetaData(metadata, out));
+    return Thrift.read(new FileMetaData(), new ByteArrayInputStream(footer), footer.length)
+        .getRow_groups()
+        .get(0);
   }
 
   @Test

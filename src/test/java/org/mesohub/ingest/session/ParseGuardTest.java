@@ -77,8 +77,17 @@ class ParseGuardTest {
   @Test
   void an_abandoned_input_gets_a_short_grace() {
     guard.abandon();
-    read(() -> work(ParseGuard.ABANDONED_NANOS, PIECE));
-    read(() -> work(1, PIECE));
+    read(() -> work(ParseGuard.ABANDONED_NANOS, ParseGuard.SMALL_BYTES + 1));
+    assertThatThrownBy(() -> read(() -> work(1, PIECE))).hasMessageContaining("cancelled");
+  }
+
+  @Test
+  void a_small_abandoned_input_outlasts_a_cold_start() {
+    guard.abandon();
+    for (int part = 0; part < 10; part++) {
+      read(() -> work(ParseGuard.ABANDONED_SMALL_NANOS / 10, PIECE));
+    }
+    read(() -> guard.batch(ROW));
     assertThatThrownBy(() -> read(() -> work(1, PIECE))).hasMessageContaining("cancelled");
   }
 

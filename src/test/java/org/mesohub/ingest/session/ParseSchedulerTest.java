@@ -9,8 +9,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.mesohub.api.ApiException;
 import org.mesohub.concurrent.Threads;
 
 class ParseSchedulerTest {
@@ -67,6 +70,19 @@ class ParseSchedulerTest {
       runGranted(1);
       assertThat(failed).isCompletedExceptionally();
     }
+  }
+
+  @Test
+  void a_task_after_shutdown_fails_as_retryable() {
+    ExecutorService threads = Executors.newCachedThreadPool();
+    threads.shutdown();
+    assertThat(new ParseScheduler(1, threads).submit("feed", yielding -> true))
+        .failsWithin(LONG)
+        .withThrowableThat()
+        .havingCause()
+        .isInstanceOfSatisfying(
+            ApiException.class,
+            e -> assertThat(e.reason()).isEqualTo(ApiException.Reason.UNAVAILABLE));
   }
 
   @Test
