@@ -43,9 +43,9 @@ import org.mesohub.ingest.commit.PutGroupCommit;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.ingest.commit.SourceCleanup;
 import org.mesohub.ingest.commit.StationPut;
+import org.mesohub.ingest.session.FairScheduler;
 import org.mesohub.ingest.session.LargePutLimiter;
 import org.mesohub.ingest.session.OverflowPut;
-import org.mesohub.ingest.session.ParseScheduler;
 import org.mesohub.ingest.session.PutIds;
 import org.mesohub.ingest.session.PutQueue;
 import org.mesohub.ingest.session.PutTarget;
@@ -94,12 +94,12 @@ public final class Ingest implements AutoCloseable {
   private final ExecutorService parserThreads =
       Executors.newCachedThreadPool(work -> Threads.daemon("mesohub-parse", work));
 
-  private final ParseScheduler parsers =
-      new ParseScheduler(2 * Runtime.getRuntime().availableProcessors(), parserThreads);
+  private final FairScheduler parsers =
+      new FairScheduler(2 * Runtime.getRuntime().availableProcessors(), parserThreads);
 
   /** For puts on disk: on the parsers, a few of them would keep all others from being read. */
   private final ExecutorService longDrafts =
-      IdleThreads.pool(2 * Runtime.getRuntime().availableProcessors(), "mesohub-long-draft");
+      IdleThreads.pool(PutQueue.LONG_DRAFT_THREADS, "mesohub-long-draft");
 
   private final ExecutorService reverts = IdleThreads.pool(1, "mesohub-revert");
   private final Reverter reverter;
@@ -301,7 +301,7 @@ public final class Ingest implements AutoCloseable {
   }
 
   @Internal
-  public ParseScheduler parsers() {
+  public FairScheduler parsers() {
     return parsers;
   }
 

@@ -93,7 +93,7 @@ final class ParseGuard extends MeteredSink {
     received += bytes;
   }
 
-  /** Runs a task of the {@link ParseScheduler}. */
+  /** Runs a task of the {@link FairScheduler}. */
   <T> T run(Runnable yielding, Supplier<T> task) {
     requireAlive();
     this.yielding = yielding;

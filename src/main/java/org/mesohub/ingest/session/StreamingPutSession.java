@@ -53,7 +53,7 @@ public final class StreamingPutSession implements PutSession {
   public record Shared(
       Vertx vertx,
       WorkerExecutor workers,
-      ParseScheduler parsers,
+      FairScheduler parsers,
       LargePutLimiter largePuts,
       StationDictionaryPool stations,
       PutTarget target,
@@ -91,7 +91,7 @@ public final class StreamingPutSession implements PutSession {
     this.options = options;
     this.putId = putId;
     this.collector = collector;
-    this.caller = options.caller().isEmpty() ? options.principal() : options.caller();
+    this.caller = FairScheduler.callerOf(options);
     this.guard = new ParseGuard(collector);
     collector.chargeTo(caller);
     collector.limitTo(options.scope());

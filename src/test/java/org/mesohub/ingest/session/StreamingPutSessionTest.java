@@ -85,7 +85,7 @@ class StreamingPutSessionTest {
   /** Takes all slots of the caller "somebody" with tasks that never yield. */
   private void occupyParsers(CountDownLatch until) {
     for (int slot = 0; slot < ingest.parsers().slots(); slot++) {
-      var unused = ingest.parsers().submit("somebody", yielding -> ParseSchedulerTest.await(until));
+      var unused = ingest.parsers().submit("somebody", yielding -> FairSchedulerTest.await(until));
     }
   }
 
@@ -235,7 +235,7 @@ class StreamingPutSessionTest {
                   "somebody",
                   yielding -> {
                     allRunning.countDown();
-                    return ParseSchedulerTest.await(allRunning);
+                    return FairSchedulerTest.await(allRunning);
                   });
     }
     assertThat(allRunning.await(1, TimeUnit.MINUTES)).isTrue();

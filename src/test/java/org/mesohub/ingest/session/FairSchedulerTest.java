@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException;
 import org.mesohub.concurrent.Threads;
 
-class ParseSchedulerTest {
+class FairSchedulerTest {
   private static final Duration LONG = Duration.ofMinutes(1);
 
   /** Tasks that have a slot; each holds it until the test runs it. */
   private final Deque<Runnable> granted = new ArrayDeque<>();
 
   private final List<String> ran = new ArrayList<>();
-  private final ParseScheduler scheduler = new ParseScheduler(4, granted::add);
+  private final FairScheduler scheduler = new FairScheduler(4, granted::add);
 
   @Test
   void a_lone_caller_has_all_slots_and_a_newcomer_starts_although_none_is_yielded() {
@@ -76,7 +76,7 @@ class ParseSchedulerTest {
   void a_task_after_shutdown_fails_as_retryable() {
     ExecutorService threads = Executors.newCachedThreadPool();
     threads.shutdown();
-    assertThat(new ParseScheduler(1, threads).submit("feed", yielding -> true))
+    assertThat(new FairScheduler(1, threads).submit("feed", yielding -> true))
         .failsWithin(LONG)
         .withThrowableThat()
         .havingCause()
@@ -87,7 +87,7 @@ class ParseSchedulerTest {
 
   @Test
   void a_task_that_yields_resumes_after_the_one_that_waited() {
-    var oneSlot = new ParseScheduler(1, work -> Threads.daemon("parse-test", work).start());
+    var oneSlot = new FairScheduler(1, work -> Threads.daemon("parse-test", work).start());
     var queued = new CountDownLatch(1);
     CompletableFuture<Boolean> slow =
         oneSlot.submit(

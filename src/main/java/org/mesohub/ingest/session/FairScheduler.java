@@ -10,17 +10,18 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.PutOptions;
 import org.mesohub.ingest.Committer;
 
 /**
- * Schedules the parsing of puts fairly between callers. Callers with work divide the slots equally
- * and are served round-robin; a caller that is alone has them all. Thread-safe.
+ * Schedules the parsing or drafting of puts fairly between callers. Callers with work divide the
+ * slots equally and are served round-robin; a caller that is alone has them all. Thread-safe.
  *
  * <p>Scheduling is cooperative. Readers keep their state on the stack, so a task that yields is
  * suspended on its thread; a task that has not started holds none. Up to twice as many tasks as
  * slots may run, so a caller whose tasks never yield cannot block the others.
  */
-public final class ParseScheduler {
+public final class FairScheduler {
   /** Started tasks that a caller may always have, so that a long one does not block its others. */
   private static final int STARTED_MIN = 2;
 
@@ -56,11 +57,17 @@ public final class ParseScheduler {
 
   /**
    * @param slots tasks of a lone caller that run at once
-   * @param threads starts each task at once on another thread; at most four per slot are needed
+   * @param threads starts each task at once on another thread; at most four per slot are needed, or
+   *     two if no task yields
    */
-  public ParseScheduler(int slots, Executor threads) {
+  public FairScheduler(int slots, Executor threads) {
     this.slots = slots;
     this.threads = threads;
+  }
+
+  /** The name under which a put counts towards quotas. */
+  static String callerOf(PutOptions options) {
+    return options.caller().isEmpty() ? options.principal() : options.caller();
   }
 
   public int slots() {
