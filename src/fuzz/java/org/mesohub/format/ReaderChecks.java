@@ -28,7 +28,7 @@ public final class ReaderChecks {
   public static void readsAlikeInPieces(byte[] input, SourceHints hints) {
     List<String> whole;
     try {
-      whole = told(ReadCost.read(input, OPTIONS.withHints(hints)), "end");
+      whole = told(ReadCost.readInstrumented(input, OPTIONS.withHints(hints)), "end");
     } catch (FormatException e) {
       whole = failed(e);
     }

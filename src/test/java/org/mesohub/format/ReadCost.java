@@ -14,24 +14,34 @@ public final class ReadCost {
   private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
   private static final ReaderOptions OPTIONS = new ReaderOptions(1_000, "default", 64 << 20);
 
-  private static final Budget BYTES = new Budget(96 << 20, 512, 32 << 10, 8);
-  private static final Budget NANOS = new Budget(2_000_000_000, 10_000, 200_000, 50);
+  private static final Budget BYTES = new Budget(96 << 20, 512, 32 << 10, 8, 16 << 10);
+  private static final Budget NANOS = new Budget(2_000_000_000, 10_000, 200_000, 50, 50_000);
 
-  private record Budget(long base, long perInputByte, long perRow, long perReservedByte) {
+  private record Budget(
+      long base, long perInputByte, long perRow, long perReservedByte, long perInstrumentedByte) {
     long of(byte[] input, Meter meter) {
       return base
           + perInputByte * input.length
           + perRow * meter.rows
-          + perReservedByte * meter.reserved;
+          + perReservedByte * meter.reserved
+          + perInstrumentedByte * meter.instrumentedBytes;
     }
   }
 
   private static final class Meter extends ForwardingSink {
     long rows;
     long reserved;
+    long instrumentedBytes;
+    private final boolean instrumented;
 
-    Meter(RowSink sink) {
+    Meter(RowSink sink, boolean instrumented) {
       super(sink);
+      this.instrumented = instrumented;
+    }
+
+    @Override
+    public void checkpoint(long unpackedBytes) {
+      instrumentedBytes += instrumented ? unpackedBytes : 0;
     }
 
     @Override
@@ -66,9 +76,21 @@ public final class ReadCost {
    * @throws AssertionError if the budget is exceeded
    */
   public static Collected read(byte[] input, ReaderOptions options) {
+    return read(input, options, false);
+  }
+
+  /**
+   * Also allows for the bytes that a reader reports as unpacked. A fuzzer's hooks allocate in every
+   * comparison, which costs about 12 kB for an empty cell, a single unpacked byte.
+   */
+  public static Collected readInstrumented(byte[] input, ReaderOptions options) {
+    return read(input, options, true);
+  }
+
+  private static Collected read(byte[] input, ReaderOptions options, boolean instrumented) {
     for (boolean warm = false; ; warm = true) {
       var sink = new Collected();
-      var meter = new Meter(sink);
+      var meter = new Meter(sink, instrumented);
       long bytes = -THREADS.getCurrentThreadAllocatedBytes();
       long nanos = -THREADS.getCurrentThreadCpuTime();
       FormatException refusal = null;

@@ -23,6 +23,7 @@ class WorkbookFuzz {
             WorkbookTest.sheet("A"),
             WorkbookTest.sheet("A")
                 + "<row r='1048576'><c r='XFD1048576' s='6'><v>1e300</v></c></row>",
+            WorkbookTest.sheet("A") + "<row r='3'><c r='XFD3' s='6'><v>1e300</v></c></row>",
             "<row><c t='str'><f t='array' ref='A1:B2'>1</f><v>_x0041_</v></c><c t='e'><v>#N/A</v></c><c t='b'><v>1</v></c></row>",
             "<sst><si><t>a</t></si><si><r><t>b</t></r><rPh><t>c</t></rPh></si></sst>",
             "<styleSheet><numFmts><numFmt numFmtId='164' formatCode='[h]:mm'/></numFmts><cellXfs><xf numFmtId='164'/></cellXfs></styleSheet>",

@@ -85,6 +85,14 @@ class WorkbookCostTest {
   }
 
   @Test
+  void a_stray_cell_in_the_last_column_costs_little() {
+    for (int row : List.of(3, 148_576)) {
+      String stray = "<row r='%d'><c r='XFD%<d'><v>1e300</v></c></row>".formatted(row);
+      assertThat(ReadCost.read(book(stray)).rows()).isEqualTo(FIRST);
+    }
+  }
+
+  @Test
   void xml_is_bounded() {
     String entities = "<!DOCTYPE sst [<!ENTITY a 'aaaa'><!ENTITY b '&a;&a;'>]>";
     refused(book("", "xl/strings.xml", entities + "<sst><si><t>&b;</t></si></sst>"), "damaged");
