@@ -154,12 +154,7 @@ public final class Committer implements AutoCloseable {
       try {
         Job job = queue.take();
         if (job instanceof Put put) {
-          PutGroup group = group(put.job);
-          boolean leftOver = group.hasDeferred() || queue.peek() instanceof Exclusive;
-          commit.commit(group.jobs());
-          TimeUnit.NANOSECONDS.sleep(
-              CommitPacing.pauseNanos(
-                  group.jobs().size(), queue.size(), leftOver, queryDelayNanos.getAsLong()));
+          commitWith(put.job);
         } else if (job instanceof Exclusive<?> exclusive) {
           exclusive.run();
         } else {
@@ -173,10 +168,29 @@ public final class Committer implements AutoCloseable {
     }
   }
 
-  /** The put with those behind it that can share its commit, which leave the queue. */
-  private PutGroup group(PutJob first) {
-    boolean mixesOrigins = featureLevel.getAsInt() >= Snapshots.WITH_SHARED_SOURCES;
-    var group = new PutGroup(first, IngestLimits.GROUP_ROWS_MAX, mixesOrigins);
+  /** Commits a put with those that can share its commit. Each gets a response, whatever fails. */
+  private void commitWith(PutJob first) throws InterruptedException {
+    List<PutJob> jobs = List.of(first);
+    boolean leftOver;
+    try {
+      boolean supported = featureLevel.getAsInt() >= Snapshots.WITH_SHARED_SOURCES;
+      var group = new PutGroup(first, IngestLimits.GROUP_ROWS_MAX, supported);
+      jobs = group.jobs();
+      fill(group);
+      leftOver = group.hasDeferred() || queue.peek() instanceof Exclusive;
+      commit.recordRepeats(supported);
+      commit.commit(jobs);
+    } catch (RuntimeException | Error e) {
+      var failure = new IllegalStateException("the commit failed: " + e, e);
+      jobs.forEach(job -> job.done().completeExceptionally(failure));
+      throw e;
+    }
+    TimeUnit.NANOSECONDS.sleep(
+        CommitPacing.pauseNanos(jobs.size(), queue.size(), leftOver, queryDelayNanos.getAsLong()));
+  }
+
+  /** Moves the puts that a group admits from the queue into it. */
+  private void fill(PutGroup group) {
     for (Job next : queue) {
       if (!group.isOpen()
           || group.jobs().size() == IngestLimits.GROUP_PUTS_MAX
@@ -188,7 +202,6 @@ public final class Committer implements AutoCloseable {
         group.add(put.job);
       }
     }
-    return group;
   }
 
   /** Finishes what is queued, then stops; what comes later fails as UNAVAILABLE. */

@@ -48,6 +48,11 @@ public final class RevertCommand implements Callable<Integer> {
   @Nullable String source;
 
   @Option(
+      names = "--all-sources",
+      description = "With --commit: revert it even if puts of several sources share it.")
+  boolean allSources;
+
+  @Option(
       names = {"--yes", "-y"},
       description = "Do not prompt for confirmation.")
   boolean yes;
@@ -78,13 +83,8 @@ public final class RevertCommand implements Callable<Integer> {
         console.line(target() + " is already reverted");
         return ExitCode.OK;
       }
-      if (commit != null && put == null) {
-        SharedCommit.warning(client, commit).ifPresent(console::message);
-      }
       warn(preview);
-      if (preview.getRemoved() + preview.getCorrected() > 0) {
-        nameLaterPuts(client, request.build(), preview);
-      }
+      nameLaterPuts(preview);
 
       String plan =
           "reverting "
@@ -116,6 +116,7 @@ public final class RevertCommand implements Callable<Integer> {
     }
     return RevertRequest.newBuilder()
         .setCommit(commit == null ? 0 : commit)
+        .setAllSources(allSources)
         .setPutId(put == null ? "" : put)
         .setSource(source == null ? "" : source);
   }
@@ -140,26 +141,33 @@ public final class RevertCommand implements Callable<Integer> {
     }
   }
 
-  private void nameLaterPuts(NodeClient client, RevertRequest request, RevertResponse preview) {
-    var later = new LaterPuts(List.of(), false);
-    try {
-      later = LaterPuts.read(client, request, preview.getNetworksList());
-    } catch (CallException e) {
-      console.message("later puts cannot be listed: " + e.getMessage());
-    }
-    console.message(
-        "values that a later file repeated unchanged go with "
-            + target()
-            + ": put such a file again");
-    if (!later.sources().isEmpty()) {
+  private void nameLaterPuts(RevertResponse preview) {
+    if (preview.getKept() > 0) {
       console.message(
-          "these later files repeated stored rows; after the revert, put them again in this order:"
-              + later.sources().stream().map(name -> "\n  " + name).collect(Collectors.joining()));
+          Numbers.grouped(preview.getKept())
+              + " rows keep values that these later files repeated; if one is wrong too, revert it with --source:"
+              + lines(preview.getKeptSourcesList()));
     }
-    console.message(
-        later.complete()
-            ? "a put that changed nothing is not recorded, so its file cannot be named"
-            : "puts that changed nothing or that mesohub commits does not list cannot be named");
+    if (preview.getRemoved() + preview.getCorrected() == 0) {
+      return;
+    }
+    if (preview.getPutAgainCount() > 0) {
+      console.message(
+          "these later files may have repeated values that are not kept; after the revert, put them again in this order:"
+              + lines(preview.getPutAgainList()));
+    }
+    if (!preview.getLaterPutsKnown()) {
+      console.message(
+          "not all later puts are recorded; after the revert, put any file that overlaps "
+              + target()
+              + " again");
+    }
+  }
+
+  private static String lines(List<String> sources) {
+    return sources.stream()
+        .map(name -> "\n  " + (name.isEmpty() ? "(no source)" : name))
+        .collect(Collectors.joining());
   }
 
   private void revert(NodeClient client, RevertRequest request) {

@@ -329,6 +329,7 @@ public final class CommitPreparer {
     private final CatalogueState basis;
     private final Withdrawals withdrawals;
     private final PutTally[] tallies;
+    private final RepeatRecorder repeats;
     private final DayTally days = new DayTally();
     private final @Nullable RunUpload upload;
     private final long nowMicros = clockMicros.getAsLong();
@@ -342,6 +343,7 @@ public final class CommitPreparer {
       this.basis = basis;
       this.tallies = new PutTally[puts];
       Arrays.fill(tallies, PutTally.NONE);
+      this.repeats = new RepeatRecorder(puts, licences);
       this.upload = dryRun ? null : new RunUpload(store, leases, catalogue, encoders);
     }
 
@@ -381,7 +383,9 @@ public final class CommitPreparer {
                 block.rows(), chunk.stations(), block.station(), block.timeMicros(), List.of());
         keys.add(rows);
         days.changed(rows, created);
-        long future = countFuture(rows, new int[rows.rows()])[0];
+        var putOf = new int[rows.rows()];
+        repeats.addNew(rows, putOf);
+        long future = countFuture(rows, putOf)[0];
         tallies[0] = tallies[0].plus(new PutDiff.Counts(rows.rows(), 0, 0), future);
       }
       if (upload != null) {
@@ -400,10 +404,7 @@ public final class CommitPreparer {
         int[] putOf = new int[incoming.rows().rows()];
         PutDiff.Result plain = found.diff(engine, basis, incoming);
         VersionBatch revised = revised(incoming, plain);
-        take(
-            incoming.rows(),
-            revised == null ? plain : diff(revised, putOf, stored(revised.rows())),
-            putOf);
+        take(incoming.rows(), recorded(incoming, revised, putOf, plain), putOf);
         // A recount compares cell by cell, and would miss what a concurrent report brought.
         compared = revised == null && withdrawals.reports() == null ? found.with(incoming) : null;
         return finish();
@@ -456,8 +457,15 @@ public final class CommitPreparer {
 
     /** A comparison, repeated with the withdrawals as missing cells if there are any. */
     private PutDiff.Result withdrawing(VersionBatch incoming, int[] putOf, PutDiff.Result plain) {
-      VersionBatch revised = revised(incoming, plain);
-      return revised == null ? plain : diff(revised, putOf, stored(revised.rows()));
+      return recorded(incoming, revised(incoming, plain), putOf, plain);
+    }
+
+    /** The final comparison, whose repeated cells are recorded. */
+    private PutDiff.Result recorded(
+        VersionBatch incoming, @Nullable VersionBatch revised, int[] putOf, PutDiff.Result plain) {
+      PutDiff.Result diff = revised == null ? plain : diff(revised, putOf, stored(revised.rows()));
+      repeats.add(revised == null ? incoming : revised, putOf, diff);
+      return diff;
     }
 
     private @Nullable VersionBatch revised(VersionBatch incoming, PutDiff.Result plain) {
@@ -535,7 +543,8 @@ public final class CommitPreparer {
           stations,
           compared,
           upload,
-          shares);
+          shares,
+          repeats.finish());
     }
 
     /**

@@ -109,7 +109,7 @@ public final class PutGroup {
     }
   }
 
-  /** In queue order. */
+  /** In queue order; includes those that are added later. */
   public List<PutJob> jobs() {
     return jobs;
   }

@@ -23,6 +23,7 @@ import org.mesohub.observation.ConcatSize;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.proto.internal.v1.Repeats;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.segment.ChunkId;
@@ -47,6 +48,8 @@ public final class PutGroupCommit {
   private final Pins pins;
   private final RejectStore rejects;
   private final Space space;
+  private final RepeatSelection repeats = new RepeatSelection();
+  private boolean recordsRepeats;
 
   public PutGroupCommit(
       CatalogueLog catalogue, CommitPreparer drafter, Pins pins, RejectStore rejects, Space space) {
@@ -64,6 +67,11 @@ public final class PutGroupCommit {
 
   public static boolean isSmall(PutJob job) {
     return isSmall(job.info(), job.rows());
+  }
+
+  /** Sets whether every voter keeps repeated cells in a revert, so that they are recorded. */
+  public void recordRepeats(boolean supported) {
+    recordsRepeats = supported;
   }
 
   public void commit(List<PutJob> group) {
@@ -226,9 +234,15 @@ public final class PutGroupCommit {
     }
     // A leader that was succeeded unawares may know only what rows were before.
     Entry.Builder entry = entry(jobs, draft);
-    Applied applied = isWritten(jobs, draft) ? catalogue.propose(entry) : catalogue.check(entry);
+    List<Repeats> repeated = recordsRepeats ? repeats.of(jobs, draft) : List.of();
+    entry.getRecordBuilder().addAllRepeats(repeated);
+    Applied applied =
+        isWritten(jobs, draft) || !repeated.isEmpty()
+            ? catalogue.propose(entry)
+            : catalogue.check(entry);
     return switch (applied.getResultCase()) {
       case DONE -> {
+        repeats.committed(jobs, draft);
         drafter.committed(draft, applied.getDone().getCommit());
         for (int i = 0; i < jobs.size(); i++) {
           complete(jobs.get(i), draft.tallies().get(i), applied.getDone().getCommit());

@@ -1,6 +1,7 @@
 package org.mesohub.ingest.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.Commits;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
@@ -97,6 +99,17 @@ class SharedSourcesTest {
     commit(put("A", "a"));
     assertThat(commit(put("A", "again"), put("B", "b"))).containsExactly(0L, 2L);
     assertThat(listed("")).containsExactly("PB feed b 0", "PA feed a 0");
+  }
+
+  @Test
+  void a_commit_of_several_sources_is_reverted_only_if_all_are_meant() {
+    commit(put("A", "a"), put("B", "b"));
+    assertThatThrownBy(() -> at.revert(new Commits.Revert(1, "", "", 0, false, "ops")))
+        .isInstanceOf(ApiException.class)
+        .hasMessageContainingAll("2 sources", "--put", "--source", "--all-sources");
+    assertThat(at.rows(0)).hasSize(2);
+    at.revert(new Commits.Revert(1, "", "", 0, false, "ops", any -> true, true));
+    assertThat(at.rows(0)).isEmpty();
   }
 
   @Test
