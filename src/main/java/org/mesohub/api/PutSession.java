@@ -35,8 +35,7 @@ public interface PutSession {
 
   /**
    * Aborts the put without storing anything. Idempotent. After {@link #finish} the put continues,
-   * unless much of its input remains to be parsed or it replays a committed one: those may fail,
-   * because nobody awaits their outcome.
+   * unless it replays a committed one: that may fail, because nobody awaits its outcome.
    */
   void cancel();
 }

@@ -11,7 +11,6 @@ final class Completion {
 
   public static void main(String[] args) throws IOException {
     var root = Cli.commandLine("", Console.system());
-    Files.writeString(
-        Path.of(args[0]), AutoComplete.bash("mesohub", root).replaceFirst("^#!.*\n", ""));
+    Files.writeString(Path.of(args[0]), AutoComplete.bash("mesohub", root));
   }
 }

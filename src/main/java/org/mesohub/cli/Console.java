@@ -15,7 +15,6 @@ import java.util.Map;
 import org.mesohub.Internal;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.format.ControlCodes;
 
 /**
  * Where a command reads and writes.
@@ -57,14 +56,6 @@ public record Console(
     } catch (IOException | UnsupportedOperationException e) {
       return System.console() != null;
     }
-  }
-
-  /** This console for commands: no control code reaches a terminal through standard output. */
-  Console escaping() {
-    return outTerminal
-        ? new Console(
-            in, ControlCodes.escaping(out), err, inTerminal, true, errTerminal, environment)
-        : this;
   }
 
   /** Writes a line to standard output. */
@@ -123,7 +114,7 @@ public record Console(
   /** Writes a message for people to standard error. */
   @Internal
   public void message(String text) {
-    err.println("mesohub: " + ControlCodes.inText(text));
+    err.println("mesohub: " + text);
     err.flush();
   }
 

@@ -156,11 +156,6 @@ final class FileSender {
             piece.lineShift()));
   }
 
-  /** The stored part of a file as one put. */
-  Upload storedPart(FollowedFile file) {
-    return upload(file, () -> file.position().stored().read(file.open()), 0, 0);
-  }
-
   private Upload upload(
       FollowedFile file, Destination.Content content, int contextBytes, long lineShift) {
     return new Upload(
@@ -168,7 +163,7 @@ final class FileSender {
   }
 
   private void advance(FollowedFile file, Position next) {
-    file.advance(next, destination.receipt());
+    file.advance(next);
     store.save(file.checkpoint());
   }
 

@@ -197,8 +197,7 @@ final class FileTracker {
             before.origin(),
             renamed ? paths.name(path) : before.source(),
             stamp,
-            before.position(),
-            before.steps()),
+            before.position()),
         now);
     lost.remove(file);
     store.save(file.checkpoint());
@@ -228,8 +227,7 @@ final class FileTracker {
                 path.toString(),
                 paths.name(path),
                 stamp,
-                Position.start(sample),
-                List.of()),
+                Position.start(sample)),
             now);
     placed.put(path, file);
     if (!sample.isEmpty()) {

@@ -11,10 +11,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +27,6 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.write.WatchedFolder.Found;
-import org.mesohub.cli.write.WatchedFolder.Stored;
 import org.mesohub.config.Units;
 import org.mesohub.format.ReadOption;
 import org.mesohub.proto.v1.DeleteObjectRequest;
@@ -59,9 +56,6 @@ public final class WatchCommand implements Callable<Integer> {
 
   private static final String LOCK = ".mesohub-watch";
 
-  /** How far the clock of a file server may be behind. */
-  private static final long CLOCK_SKEW_MICROS = TimeUnit.MINUTES.toMicros(10);
-
   /** What files hold. */
   enum As {
     /** Observations; what is none has failed. */
@@ -76,9 +70,6 @@ public final class WatchCommand implements Callable<Integer> {
 
   /** Rows of the last look that came without a position. */
   private long withoutPosition;
-
-  /** Whether the last put had an old token, which says nothing about the puts since. */
-  private boolean replayed;
 
   /** The last that was told. */
   private MissingPositionWarning unplaced = MissingPositionWarning.NONE;
@@ -159,12 +150,7 @@ public final class WatchCommand implements Callable<Integer> {
         throw new CliException(
             ExitCode.REFUSED, "another mesohub watch is already watching " + folder);
       }
-      var watched = new WatchedFolder(folder, console::message);
-      var receipts = new Receipts(client, folder.resolve(Receipts.FILE), console::message);
-      if (receipts.newest() == 0 && as == As.rows) {
-        receipts.addAll(receiptsOf(watched.stored()));
-      }
-      return watch(client, watched, receipts, pause);
+      return watch(client, new WatchedFolder(folder, console::message), pause);
     }
   }
 
@@ -196,72 +182,24 @@ public final class WatchCommand implements Callable<Integer> {
   }
 
   /** One that cannot be read fails like one that is refused: the others are taken all the same. */
-  private static InputStream open(Path file) throws IOException {
+  private static InputStream open(WatchedFolder watched, Found file) throws IOException {
     try {
-      return Files.newInputStream(file);
+      return Files.newInputStream(watched.path(file));
     } catch (AccessDeniedException e) {
       throw new CliException(ExitCode.USAGE, "cannot be read: " + e.getMessage());
     }
   }
 
-  private static PutToken token(Found file) {
-    return Receipts.token("watch-" + file.name(), Math.max(0, file.changedMicros()));
-  }
-
-  /** Receipts for the files that an earlier release stored, whose tokens the store still knows. */
-  private static List<Receipts.Receipt> receiptsOf(List<Stored> files) {
-    long now = Receipts.nowMicros();
-    return files.stream()
-        .filter(file -> file.found().changedMicros() > now - Receipts.VALID_MICROS)
-        .map(file -> new Receipts.Receipt(Math.min(now, file.movedMicros()), token(file.found())))
-        .toList();
-  }
-
-  /** Returns false while the store awaits its restore. */
-  private boolean reconcile(NodeClient client, WatchedFolder watched, Receipts receipts)
-      throws IOException {
-    return receipts.reconcile(
-        "the files in done are put again from there, but not files that were removed from it:"
-            + " put copies of those",
-        micros -> putAgain(client, watched, micros));
-  }
-
-  /** Files that the store still has are recognized by their tokens, and change nothing. */
-  private void putAgain(NodeClient client, WatchedFolder watched, long afterMicros)
-      throws IOException {
-    for (Stored file : watched.stored()) {
-      try {
-        if (file.movedMicros() >= afterMicros - CLOCK_SKEW_MICROS) {
-          put(client, file.found(), file.at(), false);
-        }
-      } catch (CallException | CliException | NoSuchFileException e) {
-        if (e instanceof CallException call && !call.isRequestWrong()) {
-          throw call;
-        }
-        console.message(file.at() + ": warning: cannot be put again: " + e.getMessage());
-      }
-    }
-  }
-
-  private int watch(NodeClient client, WatchedFolder watched, Receipts receipts, Duration pause)
-      throws IOException {
+  private int watch(NodeClient client, WatchedFolder watched, Duration pause) throws IOException {
     boolean failed = false;
     String told = "";
     watched.look();
     while (true) {
       Retries.sleep(pause.toMillis());
       String trouble = "";
-      Iterator<Found> ready = watched.look().iterator();
-      for (boolean due = receipts.isDue(); due || ready.hasNext(); due = false) {
-        Found file = ready.hasNext() ? ready.next() : null;
+      for (Found file : watched.look()) {
         try {
-          if (!reconcile(client, watched, receipts)) {
-            if (once) {
-              return ExitCode.UNAVAILABLE;
-            }
-            break;
-          }
-          failed |= file != null && !take(client, watched, receipts, file);
+          failed |= !take(client, watched, file);
         } catch (CallException e) {
           if (e.isCallerRefused() || (once && !e.kind().retryable())) {
             throw e;
@@ -272,8 +210,7 @@ public final class WatchCommand implements Callable<Integer> {
             break;
           }
         } catch (NoSuchFileException e) {
-          console.message(
-              (file == null ? e.getFile() : file.path()) + ": disappeared before it was processed");
+          console.message(file.path() + ": disappeared before it was processed");
         }
       }
       if (!trouble.equals(told)) {
@@ -305,16 +242,10 @@ public final class WatchCommand implements Callable<Integer> {
    * Puts one file and moves it; gives whether it was taken, or will be looked at again. Throws the
    * failures after which it may be put again.
    */
-  private boolean take(NodeClient client, WatchedFolder watched, Receipts receipts, Found file)
-      throws IOException {
+  private boolean take(NodeClient client, WatchedFolder watched, Found file) throws IOException {
     try {
-      replayed = false;
-      String note = put(client, file, watched.path(file), watched.isLater(file));
-      if (as == As.rows && !replayed) {
-        receipts.add(token(file));
-      } else {
-        receipts.renew();
-      }
+      String note =
+          as == As.objects ? putObject(client, watched, file) : putRows(client, watched, file);
       watched.move(file, WatchedFolder.DONE, note);
       return true;
     } catch (CallException e) {
@@ -332,32 +263,29 @@ public final class WatchCommand implements Callable<Integer> {
     return !watched.move(file, WatchedFolder.FAILED, reason);
   }
 
-  /**
-   * Returns what is to be noted beside the file.
-   *
-   * @param grown whether an earlier part of the file was stored
-   */
-  private String put(NodeClient client, Found file, Path at, boolean grown) throws IOException {
-    return as == As.objects ? putObject(client, file, at, grown) : putRows(client, file, at, grown);
-  }
-
-  private String putRows(NodeClient client, Found file, Path at, boolean grown) throws IOException {
-    PutHeader header = options.header(file.path().toString()).setToken(token(file)).build();
+  /** Gives what is to be noted beside the file. */
+  private String putRows(NodeClient client, WatchedFolder watched, Found file) throws IOException {
+    PutHeader header =
+        options
+            .header(file.path().toString())
+            .setToken(
+                PutToken.newBuilder()
+                    .setClient("watch-" + file.name())
+                    .setSequence(Math.max(0, file.changedMicros())))
+            .build();
     PutResponse done;
-    try (InputStream in = open(at)) {
+    try (InputStream in = open(watched, file)) {
       done = new PutUpload(client, sent -> {}).send(header, in);
     } catch (CallException e) {
       if (e.status().equals(EXPIRED)) {
-        replayed = true;
         console.report("stored before  " + file.path());
         return "";
       }
       if (as == As.any && e.status().equals("INVALID_ARGUMENT") && !isAboutOption(e)) {
-        return putObject(client, file, at, grown);
+        return putObject(client, watched, file);
       }
       throw e;
     }
-    replayed = done.getReplayed();
     String rejects =
         done.getFirstRejectsList().stream()
             .map(reject -> PutReport.rejectLine(file.path().toString(), reject))
@@ -401,7 +329,7 @@ public final class WatchCommand implements Callable<Integer> {
     }
   }
 
-  private String putObject(NodeClient client, Found file, Path at, boolean grown)
+  private String putObject(NodeClient client, WatchedFolder watched, Found file)
       throws IOException {
     String id = file.path().toString().replace('\\', '/');
     PutObjectHeader header =
@@ -412,10 +340,10 @@ public final class WatchCommand implements Callable<Integer> {
             .setSize(file.size())
             .setToken("watch " + file.name())
             .build();
-    if (grown) {
+    if (watched.isLater(file)) {
       replace(client, id);
     }
-    try (InputStream in = open(at)) {
+    try (InputStream in = open(watched, file)) {
       PutObjectResponse done = new ObjectUpload(client, sent -> {}).send(header, in);
       console.report(
           "%s %s  %s"

@@ -143,9 +143,7 @@ final class LegacyPut {
   private PutSession rows() {
     PutSession open = rows;
     if (open == null) {
-      open =
-          node.put(
-              PutOptions.builder(call.principal().name()).caller(call.caller().name()).build());
+      open = node.put(PutOptions.plain(call.principal().name()));
       rows = open;
       call.cleanup(this::release);
     }

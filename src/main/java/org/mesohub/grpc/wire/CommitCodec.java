@@ -72,9 +72,7 @@ public final class CommitCodec {
         request.getSource(),
         request.getUpToCommit(),
         request.getDryRun(),
-        principal,
-        any -> true,
-        request.getAllSources());
+        principal);
   }
 
   public static RevertResponse reverted(Commits.Reverted outcome) {
@@ -88,10 +86,6 @@ public final class CommitCodec {
         .setChangedLater(outcome.counts().changedLater())
         .setDroppedDays(outcome.droppedDays())
         .addAllNetworks(new TreeSet<>(outcome.rows().networks()))
-        .setKept(outcome.repeated().keptRows())
-        .addAllKeptSources(outcome.repeated().keptSources())
-        .addAllPutAgain(outcome.repeated().putAgain())
-        .setLaterPutsKnown(outcome.repeated().complete())
         .addAllCopies(outcome.copies().stream().map(ResponseCodec::copy).toList())
         .build();
   }

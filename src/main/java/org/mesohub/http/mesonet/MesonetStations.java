@@ -9,8 +9,6 @@ import org.mesohub.http.body.BatchDrain;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.metadata.StationCache;
-import org.mesohub.observation.Horizon;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
@@ -34,11 +32,6 @@ record MesonetStations(Web web, StationCache cache, Exchange exchange, MesonetRe
 
   Future<Sites> sites() {
     return listed(exchange.scope())
-        .compose(
-            known ->
-                request.isAnyAge()
-                    ? cache.plausible(exchange, known)
-                    : Future.succeededFuture(known))
         .compose(
             known -> {
               requireReadable(known, request);
@@ -93,9 +86,7 @@ record MesonetStations(Web web, StationCache cache, Exchange exchange, MesonetRe
   }
 
   private Future<ObservedSites> observed() {
-    Query all = Query.of(request.discovery());
-    Query query =
-        request.isAnyAge() ? all.within(Horizon.limit(TimeRange.ALL, exchange.nowMicros())) : all;
+    var query = Query.of(request.discovery());
     return exchange
         .query(query, request.isAnyAge())
         .compose(

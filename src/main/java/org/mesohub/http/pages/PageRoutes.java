@@ -96,14 +96,9 @@ public final class PageRoutes {
 
   private Future<List<Site>> sites(Exchange exchange, Selection selection) {
     StationCache cache = caches.stations(exchange);
-    return plausibleSites(
+    return sites(
         exchange,
         cache.known(exchange, exchange.scope(), selection, known -> !known.sites().isEmpty()));
-  }
-
-  private Future<List<Site>> plausibleSites(Exchange exchange, Future<StationCache.Known> known) {
-    return sites(
-        exchange, known.compose(all -> caches.stations(exchange).plausible(exchange, all)));
   }
 
   private void cluster(Exchange exchange) {
@@ -125,7 +120,7 @@ public final class PageRoutes {
     // Without the cached list, sites() falls back to one that is complete or fails.
     Future<String> warning = known.map(all -> StationCache.warning(all.readable())).otherwise("");
     exchange.then(
-        plausibleSites(exchange, known),
+        sites(exchange, known),
         sites ->
             reply(
                 exchange,

@@ -60,9 +60,6 @@ public final class PutCollector implements RowSink {
   /** Distinct stations of a put that spills, so that counting them takes bounded memory. */
   private static final int STATIONS_MAX = 500_000;
 
-  /** Heap of a distinct station in the tables of a reader and of this class, bytes. */
-  private static final int STATION_BYTES = 256;
-
   private static final int NOTES_MAX = 200;
   private static final int WARNINGS_MAX = 20;
 
@@ -76,13 +73,12 @@ public final class PutCollector implements RowSink {
   private final AtomicLong rowsInMemory;
   private final Origin spillOrigin;
   private final LongSupplier clockMicros;
-  private Set<StationKey> stations = new HashSet<>();
+  private final Set<StationKey> stations = new HashSet<>();
   private final Set<Integer> days = new HashSet<>();
   private final Set<Column> columns = new HashSet<>();
   private final List<Rejected> firstRejects = new ArrayList<>();
   private final MessageList notes = new MessageList(NOTES_MAX);
   private final MessageList warnings = new MessageList(WARNINGS_MAX);
-  private final ImplausibleRows ahead = new ImplausibleRows(System.currentTimeMillis() * 1_000);
   private final List<StationDescription> described = new ArrayList<>();
   private final SpillWriter spills;
   private final Map<Column, Set<Column>> moves = new HashMap<>();
@@ -95,13 +91,12 @@ public final class PutCollector implements RowSink {
   private boolean spilled;
   private final ConcatSize size = new ConcatSize();
   private final PutMemory memory;
-  private PutMemory.Reservation readerMemory;
-  private PutMemory.Reservation stationMemory;
+  private final PutMemory.Reservation readerMemory;
 
   /** What {@link #batches} count in {@link #rowsInMemory}. */
   private long buffered;
 
-  private int stationCount;
+  private int stationsInMemory;
   private long rows;
   private long rejected;
   private long rejectedCells;
@@ -124,8 +119,7 @@ public final class PutCollector implements RowSink {
     this.networks = networks;
     this.rowsInMemory = rowsInMemory;
     this.memory = memory;
-    this.readerMemory = memory.reservation("");
-    this.stationMemory = memory.stationReservation("");
+    this.readerMemory = memory.reservation();
     this.spills = new SpillWriter(spillFolder, encoders);
     this.clockMicros = clockMicros;
   }
@@ -136,17 +130,15 @@ public final class PutCollector implements RowSink {
         networks.canonical(
             read.stations().size() > read.rows() ? Batches.withOwnStations(read) : read);
     requireInScope(batch);
-    reserveStations(Math.max(stations.size(), batch.stations().size()));
     noteColumns(batch);
     noteDays(batch);
-    ahead.add(batch);
     withoutPosition += withoutPosition(batch);
     rows += batch.rows();
     if (!staysInMemory && widensTooMuch(batch)) {
       spill();
     }
     long all = buffer(batch);
-    if (staysInMemory || (buffered < limits.rowsPerPutMax() && all <= sharedRowsMax())) {
+    if (staysInMemory || (buffered < limits.rowsPerPutMax() && all <= limits.rowsInMemoryMax())) {
       return;
     }
     boolean narrow = buffered == size.rows();
@@ -157,32 +149,9 @@ public final class PutCollector implements RowSink {
     }
   }
 
-  /**
-   * What all puts may hold before this one spills. Large puts exceed the limit while they sort; a
-   * small put that spilled then would lose its group commit and queue behind their drafts.
-   */
-  private long sharedRowsMax() {
-    return (!spilled && buffered <= FEW_ROWS_MAX ? 2 : 1) * limits.rowsInMemoryMax();
-  }
-
   /** Fails the put at the first row or station of a network outside the scope. */
   public void limitTo(NetworkScope permitted) {
     scope = permitted;
-  }
-
-  /** Names the caller whose share of the memory the put uses; call it before any input. */
-  public void chargeTo(String caller) {
-    readerMemory = memory.reservation(caller);
-    stationMemory = memory.stationReservation(caller);
-  }
-
-  /**
-   * Reserves memory for this many distinct stations, until the rows are ready.
-   *
-   * @throws ApiException OVERLOADED when other puts hold it
-   */
-  public void reserveStations(int count) {
-    stationMemory.growTo((long) STATION_BYTES * count);
   }
 
   private void requireInScope(ObservationBatch batch) {
@@ -291,7 +260,7 @@ public final class PutCollector implements RowSink {
   }
 
   public PutFindings findings() {
-    return new PutFindings(rejectedCells, notes.toList(), ahead.before(warnings.toList()));
+    return new PutFindings(rejectedCells, notes.toList(), warnings.toList());
   }
 
   private void keep(Reject reject) {
@@ -355,7 +324,7 @@ public final class PutCollector implements RowSink {
     if (!described.isEmpty()) {
       return described.stream().map(StationDescription::key).distinct().count();
     }
-    return Math.max(stations.size(), stationCount);
+    return spilled ? stations.size() : stationsInMemory;
   }
 
   public long days() {
@@ -373,23 +342,18 @@ public final class PutCollector implements RowSink {
   public PutRows rowsReady(Origin origin) {
     readerMemory.release();
     if (!spilled) {
-      stationMemory.release();
       ObservationBatch all = joined();
-      stationCount = all.stations().size();
+      stationsInMemory = all.stations().size();
       return isFew(all)
           ? new PutRows.Few(all, withdrawals())
           : new PutRows.Sorted(Sorter.sort(all, origin).batch(), withdrawals());
     }
     spill();
-    Set<String> named =
-        stations.stream().map(StationKey::network).collect(Collectors.toUnmodifiableSet());
-    stationCount = stations.size();
-    releaseStations();
     return new PutRows.Spilled(
         spills.finish(merge -> memory.process(columns, merge)),
         spillOrigin,
         rows,
-        named,
+        stations.stream().map(StationKey::network).collect(Collectors.toUnmodifiableSet()),
         Set.copyOf(columns),
         withdrawals(),
         false);
@@ -421,14 +385,8 @@ public final class PutCollector implements RowSink {
   /** Forgets everything. */
   public void discard() {
     readerMemory.release();
-    releaseStations();
     releaseMemory();
     spills.discard();
-  }
-
-  private void releaseStations() {
-    stations = new HashSet<>();
-    stationMemory.release();
   }
 
   private ObservationBatch joined() {

@@ -7,13 +7,13 @@ import io.vertx.core.WorkerExecutor;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
 import org.mesohub.format.ContractText;
+import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.FormatReaders;
 import org.mesohub.format.KnownStations;
@@ -47,13 +47,12 @@ public final class StreamingPutSession implements PutSession {
   /**
    * What all puts of a node share.
    *
-   * @param workers delete files
+   * @param workers parse the input
    * @param overflow takes the puts that {@code target} has no space for
    */
   public record Shared(
       Vertx vertx,
       WorkerExecutor workers,
-      FairScheduler parsers,
       LargePutLimiter largePuts,
       StationDictionaryPool stations,
       PutTarget target,
@@ -61,10 +60,8 @@ public final class StreamingPutSession implements PutSession {
 
   private final Shared shared;
   private final PutOptions options;
-  private final String caller;
   private final String putId;
   private final PutCollector collector;
-  private final ParseGuard guard;
   private final LargePutLimiter.Place place;
   private final @Nullable MessageDigest digest;
   private final ReaderOptions readerOptions;
@@ -77,6 +74,7 @@ public final class StreamingPutSession implements PutSession {
   private Future<Void> running = Future.succeededFuture();
   private long bytes;
   private boolean over;
+  private volatile boolean cancelled;
 
   /** Whether all pieces so far were small batches. */
   private boolean plain = true;
@@ -91,14 +89,11 @@ public final class StreamingPutSession implements PutSession {
     this.options = options;
     this.putId = putId;
     this.collector = collector;
-    this.caller = FairScheduler.callerOf(options);
-    this.guard = new ParseGuard(collector);
-    collector.chargeTo(caller);
     collector.limitTo(options.scope());
     if (replaces()) {
       collector.replaceSource();
     }
-    this.place = shared.largePuts.place(caller, options.token());
+    this.place = shared.largePuts.place(options.token());
     this.digest = options.token() == null ? null : BatchDigest.begin();
     this.readerOptions = readerOptions;
   }
@@ -205,21 +200,14 @@ public final class StreamingPutSession implements PutSession {
     gathered = new ArrayList<>();
     gatheredBytes = 0;
     running =
-        schedule(
-                () -> {
-                  read(pieces);
-                  return pieces;
-                })
-            .mapEmpty();
-  }
-
-  /** Runs a task on a parser thread, after the previous one and in the caller's turn. */
-  private <T> Future<T> schedule(Supplier<T> task) {
-    Context context = context();
-    return running.compose(
-        ignored ->
-            Future.fromCompletionStage(
-                shared.parsers.submit(caller, yielding -> guard.run(yielding, task)), context));
+        running.compose(
+            ignored ->
+                shared.workers.executeBlocking(
+                    () -> {
+                      read(pieces);
+                      return null;
+                    },
+                    false));
   }
 
   @Override
@@ -232,7 +220,7 @@ public final class StreamingPutSession implements PutSession {
     List<Piece> rest = gathered;
     gathered = new ArrayList<>();
     boolean small = plain && bytes <= SMALL_BYTES && running.succeeded();
-    return (small ? prepareHere(rest) : schedule(() -> prepare(rest)))
+    return (small ? prepareHere(rest) : prepareOnWorker(rest))
         .onFailure(failure -> discard())
         .compose(
             prepared ->
@@ -244,6 +232,10 @@ public final class StreamingPutSession implements PutSession {
               collector.releaseMemory();
               place.leave();
             });
+  }
+
+  private Future<Prepared> prepareOnWorker(List<Piece> rest) {
+    return running.compose(ignored -> shared.workers.executeBlocking(() -> prepare(rest), false));
   }
 
   private Future<Prepared> prepareHere(List<Piece> rest) {
@@ -295,10 +287,8 @@ public final class StreamingPutSession implements PutSession {
 
   @Override
   public void cancel() {
-    if (over) {
-      guard.abandon();
-    } else {
-      guard.cancel();
+    cancelled = true;
+    if (!over) {
       over = true;
       gathered = new ArrayList<>();
       running.onComplete(
@@ -314,8 +304,6 @@ public final class StreamingPutSession implements PutSession {
     if (reader != null) {
       reader.close();
     }
-    reader = null;
-    stations = null;
     collector.discard();
   }
 
@@ -324,9 +312,8 @@ public final class StreamingPutSession implements PutSession {
   private Prepared prepare(List<Piece> rest) {
     read(rest);
     if (reader != null) {
-      guard.read(reader::finish);
+      reading(reader::finish);
       format = reader.format();
-      reader = null; // its tables are not counted while the put waits for its commit
       if (!options.format().isEmpty() && !options.format().equals(format)) {
         throw new ApiException(
             ApiException.Reason.INVALID,
@@ -338,7 +325,7 @@ public final class StreamingPutSession implements PutSession {
       }
     }
     if (contract != null) {
-      guard.read(contract::finish);
+      reading(contract::finish);
     }
     KnownStations known = stations;
     if (known != null) {
@@ -364,32 +351,29 @@ public final class StreamingPutSession implements PutSession {
 
   private void read(List<Piece> pieces) {
     PutOptions.Token token = options.token();
-    if (!guard.hasClient() && token != null && shared.target.hasOutcome(token)) {
+    if (cancelled && token != null && shared.target.hasOutcome(token)) {
       throw ended(); // a repetition, which is read for its answer alone
     }
     for (Piece piece : pieces) {
       if (piece instanceof Piece.Bytes bytes) {
         digest(bytes.data(), bytes.from(), bytes.length());
-        guard.received(bytes.length());
         FormatReader current = reader;
         if (current == null) {
-          current = FormatReaders.detect(readerOptions(), guard);
+          current = FormatReaders.detect(readerOptions(), collector);
           reader = current;
         }
         FormatReader feeding = current;
-        guard.read(() -> feeding.feed(bytes.data(), bytes.from(), bytes.length()));
-        collector.reserveStations(stations == null ? 0 : stations.size());
+        reading(() -> feeding.feed(bytes.data(), bytes.from(), bytes.length()));
       } else if (piece instanceof Piece.Message message) {
         digest(message.data(), 0, message.data().length);
-        guard.received(message.data().length);
         ContractText current = contract;
         if (current == null) {
-          current = new ContractText(readerOptions, guard);
+          current = new ContractText(readerOptions, collector);
           contract = current;
           format = "contract";
         }
         ContractText feeding = current;
-        guard.read(() -> feeding.message(message.data(), 0, message.data().length));
+        reading(() -> feeding.message(message.data(), 0, message.data().length));
       } else {
         ObservationBatch rows = ((Piece.Rows) piece).rows();
         format = "columns";
@@ -411,6 +395,14 @@ public final class StreamingPutSession implements PutSession {
     KnownStations known = shared.stations.take(readerOptions.defaultNetwork());
     stations = known;
     return readerOptions.withKnown(known);
+  }
+
+  private static void reading(Runnable read) {
+    try {
+      read.run();
+    } catch (FormatException e) {
+      throw new ApiException(ApiException.Reason.INVALID, String.valueOf(e.getMessage()), e);
+    }
   }
 
   private void digest(byte[] data, int from, int length) {

@@ -113,7 +113,11 @@ public final class ChunkHeader {
 
   private List<Origin> readOrigins(ByteReader meta) {
     int count = meta.varint(1, rows, "a number of origins");
-    return PackedOrigins.read(count, () -> HeaderTextCodec.readOrigin(meta));
+    var list = new ArrayList<Origin>();
+    for (int i = 0; i < count; i++) {
+      list.add(HeaderTextCodec.readOrigin(meta));
+    }
+    return List.copyOf(list);
   }
 
   private List<BlockInfo> readBlocks(ByteReader meta) {

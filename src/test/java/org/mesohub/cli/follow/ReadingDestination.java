@@ -48,11 +48,6 @@ final class ReadingDestination implements Destination {
     return Outcome.STORED;
   }
 
-  @Override
-  public long receipt() {
-    return uploads.size();
-  }
-
   Collected read(byte[] bytes, int contextBytes) {
     return Collected.of(
         ReaderOptions.DEFAULTS.withHints(

@@ -125,11 +125,8 @@ class RevertSimulationTest {
             rows.put(key, cells());
           }
         }
-        if (!oracle.isStored(rows)) {
-          group.add(rows);
-        }
+        group.add(rows);
       }
-      // RepeatedCellsTest has the puts that change nothing.
       String source = "s" + random.nextInt(4);
       List<PutOutcome> outcomes = origin.put(source, group);
       for (int i = 0; i < group.size(); i++) {
