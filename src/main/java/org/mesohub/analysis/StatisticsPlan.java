@@ -3,10 +3,14 @@ package org.mesohub.analysis;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.query.Query;
 import org.mesohub.statistics.StationFacts;
+import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 
 /**
@@ -15,6 +19,36 @@ import org.mesohub.statistics.StatisticsRequest;
  */
 public record StatisticsPlan(
     NodeApi node, StatisticsRequest request, Listed<StationFacts> stations) {
+  /**
+   * Resolves the names of the variables, which changes {@code options}. The result is independent
+   * of the clock, and so stays cached, unless a period in progress has rows.
+   */
+  @Internal(shared = true)
+  public static Future<StatisticsPlan> of(NodeApi node, StatisticsOptions options, long nowMicros) {
+    return StoredNames.resolveSubjects(node, options)
+        .compose(
+            resolved -> hasRows(node, new StatisticsRequest(resolved, nowMicros).rowsInProgress()))
+        .compose(untilNow -> of(node, new StatisticsRequest(options, nowMicros, untilNow)));
+  }
+
+  /** Also true if that is unknown, or would take a request to peers. */
+  private static Future<Boolean> hasRows(NodeApi node, @Nullable Query rows) {
+    if (rows == null) {
+      return Future.succeededFuture(false);
+    }
+    return node.peerVersions(false)
+        .compose(
+            peers ->
+                peers.isEmpty()
+                    ? node.query(rows)
+                        .compose(
+                            result -> result.next(batch -> true).andThen(done -> result.close()))
+                        .map(first -> first != null)
+                    : Future.succeededFuture(true))
+        // The read of the statistics reports a failure, if it affects their rows.
+        .otherwise(true);
+  }
+
   /** Fails if the result would be too large. */
   public static Future<StatisticsPlan> of(NodeApi node, StatisticsRequest request) {
     if (!request.needsStations()) {

@@ -18,6 +18,7 @@ import org.mesohub.query.Suggestions;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
 
 /**
@@ -44,7 +45,10 @@ public final class StoredNames {
   }
 
   /** As {@link #resolveVariables}, for the variables of statistics; changes {@code options}. */
-  public static Future<StatisticsOptions> resolveSubjects(NodeApi node, StatisticsOptions options) {
+  static Future<StatisticsOptions> resolveSubjects(NodeApi node, StatisticsOptions options) {
+    if (options.variables.size() > StatisticsRequest.NAMES_MAX) {
+      return Future.succeededFuture(options); // refused without a read for each name
+    }
     Query rows = Query.builder(options.selection).asOfCommit(options.asOfCommit).build();
     return inSequence(options.variables, name -> subject(node, rows, name.strip()))
         .map(

@@ -1,5 +1,7 @@
 package org.mesohub.statistics;
 
+import static org.mesohub.statistics.StatisticsRequest.NAMES_MAX;
+
 import java.time.LocalTime;
 import java.util.List;
 import org.mesohub.observation.TimeExpression;
@@ -12,7 +14,6 @@ import org.mesohub.statistics.time.ZoneChoice;
 
 /** Parses single options. Every method throws {@link InvalidQueryException}. */
 final class OptionParser {
-  private static final int NAMES_MAX = 100;
 
   /** A gap makes a mean uncertain, but a sum too small. */
   private static final double SUMS_COVERAGE = 0.95;
@@ -36,8 +37,7 @@ final class OptionParser {
     if (timing.isEmpty()) {
       throw new InvalidQueryException("to: the end is exclusive and must be later than from");
     }
-    // A normal must not take the month in progress for a whole one.
-    return options.normals ? timing : timing.measuredUntil(nowMicros);
+    return timing;
   }
 
   private static LocalTime dayStart(String text) {

@@ -30,6 +30,11 @@ import org.mesohub.statistics.time.Periods;
 public final class StatisticsRequest {
   private static final Threshold HEATING_BASE = new Threshold(65, "[degF]");
   private static final Threshold GROWING_BASE = new Threshold(10, "Cel");
+
+  /** The most variables, and the most statistics, of a request. */
+  @Internal(shared = true)
+  public static final int NAMES_MAX = 100;
+
   private static final int SECTORS = 16;
   private static final long PERIODS_MAX = 200_000_000;
 
@@ -52,7 +57,18 @@ public final class StatisticsRequest {
 
   /** Throws {@link InvalidQueryException} that says what would work. */
   public StatisticsRequest(StatisticsOptions options, long nowMicros) {
-    timing = OptionParser.timing(options, nowMicros);
+    this(options, nowMicros, true);
+  }
+
+  /**
+   * @param untilNow whether periods in progress are measured up to the clock, which is then part of
+   *     the {@link #cacheKey}
+   */
+  @Internal(shared = true)
+  public StatisticsRequest(StatisticsOptions options, long nowMicros, boolean untilNow) {
+    Timing whole = OptionParser.timing(options, nowMicros);
+    // A normal must not take the month in progress for a whole one.
+    timing = untilNow && !options.normals ? whole.measuredUntil(nowMicros) : whole;
     rose =
         new WindRose(options.sectors == 0 ? SECTORS : options.sectors, List.copyOf(options.speeds));
     List<Statistic> named = OptionParser.statistics(options.statistics, rose);
@@ -217,6 +233,20 @@ public final class StatisticsRequest {
         .quality(quality)
         .hint(ScanHint.BY_STATION)
         .build();
+  }
+
+  /** The rows that make the result depend on the clock, without conditions; null if none can. */
+  @Internal(shared = true)
+  public @Nullable Query rowsInProgress() {
+    TimeRange range = timing.inProgress();
+    return range.isEmpty()
+        ? null
+        : Query.builder(
+                new Selection(range, selection.stations(), selection.networks(), null, List.of()))
+            .variables(Query.KEYS_ONLY)
+            .asOfCommit(asOfCommit)
+            .limit(1)
+            .build();
   }
 
   /** The variables to derive; those that no instrument measures always are. */

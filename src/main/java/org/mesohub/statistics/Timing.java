@@ -15,8 +15,7 @@ import org.mesohub.statistics.time.ZoneChoice;
  *
  * @param fromStart whether periods count from {@code from}
  * @param zoneStated whether the request names a zone
- * @param now where the future begins; Long.MAX_VALUE if no period can reach it, or none may end
- *     there
+ * @param now where the future begins; Long.MAX_VALUE to measure every period whole
  */
 record Timing(
     Bound from,
@@ -28,6 +27,8 @@ record Timing(
     boolean fromStart,
     boolean zoneStated,
     long now) {
+  private static final TimeRange NONE = new TimeRange(0, 0);
+
   Periods in(ZoneId chosen) {
     // A spreadsheet takes a bare -07:00 for a formula.
     ZoneId named = chosen instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : chosen;
@@ -38,21 +39,26 @@ record Timing(
   /** The clock is rounded down, so that results can be cached. */
   Timing measuredUntil(long nowMicros) {
     long step = (every.seconds() < 3_600 ? 1 : 15) * Micros.MINUTE;
-    long overrun = every.unit() == Every.Unit.ALL ? 0 : 2 * every.seconds() * Micros.SECOND;
-    // A whole range without an end ends with its data.
-    return widest().toMicros() + overrun <= nowMicros
-            || (overrun == 0 && widest().toMicros() >= TimeRange.TIME_END_MICROS - Micros.DAY)
-        ? this
-        : new Timing(
-            from,
-            to,
-            within,
-            every,
-            zone,
-            dayStart,
-            fromStart,
-            zoneStated,
-            nowMicros - Math.floorMod(nowMicros, step));
+    long rounded = nowMicros - Math.floorMod(nowMicros, step);
+    return new Timing(from, to, within, every, zone, dayStart, fromStart, zoneStated, rounded);
+  }
+
+  /** Contains the rows of every period in progress; empty if no period can be. */
+  TimeRange inProgress() {
+    TimeRange range = widest();
+    if (now == Long.MAX_VALUE) {
+      return NONE;
+    }
+    if (every.unit() == Every.Unit.ALL) {
+      // A range without an end ends with its data.
+      boolean open = range.toMicros() >= TimeRange.TIME_END_MICROS - Micros.DAY;
+      return open || range.toMicros() <= now ? NONE : range;
+    }
+    // Months are longer than their nominal length, and rows may lie outside their period.
+    long reach = 2 * every.seconds() * Micros.SECOND + 2 * Micros.DAY;
+    return now - reach >= range.toMicros()
+        ? NONE
+        : new TimeRange(now - reach, now + reach).intersect(TimeRange.ALL);
   }
 
   /** Contains the range of every station. */

@@ -218,13 +218,28 @@ class HttpInterfacesIT {
 
   @Test
   void theETagOfStatisticsChangesWithTheClockOnlyIfThePeriodDoes() {
-    String past = STATS + "&to=2018-03-02";
-    Reply fixed = get(past);
+    Reply fixed = get(STATS);
     String recent = STATS + "&from=now-30d";
     Reply before = get(recent);
     CLOCK.addAndGet(25 * 86_400 * SECOND);
     assertThat(revalidate(recent, before).expect(200).text()).isNotEqualTo(before.text());
-    revalidate(past, fixed).expect(304);
+    revalidate(STATS, fixed).expect(304);
+  }
+
+  @Test
+  void theCoverageOfTheDayInProgressFollowsTheClock() {
+    long midnight = Instant.parse("2019-01-01T00:00:00Z").getEpochSecond() * SECOND;
+    long before = CLOCK.getAndSet(midnight + 1_800 * SECOND);
+    try {
+      put("network,station,time,RELH\ntoday,T,2019-01-01T00:00:00Z,50\n");
+      String url = "/stats.csv?var=RELH&stat=max&network=today";
+      Reply early = get(url);
+      assertThat(early.text()).contains(",50.0,1.0,");
+      CLOCK.set(midnight + 4 * 3_600 * SECOND);
+      assertThat(revalidate(url, early).expect(200).text()).contains(",50.0,0.25,");
+    } finally {
+      CLOCK.set(before);
+    }
   }
 
   @Test

@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.StatisticsPlan;
 import org.mesohub.analysis.StatisticsStream;
-import org.mesohub.analysis.StoredNames;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.cache.Page;
@@ -19,14 +18,11 @@ import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ReadCalls;
 import org.mesohub.http.WebGuard;
 import org.mesohub.proto.v1.StatsRequest;
-import org.mesohub.statistics.StatisticsRequest;
 
 /** Serves {@code Stats}. */
 record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
   void serve(Call call, NodeApi node, StatsRequest message) {
-    StoredNames.resolveSubjects(node, StatisticsCodec.options(message))
-        .map(options -> new StatisticsRequest(options, System.currentTimeMillis() * 1_000))
-        .compose(request -> StatisticsPlan.of(node, request))
+    StatisticsPlan.of(node, StatisticsCodec.options(message), System.currentTimeMillis() * 1_000)
         .compose(plan -> plan.prepare().map(read -> pages(call, plan, read)))
         .onComplete(pages -> Outbound.pump(call, pages, call::fail), call::fail);
   }

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import java.util.List;
 import org.mesohub.analysis.StatisticsPlan;
 import org.mesohub.analysis.StatisticsStream;
-import org.mesohub.analysis.StoredNames;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
@@ -14,7 +13,6 @@ import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.statistics.StatisticsOptions;
-import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Workspace;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.statistics.StatisticsParams;
@@ -46,9 +44,7 @@ public final class StatisticsRoutes {
         "",
         null,
         node ->
-            StoredNames.resolveSubjects(node, options)
-                .map(resolved -> new StatisticsRequest(resolved, exchange.nowMicros()))
-                .compose(request -> StatisticsPlan.of(node, request))
+            StatisticsPlan.of(node, options, exchange.nowMicros())
                 .compose(plan -> content(exchange, plan, format, guard)));
   }
 
