@@ -23,7 +23,7 @@ public final class DryReports {
   private DryReports() {}
 
   /**
-   * Whether a report bears out an amount of zero beside it. IEM writes zero for any report without
+   * Whether a report confirms an amount of zero beside it. IEM writes zero for any report without
    * an amount, also where nobody measures.
    */
   public static boolean allowsZero(String report) {

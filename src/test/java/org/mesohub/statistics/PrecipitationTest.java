@@ -402,6 +402,16 @@ class PrecipitationTest {
   }
 
   @Test
+  void theMaximumOfTracesIsATraceInEveryUnit() {
+    data.add(HOURLY, "1T05:00=0 1T06:00=0.0001");
+    for (String statistics : List.of("max", "max,sum")) {
+      assertThat(data.run("var=P01I&units=source,P01I=m&stat=" + statistics).get(0).values()[0])
+          .as(statistics)
+          .isEqualTo(1e-7);
+    }
+  }
+
+  @Test
   void anImpossibleAmountWithoutAStatedIntervalIsRemoved() {
     data.add(AMOUNT, "1T10:00=0 1T10:05=1 1T10:10=600 1T10:15=0");
     assertThat(data.run("var=precipitation").get(0).values()[0]).isEqualTo(1);

@@ -9,11 +9,12 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Trace;
 
 /** Decodes the coded remarks of a report (Federal Meteorological Handbook No. 1, chapter 12). */
 final class MetarRemarks {
   /** Inches; an amount of zero is reported only for a trace. */
-  private static final String TRACE = "0.0001";
+  private static final String TRACE = Trace.CODE.toString();
 
   private static final double MILLIBARS_PER_INCH = 33.8639;
 

@@ -11,6 +11,7 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Trace;
 
 /**
  * The elements of the hourly Global Historical Climatology Network, releases 1.0 and 1.1. Each has
@@ -183,7 +184,7 @@ public final class GhcnhColumns {
     String condition = attributes.condition(row);
     boolean isCode = condition.length() == 1;
     if (isCode && traces.contains(condition) && (value == null || value.unscaled() == 0)) {
-      out.number(column, Quantities.TRACE, attributes.flag(row));
+      out.number(column, Trace.CODE, attributes.flag(row));
     } else if (value != null) {
       out.number(
           column,

@@ -11,6 +11,7 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Trace;
 
 /**
  * The groups of the Integrated Surface Database in its CSV form. A group is one cell, with its
@@ -225,7 +226,7 @@ public final class IsdColumns {
   }
 
   private static @Nullable Decimal orTrace(@Nullable Decimal depth, boolean isTrace) {
-    return isTrace && (depth == null || depth.unscaled() == 0) ? Quantities.TRACE : depth;
+    return isTrace && (depth == null || depth.unscaled() == 0) ? Trace.CODE : depth;
   }
 
   /** M and N are a measured maximum and minimum, and P and O estimated ones. */

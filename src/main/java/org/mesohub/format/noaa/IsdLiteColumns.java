@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Trace;
 
 /**
  * The twelve columns of ISD-Lite: year, month, day, hour and eight scaled integers. A missing value
@@ -95,7 +96,7 @@ public final class IsdLiteColumns {
             boolean isTrace = part.min == TRACE && value.unscaled() == TRACE;
             out.number(
                 part.column,
-                isTrace ? Quantities.TRACE : new Decimal(value.unscaled(), part.scale),
+                isTrace ? Trace.CODE : new Decimal(value.unscaled(), part.scale),
                 Flags.NONE);
           }
         });

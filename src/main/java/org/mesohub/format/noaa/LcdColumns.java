@@ -13,6 +13,7 @@ import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.Table;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Trace;
 
 /**
  * The hourly and daily columns of Local Climatological Data. A cell is a number, T for a trace, or
@@ -134,7 +135,7 @@ public final class LcdColumns {
   private static @Nullable Decimal number(Column column, int index, String text, ReportWriter out) {
     String variable = column.variable();
     if (text.equals("T") && (variable.contains("precipitation") || variable.contains("snow"))) {
-      return Quantities.TRACE;
+      return Trace.CODE;
     }
     if (variable.endsWith("from_direction") && (text.equals("VRB") || text.equals("999"))) {
       out.missing(column);

@@ -14,9 +14,6 @@ final class Quantities {
   static final int HOUR = 3_600;
   static final int DAY = 86_400;
 
-  /** A trace of precipitation in any unit. */
-  static final Decimal TRACE = new Decimal(1, 4);
-
   /** The ceiling, in metres, that stands for none. */
   static final int UNLIMITED_CEILING = 22_000;
 

@@ -11,7 +11,7 @@ import org.mesohub.observation.TimeRange;
  * @param kind the position of its kind of report in {@link Reports#kinds}
  * @param spread if this is an estimated share of a longer report: the time within which the shares
  *     add up to what was measured; else null
- * @param agreement from 0 to 1: how far shorter reports bear out an estimated share
+ * @param agreement from 0 to 1: how far shorter reports confirm an estimated share
  */
 @Internal(shared = true)
 public record Amount(
@@ -21,7 +21,7 @@ public record Amount(
     int kind,
     @Nullable TimeRange spread,
     double agreement) {
-  /** One that no shorter report bears out. */
+  /** An amount that no shorter report confirms. */
   public Amount(long start, long end, double millimetres, int kind, @Nullable TimeRange spread) {
     this(start, end, millimetres, kind, spread, 0);
   }

@@ -22,6 +22,7 @@ final class RunningGauge extends Counter {
 
   @Override
   boolean accept(long time, double value) {
+    int end = value > mark + JITTER ? endOfSpike(value) : 0;
     if (Double.isNaN(mark)) {
       mark = value;
     } else if (value < mark - JITTER) {
@@ -31,11 +32,10 @@ final class RunningGauge extends Counter {
       markBeforeReset = Double.NaN;
       doubt();
       rise(time, value);
-    } else if (value > mark + JITTER && isSpike(endOfSpike(value))) {
-      int end = endOfSpike(value);
+    } else if (isSpike(end)) {
       return skipTo(end, isSoon(end) || value - mark <= RESET);
-    } else if (value > mark + JUMP && isSoonBack(endOfSpike(value))) {
-      return skipTo(endOfSpike(value), false); // or a shower, after which the gauge was emptied
+    } else if (value > mark + JUMP && isSoonBack(end)) {
+      return skipTo(end, false); // or a shower, after which the gauge was emptied
     } else if (value - mark > HOURLY_MAX * Math.sqrt((double) (time - last) / Micros.HOUR)) {
       mark = value; // refilled or replaced
     } else {

@@ -247,15 +247,21 @@ final class AmountSeries implements Series {
     };
   }
 
-  private static double value(Measure measure, Maximum report, Units.Conversion conversion) {
+  private double value(Measure measure, Maximum report, Units.Conversion conversion) {
     return switch (measure) {
       case MAX_TIME -> (double) report.time();
       case MAX_HOURS -> hours(report.intervalMicros());
       default ->
           report.millimetres() == Amounts.TRACE
-              ? Trace.CODE.toDouble()
+              ? trace()
               : Digits.round(conversion.apply(report.millimetres()));
     };
+  }
+
+  /** Zero in a unit that has no code for it. */
+  private double trace() {
+    Trace trace = Trace.of(input.subject().variable(), unit());
+    return trace == null ? 0 : trace.code().toDouble();
   }
 
   private static double hours(long micros) {
