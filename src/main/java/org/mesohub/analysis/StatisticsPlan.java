@@ -85,7 +85,9 @@ public record StatisticsPlan(
                 Stream.of(request.cacheKey()),
                 stations.items().stream()
                     .map(one -> List.of(one.key(), one.zone(), one.longitude(), one.variables()))));
-    return DerivedReads.prepare(node, request.query(), false, request.derived())
+    // The query also names a possible own column, such as precip, which may not exist.
+    return StoredNames.resolveVariables(node, request.query())
+        .compose(query -> DerivedReads.prepare(node, query, false, request.derived()))
         .map(rows -> new DependentRead(rows, variant, stations.peers(), null));
   }
 }

@@ -3,6 +3,7 @@ package org.mesohub.statistics;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.mesohub.Internal;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
@@ -27,6 +28,7 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
 
   static final String DAILY_TEMPERATURE = "daily_temperature";
 
+  private static final Set<String> ALL_PRECIPITATION = Set.of(PRECIPITATION, "precip", "rain");
   private static final String SPEED = "wind_speed";
   private static final String DIRECTION = "wind_from_direction";
   private static final Set<String> OTHER_AMOUNTS =
@@ -49,9 +51,10 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
    * @param totals whether reports of precipitation stand for amounts, and not for plain numbers
    */
   static Subject parse(String name, boolean totals) {
+    if (ALL_PRECIPITATION.contains(name)) {
+      return new Subject(name, Kind.AMOUNT, PlainNames.PRECIPITATION, 0);
+    }
     return switch (name) {
-      case PRECIPITATION, "precip", "rain" ->
-          new Subject(PRECIPITATION, Kind.AMOUNT, PlainNames.PRECIPITATION, 0);
       case DAILY_TEMPERATURE ->
           new Subject(name, Kind.DAILY_EXTREMES, "air_temperature_maximum", 86_400);
       case "wind" -> new Subject(name, Kind.WIND_SPEED, SPEED, 0);
@@ -90,27 +93,36 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   }
 
   /**
-   * A file's own column whose heading is also a source's name of this variable, such as {@code
-   * temperature}. It is aggregated separately.
+   * A file's own column whose heading is also a name of this variable, such as {@code temperature}
+   * or {@code rain}. It is aggregated separately.
    */
   Optional<Subject> namesake() {
-    return name.equals(variable)
-            || name.equals(PRECIPITATION)
-            || VariableDictionary.named(name).isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Subject(name, Kind.UNKNOWN, name, 0));
+    boolean possible =
+        isAllPrecipitation()
+            ? !name.equals(PRECIPITATION)
+            : !name.equals(variable) && VariableDictionary.named(name).isPresent();
+    return possible ? Optional.of(new Subject(name, Kind.UNKNOWN, name, 0)) : Optional.empty();
+  }
+
+  /** Whether it stands for every kind of precipitation report. */
+  @Internal
+  public boolean isAllPrecipitation() {
+    return kind == Kind.AMOUNT && ALL_PRECIPITATION.contains(name);
   }
 
   /** Its name in results. */
   public String label() {
-    return name.equals(PRECIPITATION) || name.equals(DAILY_TEMPERATURE)
+    if (isAllPrecipitation()) {
+      return PRECIPITATION;
+    }
+    return name.equals(DAILY_TEMPERATURE)
         ? name
         : VariableNames.of(Column.decimal(variable, intervalSeconds, ""));
   }
 
   /** The variables whose values are aggregated. */
   public List<String> variables() {
-    return name.equals(PRECIPITATION) ? Reports.VARIABLES : List.of(variable);
+    return isAllPrecipitation() ? Reports.VARIABLES : List.of(variable);
   }
 
   /** The variable that is read with each value; empty for none. */

@@ -150,7 +150,7 @@ public final class StatsCommand implements Callable<Integer>, RefusesOptions {
     messages.next(); // the status; closing before it would cancel the call
     if (header.getRemovedValues() > 0 && !read.output.quiet) {
       console.message(
-          "quality checks removed %d %s; --qc keep includes them, and 'mesohub get --qc mark' shows them"
+          "quality checks removed %d %s; --qc keep leaves all values in"
               .formatted(
                   header.getRemovedValues(), header.getRemovedValues() == 1 ? "value" : "values"));
     }

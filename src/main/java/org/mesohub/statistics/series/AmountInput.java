@@ -62,7 +62,7 @@ final class AmountInput implements SeriesInput {
 
   /** The maximum of a named variable is its greatest report, as it is without totals. */
   boolean needsReportMaxima() {
-    return !subject.name().equals(Subject.PRECIPITATION)
+    return !subject.isAllPrecipitation()
         && request.computed().stream().anyMatch(one -> isMaximum(one.measure()));
   }
 

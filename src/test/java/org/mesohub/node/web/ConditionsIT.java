@@ -36,6 +36,7 @@ class ConditionsIT {
         own,A,2020-01-02T00:00Z,32,0,11.7,420,shut,2
         own,A,2020-01-03T00:00Z,70,0.1,11.8,440,half open,3
         """);
+    put("network,station,time,rain[1],precip[1]\ntips,D,2021-01-01T00:00Z,7,3\n");
     put("network,station,time,temp[1]\nword,B,2021-01-01T00:00Z,0.7\n");
     put(
         """
@@ -138,6 +139,8 @@ class ConditionsIT {
           own&var=temp                          | air_temperature,degF,70.0
           own&var=temp&where=temp%3C5           | air_temperature,degF,32.0
           own&var=Rainfall                      | precipitation,[in_i],0.5
+          tips&var=rain                         | rain,1,7.0
+          tips&var=precip                       | precip,1,3.0
           panel&var=solar                       | solar,V,13.0
           panel&var=eastward_wind&units=english | eastward_wind,[kn_i],15.0
           panel&var=solar&units=english&where=eastward_wind%3C10 | solar,V,11.0
