@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -70,7 +71,10 @@ public final class Aggregation {
     this.inputs = List.copyOf(byName.values());
     this.removed =
         new RemovedValues(
-            columns, column -> request.subjects().stream().anyMatch(one -> one.reads(column)));
+            columns,
+            column ->
+                request.subjects().stream().anyMatch(one -> one.reads(column))
+                    || inputs.stream().anyMatch(one -> one.readsExtreme(column)));
     listed.forEach(station -> facts.put(station.key(), station));
   }
 
@@ -173,7 +177,7 @@ public final class Aggregation {
     for (int i = 0; all != null && i < all.length; i++) {
       Series series = all[i];
       SeriesInput input = inputs.get(i);
-      if (series != null) {
+      if (series != null && !(series.hasOnlyExtremes() && hasValues(all, input.subject()))) {
         found.add(input.subject().variable());
         pending.add(() -> rows(station, input.name(), series.unit(), series.finish()));
       }
@@ -183,6 +187,14 @@ public final class Aggregation {
         pending.add(() -> rows(station, subject.label(), "", Collections.emptyIterator()));
       }
     }
+  }
+
+  /** Whether some series of a station has values of the subject itself. */
+  private boolean hasValues(@Nullable Series[] all, Subject subject) {
+    return IntStream.range(0, all.length)
+        .filter(i -> inputs.get(i).subject().variable().equals(subject.variable()))
+        .mapToObj(i -> all[i])
+        .anyMatch(series -> series != null && !series.hasOnlyExtremes());
   }
 
   private Iterator<StatisticsRow> rows(

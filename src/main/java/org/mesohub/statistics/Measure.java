@@ -48,6 +48,14 @@ public enum Measure {
     return this == HDD || this == CDD || this == GDD;
   }
 
+  /** Whether it is computed from extremes. */
+  boolean needsExtremes() {
+    return switch (this) {
+      case MIN, MAX, MIN_TIME, MAX_TIME, MEAN_MIN, MEAN_MAX, HDD, CDD, GDD -> true;
+      default -> false;
+    };
+  }
+
   /** Whether it needs both speed and direction. */
   public boolean isWind() {
     return this == VECTOR_SPEED || this == VECTOR_DIRECTION || this == CALMS || this == ROSE;

@@ -4,6 +4,7 @@ import static org.mesohub.statistics.StatisticsRequest.NAMES_MAX;
 
 import java.time.LocalTime;
 import java.util.List;
+import java.util.stream.Stream;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
@@ -66,7 +67,23 @@ final class OptionParser {
                 && statistics.stream().anyMatch(one -> one.measure() == Measure.DAYS)
                 && statistics.stream()
                     .allMatch(one -> one.measure().appliesTo(Subject.Kind.AMOUNT)));
-    return names.stream().map(name -> Subject.parse(name.strip(), totals)).distinct().toList();
+    return names.stream()
+        .flatMap(name -> withTotals(Subject.parse(name.strip(), totals), statistics))
+        .distinct()
+        .toList();
+  }
+
+  /** The plain values remain beside the totals for the statistics that totals do not have. */
+  private static Stream<Subject> withTotals(Subject plain, List<Statistic> statistics) {
+    Subject summed = plain.summed().orElse(null);
+    if (summed == null || !statistics.contains(Statistic.of(Measure.SUM))) {
+      return Stream.of(plain);
+    }
+    return statistics.stream()
+            .map(Statistic::measure)
+            .anyMatch(one -> one.appliesTo(plain.kind()) && !one.appliesTo(summed.kind()))
+        ? Stream.of(summed, plain)
+        : Stream.of(summed);
   }
 
   static List<Statistic> statistics(List<String> names, WindRose rose) {

@@ -207,6 +207,7 @@ public final class StatisticsRequest {
     var variables = new LinkedHashSet<String>();
     for (Subject subject : subjects) {
       variables.addAll(subject.variables());
+      variables.addAll(extremes(subject));
       subject.namesake().ifPresent(own -> variables.add(own.variable()));
       if (subject.kind() != Subject.Kind.WIND_SPEED || has(Measure::isWind)) {
         variables.add(subject.companion());
@@ -233,6 +234,14 @@ public final class StatisticsRequest {
         .quality(quality)
         .hint(ScanHint.BY_STATION)
         .build();
+  }
+
+  /** The variables that give the extremes of a subject's summaries; empty if none is needed. */
+  @Internal
+  public List<String> extremes(Subject subject) {
+    return computed.stream().anyMatch(one -> one.measure().needsExtremes())
+        ? subject.extremes()
+        : List.of();
   }
 
   /** The rows that make the result depend on the clock, without conditions; null if none can. */

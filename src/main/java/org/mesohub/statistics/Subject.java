@@ -1,8 +1,10 @@
 package org.mesohub.statistics;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
@@ -33,6 +35,18 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   private static final String DIRECTION = "wind_from_direction";
   private static final Set<String> OTHER_AMOUNTS =
       Set.of("thickness_of_snowfall_amount", "thickness_of_ice_accretion");
+
+  /** Amounts that are plain numbers unless a sum is requested, with the unit of the addition. */
+  private static final Map<String, String> SUMMABLE =
+      Map.of(
+          "duration_of_sunshine",
+          "s",
+          "integral_wrt_time_of_" + PlainNames.RADIATION,
+          "J/m2",
+          "integral_wrt_time_of_surface_diffuse_downwelling_shortwave_flux_in_air",
+          "J/m2",
+          "thickness_of_rainfall_amount",
+          "mm");
 
   /** Decides which statistics have a meaning. */
   public enum Kind {
@@ -90,6 +104,27 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
       return Kind.WIND_SPEED;
     }
     return variable.unit().equals("Cel") ? Kind.TEMPERATURE : Kind.NUMBER;
+  }
+
+  /** This variable as totals, if it is an amount that is otherwise a plain number. */
+  Optional<Subject> summed() {
+    return SUMMABLE.containsKey(variable)
+        ? Optional.of(new Subject(name, Kind.AMOUNT, variable, intervalSeconds))
+        : Optional.empty();
+  }
+
+  /** The unit in which its amounts are added. */
+  @Internal
+  public String amountUnit() {
+    return SUMMABLE.getOrDefault(variable, "mm");
+  }
+
+  /** The dictionary's variables for its minimum and maximum over an interval. */
+  @Internal
+  public List<String> extremes() {
+    return Stream.of(variable + "_minimum", variable + "_maximum")
+        .filter(id -> VariableDictionary.variable(id).isPresent())
+        .toList();
   }
 
   /**

@@ -65,6 +65,7 @@ class FieldFilesTest {
         .anyMatch(row -> row.startsWith("default/KSPS "));
     assertThat(file("A_SMRO01YRBK171200_C_EDZW_20230117120502_51362175.txt").read().rows())
         .hasSize(23)
-        .anyMatch(row -> row.startsWith("default/15015 ") && row.contains("[Cel]=5.7 "));
+        .anyMatch(
+            row -> row.startsWith("default/15015 ") && row.contains(" air_temperature[Cel]=5.7 "));
   }
 }

@@ -77,9 +77,18 @@ public final class Reports {
    * @param header columns in their stored units
    */
   public Reports(List<Column> header, Predicate<Column> wanted) {
+    this(header, wanted, "mm");
+  }
+
+  /**
+   * @param unit replaces the millimetre, here and in all that follows, for amounts that are no
+   *     depths
+   */
+  @Internal(shared = true)
+  public Reports(List<Column> header, Predicate<Column> wanted, String unit) {
     Predicate<Column> usable =
         wanted.and(
-            column -> column.kind() != ValueKind.TEXT && Units.convertible(column.unit(), "mm"));
+            column -> column.kind() != ValueKind.TEXT && Units.convertible(column.unit(), unit));
     metarPosition =
         wanted.test(METAR_HOUR)
             ? header.indexOf(new Column(METAR, "", 0, 0, "", ValueKind.TEXT))
@@ -101,7 +110,7 @@ public final class Reports {
                 position,
                 vague ? header.indexOf(flags) : -1,
                 distinct.headSet(column).size(),
-                Units.conversion(column.unit(), "mm")));
+                Units.conversion(column.unit(), unit)));
       }
     }
     millimetres = new double[kinds.size()][0];

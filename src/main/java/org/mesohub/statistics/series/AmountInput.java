@@ -28,7 +28,7 @@ final class AmountInput implements SeriesInput {
   AmountInput(StatisticsRequest request, Subject subject, List<Column> header) {
     this.request = request;
     this.subject = subject;
-    this.reports = new Reports(header, subject::matches);
+    this.reports = new Reports(header, subject::matches, subject.amountUnit());
     this.dates = new TableDates(header);
   }
 

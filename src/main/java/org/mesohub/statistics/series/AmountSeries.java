@@ -170,7 +170,7 @@ final class AmountSeries implements Series {
       direct.close();
       totals = log.read();
     }
-    Units.Conversion conversion = Units.conversion("mm", unit());
+    Units.Conversion conversion = Units.conversion(input.subject().amountUnit(), unit());
     return Stream.generate(totals)
         .takeWhile(Objects::nonNull)
         .map(one -> result(new PeriodTotals.Total(Objects.requireNonNull(one)), conversion))

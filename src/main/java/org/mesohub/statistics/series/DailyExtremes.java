@@ -27,6 +27,9 @@ final class DailyExtremes {
   private double min;
   private double max;
 
+  /** As reported; NaN if the day has none. */
+  private double mean = Double.NaN;
+
   private int days;
   private int minimumDays;
   private int maximumDays;
@@ -69,6 +72,12 @@ final class DailyExtremes {
     max = high > max || Double.isNaN(max) ? high : max;
   }
 
+  /** A summary may lack any of its values, which are NaN. */
+  void addSummary(long time, double low, double average, double high) {
+    add(time, low, high);
+    mean = average;
+  }
+
   private void endDay() {
     if (reports == 0) {
       return;
@@ -78,6 +87,8 @@ final class DailyExtremes {
     dayEnd = Long.MIN_VALUE;
     double low = conversion.apply(min);
     double high = conversion.apply(max);
+    double middle = Double.isNaN(mean) ? (low + high) / 2 : conversion.apply(mean);
+    mean = Double.NaN;
     days++;
     if (!Double.isNaN(low) && (several || single.minimum)) {
       minimumDays++;
@@ -87,11 +98,15 @@ final class DailyExtremes {
       maximumDays++;
       maxima += high;
     }
-    if (!Double.isNaN(low + high) && (several || single.mean)) {
+    if (!Double.isNaN(middle) && (several || single.mean)) {
       meanDays++;
-      heating += Math.max(0, heatingBase - (low + high) / 2);
-      cooling += Math.max(0, (low + high) / 2 - heatingBase);
-      growing += Math.max(0, (clamped(low) + clamped(high)) / 2 - growingBase);
+      heating += Math.max(0, heatingBase - middle);
+      cooling += Math.max(0, middle - heatingBase);
+      boolean capsExtremes = !Double.isNaN(cap + low + high);
+      growing +=
+          Math.max(
+              0,
+              (capsExtremes ? (clamped(low) + clamped(high)) / 2 : clamped(middle)) - growingBase);
     }
   }
 
@@ -120,6 +135,7 @@ final class DailyExtremes {
   void clear() {
     dayEnd = Long.MIN_VALUE;
     reports = 0;
+    mean = Double.NaN;
     days = 0;
     minimumDays = 0;
     maximumDays = 0;

@@ -19,21 +19,32 @@ import org.mesohub.query.VariableNames;
 /** The columns of a batch that differ only in unit and kind. */
 final class QuantityCells {
   private final List<Column> header;
+  private final Column first;
   private final List<Integer> positions = new ArrayList<>();
   private final Map<String, Channels> channels = new HashMap<>();
   private final Map<String, ColumnVector.Decimals> converted = new HashMap<>();
   private ObservationBatch batch =
       new ObservationBatch(0, List.of(), new int[0], new long[0], List.of());
 
-  private QuantityCells(List<Column> header) {
+  private QuantityCells(List<Column> header, Column first) {
     this.header = header;
+    this.first = first;
   }
 
   /** The wanted quantities of a header, in a fixed order. */
   static List<QuantityCells> of(List<Column> header, Predicate<Column> wanted) {
+    return of(header, List.of(), wanted);
+  }
+
+  /**
+   * @param implied further quantities, which have no values unless the header has them too
+   */
+  static List<QuantityCells> of(
+      List<Column> header, List<Column> implied, Predicate<Column> wanted) {
     var byName = new TreeMap<String, List<QuantityCells>>();
-    for (int position = 0; position < header.size(); position++) {
-      Column column = header.get(position);
+    for (int position = 0; position < header.size() + implied.size(); position++) {
+      boolean stored = position < header.size();
+      Column column = stored ? header.get(position) : implied.get(position - header.size());
       if (column.kind() == ValueKind.TEXT || !wanted.test(column)) {
         continue;
       }
@@ -45,17 +56,19 @@ final class QuantityCells {
               .findFirst()
               .orElse(null);
       if (cells == null) {
-        cells = new QuantityCells(header);
+        cells = new QuantityCells(header, column);
         named.add(cells);
       }
-      cells.positions.add(position);
+      if (stored) {
+        cells.positions.add(position);
+      }
     }
     return byName.values().stream().flatMap(List::stream).toList();
   }
 
   /** Its first column. */
   Column column() {
-    return header.get(positions.get(0));
+    return first;
   }
 
   void read(ObservationBatch next) {
@@ -70,12 +83,12 @@ final class QuantityCells {
   /** The unit of the first value in some rows; null if they have none. */
   @Nullable String unitOfFirst(int from, int to) {
     String unit = null;
-    int first = to;
+    int end = to;
     for (int position : positions) {
       byte[] states = batch.columns().get(position).states();
-      for (int row = from; row < first; row++) {
+      for (int row = from; row < end; row++) {
         if (states[row] >= 0) {
-          first = row;
+          end = row;
           unit = header.get(position).unit();
         }
       }

@@ -85,6 +85,14 @@ final class Scalars {
     }
   }
 
+  /** Replaces the extremes of the values that were added. */
+  void setExtremes(long lowTime, double low, long highTime, double high) {
+    min = low;
+    minTime = lowTime;
+    max = high;
+    maxTime = highTime;
+  }
+
   double value(Statistic statistic) {
     return switch (statistic.measure()) {
       case MIN -> shown(min);

@@ -13,6 +13,11 @@ public interface Series {
   /** UCUM code of the results. */
   String unit();
 
+  /** Whether reported extremes are all that it has of its variable. */
+  default boolean hasOnlyExtremes() {
+    return false;
+  }
+
   /** Processes the rows that are held back. Once, after the last row of all stations. */
   default void end() {}
 

@@ -16,7 +16,8 @@ public interface SeriesInput {
     if (subject.kind() == Subject.Kind.AMOUNT) {
       return List.of(new AmountInput(request, subject, columns));
     }
-    return QuantityCells.of(columns, subject::matches).stream()
+    List<Column> means = ReportedExtremes.means(request, subject, columns);
+    return QuantityCells.of(columns, means, subject::matches).stream()
         .<SeriesInput>map(cells -> new ValueInput(request, subject, cells, columns))
         .toList();
   }
@@ -30,6 +31,11 @@ public interface SeriesInput {
   List<String> identity();
 
   void read(ObservationBatch batch);
+
+  /** Whether a column holds the extremes of its summaries. */
+  default boolean readsExtreme(Column column) {
+    return false;
+  }
 
   /** The amounts without a stated interval that it left out because they are impossible. */
   default long removed() {

@@ -27,6 +27,11 @@ final class ValueInput implements SeriesInput {
   final StatisticsRequest request;
   final QuantityCells cells;
   final TableDates dates;
+  final ReportedExtremes reported;
+
+  /** Whether each value is the mean of a day or more. */
+  final boolean holdsMeans;
+
   private final Subject subject;
 
   /** Of the same level and sensor; the nearest interval first, as loggers sample directions. */
@@ -42,6 +47,8 @@ final class ValueInput implements SeriesInput {
     this.cells = cells;
     this.dates = new TableDates(header);
     Column own = cells.column();
+    this.reported = new ReportedExtremes(request, subject, own, header);
+    this.holdsMeans = ReportedExtremes.holdsMeans(own);
     boolean extremes = subject.kind() == Subject.Kind.DAILY_EXTREMES;
     this.companions =
         QuantityCells.of(
@@ -84,8 +91,14 @@ final class ValueInput implements SeriesInput {
   public void read(ObservationBatch batch) {
     cells.read(batch);
     dates.read(batch);
+    reported.read(batch);
     companions.forEach(companion -> companion.read(batch));
     marks = marksPosition < 0 ? null : (ColumnVector.Texts) batch.columns().get(marksPosition);
+  }
+
+  @Override
+  public boolean readsExtreme(Column column) {
+    return holdsMeans && reported.reads(column);
   }
 
   /** The companion's value by row of the current batch; NaN where it has none. */
@@ -135,6 +148,9 @@ final class ValueInput implements SeriesInput {
     if (stored == null && subject.kind() == Subject.Kind.DAILY_EXTREMES) {
       stored = companionUnit(from, to);
     }
+    if (stored == null && holdsMeans) {
+      stored = reported.unit(from, to);
+    }
     if (stored == null) {
       return null;
     }
@@ -152,6 +168,12 @@ final class ValueInput implements SeriesInput {
   /** Which rows of the current batch have a value, or one of the daily extremes. */
   IntPredicate hasValue(String unit) {
     IntPredicate own = cells.in(unit)::isPresent;
+    if (holdsMeans) {
+      IntToDoubleFunction lows = reported.minima(unit);
+      IntToDoubleFunction highs = reported.maxima(unit);
+      return own.or(row -> !Double.isNaN(lows.applyAsDouble(row)))
+          .or(row -> !Double.isNaN(highs.applyAsDouble(row)));
+    }
     if (subject.kind() != Subject.Kind.DAILY_EXTREMES) {
       return own;
     }

@@ -42,6 +42,12 @@ final class ValueSeries implements Series {
   private final @Nullable DailyExtremes days;
   private final @Nullable WindVectors wind;
   private final @Nullable TimeWeights weights;
+  private final @Nullable SummaryExtremes summaries;
+
+  /** Whether a value stands for much more than a period, so that it is no total of one. */
+  private final boolean exceedsPeriods;
+
+  private boolean hasMeans;
   private @Nullable String speedUnit;
   private TimeRange period = new TimeRange(0, Long.MIN_VALUE);
   private boolean derived;
@@ -69,11 +75,16 @@ final class ValueSeries implements Series {
     this.scalars = new Scalars(request, column.variable(), storedUnit, unit);
     this.weights = request.has(one -> one == Measure.TIME_WEIGHTED_MEAN) ? new TimeWeights() : null;
     boolean both = kind == Subject.Kind.DAILY_EXTREMES;
+    boolean summarized = input.holdsMeans || (dated && !input.reported.isEmpty());
+    this.summaries = summarized ? new SummaryExtremes() : null;
+    this.exceedsPeriods = interval / 3 * 2 > periods.usualMicros();
     var single =
-        new DailyExtremes.Single(
-            both || input.holdsMinima(),
-            both || input.holdsMaxima(),
-            both || dated || interval >= 23 * Micros.HOUR);
+        interval > 25 * Micros.HOUR
+            ? new DailyExtremes.Single(false, false, false)
+            : new DailyExtremes.Single(
+                both || summarized || input.holdsMinima(),
+                both || summarized || input.holdsMaxima(),
+                both || dated || interval >= 23 * Micros.HOUR);
     this.days =
         request.has(Measure::isDaily)
             ? new DailyExtremes(request, periods, conversion, unit, single)
@@ -121,7 +132,13 @@ final class ValueSeries implements Series {
       switch (kind) {
         case DIRECTION -> addDirections(time, cells, row, next);
         case DAILY_EXTREMES -> addExtremes(time, cells, row, next);
-        default -> addNumbers(time, cells, row, next);
+        default -> {
+          if (summaries == null) {
+            addNumbers(time, cells, row, next);
+          } else {
+            addSummaries(summaries, time, cells, row, next);
+          }
+        }
       }
       derived = derived || input.hasDerived(row, next);
     }
@@ -166,6 +183,38 @@ final class ValueSeries implements Series {
     }
   }
 
+  private void addSummaries(
+      SummaryExtremes extremes, long[] time, ColumnVector.Decimals means, int from, int to) {
+    scalars.addToSum(means, from, to);
+    IntToDoubleFunction directions = wind == null ? row -> Double.NaN : input.companion("deg");
+    IntToDoubleFunction minima = input.reported.minima(storedUnit);
+    IntToDoubleFunction maxima = input.reported.maxima(storedUnit);
+    IntPredicate hasValue = input.hasValue(storedUnit);
+    for (int row = from; row < to; row++) {
+      if (!hasValue.test(row)) {
+        continue;
+      }
+      double mean = QuantityCells.value(means, row);
+      double minimum = minima.applyAsDouble(row);
+      double maximum = maxima.applyAsDouble(row);
+      times.add(time[row]);
+      extremes.add(time[row], minimum, mean, maximum);
+      if (days != null) {
+        days.addSummary(time[row] - shift, minimum, mean, maximum);
+      }
+      if (!Double.isNaN(mean)) {
+        hasMeans = true;
+        scalars.add(time[row], mean);
+        if (weights != null) {
+          weights.add(time[row], mean);
+        }
+        if (wind != null) {
+          wind.add(directions.applyAsDouble(row), conversion.apply(mean));
+        }
+      }
+    }
+  }
+
   private void addDirections(long[] time, ColumnVector.Decimals cells, int from, int to) {
     speedUnit = speedUnit == null ? input.companionUnit(from, to) : speedUnit;
     IntToDoubleFunction speeds = speedUnit == null ? row -> Double.NaN : input.companion(speedUnit);
@@ -205,14 +254,23 @@ final class ValueSeries implements Series {
       return;
     }
     List<Statistic> statistics = input.request.computed();
-    // The statistics, then the share of the reports' values that are present.
-    var values = new double[statistics.size() + 1];
+    // The statistics, the share of the reports' values that are present, and the basis.
+    var values = new double[statistics.size() + 2];
+    double present = (double) times.count() - (double) halves / 2;
+    if (summaries != null) {
+      summaries.applyTo(scalars);
+      present = (double) summaries.fewest(statistics, times.count());
+      values[statistics.size() + 1] = summaries.basisCode(statistics);
+    }
     for (int i = 0; i < statistics.size(); i++) {
       values[i] = Digits.round(value(statistics.get(i)));
     }
-    values[statistics.size()] = 1 - (double) halves / 2 / (double) times.count();
+    values[statistics.size()] = present / (double) times.count();
     log.append(new Summary(period, times.first(), times.last(), derived, times.drain(), values));
     halves = 0;
+    if (summaries != null) {
+      summaries.clear();
+    }
     if (weights != null) {
       weights.clear();
     }
@@ -228,8 +286,19 @@ final class ValueSeries implements Series {
 
   private double value(Statistic statistic) {
     Measure measure = statistic.measure();
-    if (!measure.appliesTo(kind) || (measure == Measure.SUM && Units.convertible(unit, "K"))) {
+    if (!measure.appliesTo(kind)
+        || (measure == Measure.SUM && (exceedsPeriods || Units.convertible(unit, "K")))) {
       return Double.NaN;
+    }
+    if (summaries != null && summaries.means() == 0) {
+      if (measure == Measure.STD
+          || measure == Measure.PERCENTILE
+          || measure == Measure.TIME_WEIGHTED_MEAN
+          || measure.isWind()) {
+        return Double.NaN;
+      }
+    } else if (summaries != null && measure == Measure.COUNT) {
+      return (double) summaries.means();
     }
     if (measure == Measure.FIRST_TIME || measure == Measure.LAST_TIME) {
       return (double) (measure == Measure.FIRST_TIME ? times.first() : times.last());
@@ -249,6 +318,11 @@ final class ValueSeries implements Series {
   @Override
   public long bytes() {
     return BYTES + times.bytes() + scalars.bytes() + (wind == null ? 0 : wind.bytes());
+  }
+
+  @Override
+  public boolean hasOnlyExtremes() {
+    return input.holdsMeans && !hasMeans;
   }
 
   String storedUnit() {
@@ -277,11 +351,12 @@ final class ValueSeries implements Series {
     long length = periods.elapsed(closed, summary.last() + cadence, 0);
     // Less than half an interval is jitter or a clock change, and no missing report.
     double coverage = 2 * (length - covered) < cadence ? 1 : (double) covered / length;
-    int width = summary.values().length - 1;
+    int width = summary.values().length - 2;
+    String basis = SummaryExtremes.basis((int) summary.values()[width + 1]);
     return new PeriodResult(
         closed,
         Arrays.copyOf(summary.values(), width),
         Digits.share(coverage * summary.values()[width]),
-        summary.derived() ? "derived" : "");
+        summary.derived() ? ("derived " + basis).strip() : basis);
   }
 }

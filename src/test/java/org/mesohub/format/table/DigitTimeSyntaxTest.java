@@ -27,6 +27,7 @@ class DigitTimeSyntaxTest {
       TimeSyntax full = PatternTimeSyntax.of(example.getKey(), 2030);
       TimeSyntax fast = DigitTimeSyntax.of(example.getKey(), full);
       assertThat(fast).isNotSameAs(full);
+      assertThat(read(fast, example.getValue())).as(example.getKey()).isNotEmpty();
       for (int i = 0; i < 500; i++) {
         var text = new StringBuilder(example.getValue());
         int at = random.nextInt(text.length());

@@ -154,7 +154,8 @@ class UploadOptionsTest {
   @Test
   void aSheetComesWithAFormatThatOnlyOlderNodesRefuse() {
     PutHeader header = header("sheet=North/South&format=xlsx");
-    assertThat(header.getFormat()).isNotEqualTo("xlsx");
+    assertThat(header.getFormat()).isEqualTo("xlsx(--sheet needs a newer node)");
+    assertThat(header("sheet=North").getFormat()).isEqualTo("(--sheet needs a newer node)");
     assertThat(RequestCodec.options(header, "").format()).isEqualTo("xlsx");
     assertThat(RequestCodec.options(header, "").hints().settings().sheets())
         .isEqualTo("North/South");

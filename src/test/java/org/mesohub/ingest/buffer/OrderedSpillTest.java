@@ -124,6 +124,9 @@ class OrderedSpillTest {
       assertThat(actual.body()).isEqualTo(expected.body());
       assertThat(actual.days()).isEqualTo(expected.days());
       assertThat(actual.tallies()).isEqualTo(expected.tallies());
+      assertThat(actual.conflicts()).isEqualTo(expected.conflicts());
+      assertThat(actual.conflicts().get(0).rows())
+          .isEqualTo(Arrays.stream(rows).filter(row -> row.value() == -1).count());
       assertThat(uploaded.keySet()).isEqualTo(world.stored.keySet());
       List<EncodedChunk> offered = new ArrayList<>();
       spilled.windows(ORIGIN, chunk -> true, offered::add).close();

@@ -123,11 +123,17 @@ class CommitPreparerTest {
   @Test
   void a_conflict_is_a_warning_unless_the_format_defines_precedence() throws Exception {
     try (var world = new IngestWorld()) {
-      assertThat(world.put(new Row("A", 0, 1), new Row("A", 0, 2)).findings().toString())
+      assertThat(world.put(new Row("A", 0, 1), new Row("A", 0, 2)).findings().warnings())
+          .singleElement()
+          .asString()
           .contains("1 row contradicts");
     }
     var one = new Conflicts(1, "example");
     assertThat(ConflictReport.addTo(PutFindings.NONE, "metar+table", one).warnings()).hasSize(1);
     assertThat(ConflictReport.addTo(PutFindings.NONE, "metar", one).warnings()).isEmpty();
+    assertThat(ConflictReport.addTo(PutFindings.NONE, "metar", one).notes())
+        .singleElement()
+        .asString()
+        .contains("1 row contradicts", "precedence");
   }
 }
