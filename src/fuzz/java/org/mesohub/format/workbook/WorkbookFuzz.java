@@ -11,7 +11,7 @@ import org.mesohub.format.container.Archives;
 
 /**
  * The rows of a sheet, or a whole part named by its root element, in a workbook with the right
- * checksums.
+ * checksums; or an .xls file, with or without its container.
  */
 class WorkbookFuzz {
   private static final Map<String, String> PARTS =
@@ -19,6 +19,19 @@ class WorkbookFuzz {
           "<sst", "xl/strings.xml", "<styleSheet", "xl/styles.xml", "<workbook", "xl/workbook.xml");
 
   static Stream<byte[]> seeds() {
+    var cells =
+        new XlsFile.Sheet("T", XlsFile.bytes(XlsTest.CELLS, XlsFile.record(0xE5, 1, 0, 1, 0, 2)));
+    byte[] stream = XlsFile.stream(XlsFile.BIFF8, XlsTest.STRINGS, XlsFile.sheet("S", "A"), cells);
+    return Stream.concat(
+        xlsxSeeds(),
+        Stream.of(
+            stream,
+            XlsFile.stream(XlsFile.BIFF5, XlsFile.record(0x42, 1251), XlsFile.sheet("S", "A")),
+            XlsFile.compound("Workbook", stream),
+            XlsFile.compound("Book", XlsFile.bytes(stream, new byte[4_096]))));
+  }
+
+  private static Stream<byte[]> xlsxSeeds() {
     return Stream.of(
             WorkbookTest.sheet("A"),
             WorkbookTest.sheet("A")
@@ -35,6 +48,10 @@ class WorkbookFuzz {
   @MethodSource("seeds")
   @FuzzTest
   void any_bytes_are_rows_rejects_or_a_format_exception(byte[] input) {
+    if (XlsReader.SIGNATURE.matcher(new String(input, StandardCharsets.ISO_8859_1)).lookingAt()) {
+      ReaderChecks.readsAlikeInPieces(input, SourceHints.NONE);
+      return;
+    }
     String text = new String(input, StandardCharsets.UTF_8);
     String root = PARTS.keySet().stream().filter(text::startsWith).findFirst().orElse(null);
     Map<String, byte[]> parts =

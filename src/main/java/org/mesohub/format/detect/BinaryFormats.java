@@ -16,6 +16,7 @@ import org.mesohub.format.madis.NetcdfReader;
 import org.mesohub.format.netcdf.NetcdfDetector;
 import org.mesohub.format.parquet.ParquetReader;
 import org.mesohub.format.workbook.Workbook;
+import org.mesohub.format.workbook.XlsReader;
 
 /**
  * Recognizes containers and binary formats by their first bytes. A signature of letters alone does
@@ -63,6 +64,9 @@ final class BinaryFormats {
     }
     if (begins(head, ZIP)) {
       return new ZipReader(layer, archive -> Workbook.read(archive, layer, TextDetector::new));
+    }
+    if (begins(head, XlsReader.SIGNATURE)) {
+      return new XlsReader(layer, TextDetector::new);
     }
     if (begins(head, BZIP2)) {
       return new CompressedReader(layer, Compression.BZIP2);

@@ -44,6 +44,10 @@ final class FormatDetector {
   private static final Pattern SPACED_CELLS =
       Pattern.compile("!text| [^ \\[a-z]*+[a-z][^ \\[]*+( |$)");
 
+  /** In HTML or XML: a table, or the namespace of a spreadsheet. */
+  private static final Pattern MARKUP_TABLE =
+      Pattern.compile("(?i)<table\\b|schemas-microsoft-com:office:(excel|spreadsheet)");
+
   private FormatDetector() {}
 
   /** The reader for a text that begins with these bytes; throws for what is no text. */
@@ -90,6 +94,12 @@ final class FormatDetector {
     }
     if (MetarReader.recognizes(lines)) {
       return new MetarReader(options, sink);
+    }
+    if (first.stripLeading().startsWith("<")
+        && lines.stream().anyMatch(MARKUP_TABLE.asPredicate())) {
+      throw new FormatException(
+          "input is a table in HTML or XML, which some programs name .xls; unless it is an error page, open it in a spreadsheet program and save it as .xlsx or CSV",
+          0);
     }
     // In an aligned table, a text with a space and an empty cell would shift the values of a row.
     if (first.stripLeading().startsWith("<")

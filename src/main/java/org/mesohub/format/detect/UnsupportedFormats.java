@@ -32,9 +32,8 @@ final class UnsupportedFormats {
               "an Access database; export its table as CSV"),
           of("\\x0e\\x03\\x13\\x01", "HDF4, which is not supported; convert it to CSV"),
           of(
-              "\\xd0\\xcf\\x11\\xe0",
-              "an Excel 97-2003 workbook (.xls), or another old or password-protected Office file;"
-                  + " save it as .xlsx without a password, or as CSV"),
+              "\\x09[\\x00\\x02\\x04][\\x04\\x06]\\x00..[\\x00\\x10]",
+              "a sheet in the format of Excel 2, 3 or 4; save it as .xlsx or CSV"),
           of("%PDF", "a PDF document; export its table as CSV"),
           image("\\x89PNG", "PNG"),
           image("\\xff\\xd8\\xff", "JPEG"),

@@ -152,6 +152,7 @@ final class NetcdfTable {
             entry.variable().equals(variables.id)
                 && entry.variable().shape().isEmpty()
                 && !values(entry.variable()).isPresent(0));
+    warnOfIndexIds();
     Times times = times();
     var csv = new CsvFeed(layer, "netCDF", readers.open(layer.options(), layer.sink()));
     var rows = new TableRows(outputs(times, csv), times, geometry.isArray(), csv);
@@ -161,6 +162,30 @@ final class NetcdfTable {
       if (values(entry.variable()).hasInvalid()) {
         ValidRange.warn(entry.variable().name(), layer.sink());
       }
+    }
+  }
+
+  /** Stations that are numbered from 0 or 1 would merge with those of any other such file. */
+  private void warnOfIndexIds() {
+    Variable id = variables.id;
+    if (id == null
+        || id.type() == Header.Type.CHAR
+        || geometry.stations == null
+        || !id.shape().equals(List.of(geometry.stations))
+        || mapping.roles().containsKey(ColumnMapping.Role.STATION)
+        || mapping.roleConstants().containsKey(ColumnMapping.Role.STATION)) {
+      return;
+    }
+    Values ids = values(id);
+    long count = geometry.length(geometry.stations);
+    double first = count == 0 ? Double.NaN : ids.number(0);
+    if ((first == 0 || first == 1)
+        && LongStream.range(0, count).allMatch(i -> ids.number(i) == first + i)) {
+      layer
+          .sink()
+          .warn(
+              "the netCDF variable %s only numbers the stations, so their ids are %d to %d, which other files may use for other stations; mark a variable of ids with cf_role = timeseries_id, name it in a --mapping, or give the file its own --network"
+                  .formatted(Members.label(id.name()), (long) first, (long) first + count - 1));
     }
   }
 

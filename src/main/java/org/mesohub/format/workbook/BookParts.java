@@ -8,32 +8,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
-import org.mesohub.format.FormatException;
 import org.mesohub.format.container.Layer;
 import org.mesohub.format.container.Members;
 import org.mesohub.format.container.ZipArchive;
+import org.mesohub.format.workbook.MergedRanges.Range;
 
-/** What the sheets of a workbook share: their list, the styles and the shared strings. */
-final class BookParts {
-  private static final int SHEETS_MAX = 4_096;
+/** The parts of an .xlsx file: the list of sheets, the styles and the shared strings. */
+final class BookParts implements Book {
+  private static final Pattern RANGE =
+      Pattern.compile("([A-Z]{1,3})([0-9]{1,7}):([A-Z]{1,3})([0-9]{1,7})");
 
-  /** Heap of a shared string, a style or a relationship besides its text, bytes. */
-  private static final int ITEM_BYTES = 64;
-
-  /** Memory is reserved in steps of this size, bytes. */
-  private static final int STEP_BYTES = 64 << 10;
-
-  record Sheet(String name, String path, boolean hidden) {}
-
-  /**
-   * @param digits the width to which {@link NumberFormat#PADDED} pads
-   */
-  record Style(NumberFormat format, int digits) {
-    static final Style PLAIN = new Style(NumberFormat.PLAIN, 0);
-  }
-
-  interface Elements {
+  private interface Elements {
     void accept(XmlPart element) throws IOException;
   }
 
@@ -41,6 +29,7 @@ final class BookParts {
   private final Layer layer;
   private final Map<String, ZipArchiveEntry> entries = new HashMap<>();
   private final List<Sheet> sheets = new ArrayList<>();
+  private final List<String> sheetPaths = new ArrayList<>();
   private final List<String> strings = new ArrayList<>();
   private final List<Style> styles = new ArrayList<>();
   private long heldBytes;
@@ -75,16 +64,54 @@ final class BookParts {
     }
   }
 
-  List<Sheet> sheets() {
+  @Override
+  public String format() {
+    return "xlsx";
+  }
+
+  @Override
+  public List<Sheet> sheets() {
     return sheets;
   }
 
-  boolean date1904() {
+  @Override
+  public boolean date1904() {
     return date1904;
   }
 
-  boolean calculatesOnLoad() {
+  @Override
+  public boolean calculatesOnLoad() {
     return calculatesOnLoad;
+  }
+
+  @Override
+  public Rows rows(Sheet sheet) {
+    return new SheetRows(this, open(sheetPaths.get(sheet.index())));
+  }
+
+  /** They are listed after the rows (ECMA-376, 18.3.1.55). */
+  @Override
+  public List<Range> merges(Sheet sheet) {
+    String path = sheetPaths.get(sheet.index());
+    List<Range> ranges = new ArrayList<>();
+    if (mentions(path, "mergeCell")) {
+      read(path, xml -> addRange(xml, ranges));
+    }
+    return ranges;
+  }
+
+  private void addRange(XmlPart xml, List<Range> ranges) throws IOException {
+    if (xml.name().equals("mergeCell")) {
+      Matcher range = RANGE.matcher(held(xml.attribute("ref")));
+      if (range.matches()) {
+        ranges.add(
+            new Range(
+                Integer.parseInt(range.group(2)),
+                Integer.parseInt(range.group(4)),
+                SheetRows.column(xml, range.group(1) + range.group(2)),
+                SheetRows.column(xml, range.group(3) + range.group(4))));
+      }
+    }
   }
 
   String string(int index) {
@@ -98,7 +125,7 @@ final class BookParts {
     return index >= 0 && index < styles.size() ? styles.get(index) : Style.PLAIN;
   }
 
-  XmlPart open(String path) {
+  private XmlPart open(String path) {
     ZipArchiveEntry entry = entries.get(key(path));
     if (entry == null) {
       throw Workbook.DECODING.damaged("it lacks the part " + Members.label(path));
@@ -107,7 +134,7 @@ final class BookParts {
   }
 
   /** Whether a part has an ASCII word; much faster than parsing it. */
-  boolean mentions(String path, String word) {
+  private boolean mentions(String path, String word) {
     try (XmlPart xml = open(path)) {
       return Workbook.DECODING.call(() -> xml.skipTo(word));
     }
@@ -166,11 +193,9 @@ final class BookParts {
   }
 
   private void addSheet(String name, String path, String state) {
-    if (sheets.size() == SHEETS_MAX) {
-      throw new FormatException(
-          "the workbook has more than %d sheets; put it in parts".formatted(SHEETS_MAX), 0);
-    }
-    sheets.add(new Sheet(name, path, state.equals("hidden") || state.equals("veryHidden")));
+    sheets.add(
+        new Sheet(sheets.size(), name, state.equals("hidden") || state.equals("veryHidden")));
+    sheetPaths.add(path);
   }
 
   private void readStyles() {
@@ -191,10 +216,7 @@ final class BookParts {
         });
     Map<Integer, Style> byId = new HashMap<>();
     for (int id : ids) {
-      String code = codes.get(id);
-      styles.add(
-          byId.computeIfAbsent(
-              id, any -> new Style(NumberFormat.of(id, code), code == null ? 0 : code.length())));
+      styles.add(byId.computeIfAbsent(id, any -> Style.of(id, codes.get(id))));
     }
   }
 
@@ -204,13 +226,13 @@ final class BookParts {
   }
 
   /** Counts a text towards the memory that {@link #read} reserves. */
-  String held(String text) {
+  private String held(String text) {
     heldBytes += ITEM_BYTES + 2L * text.length();
     return text;
   }
 
   /** Visits the elements below the root, and reserves what the visitor holds. */
-  void read(String path, Elements elements) {
+  private void read(String path, Elements elements) {
     try (XmlPart xml = open(path)) {
       while (Workbook.DECODING.call(() -> visit(xml, elements))) {
         reserve();

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.LongValues;
-import org.mesohub.format.workbook.BookParts.Style;
-import org.mesohub.format.workbook.SheetRows.Cell;
-import org.mesohub.format.workbook.SheetRows.Type;
+import org.mesohub.format.workbook.Book.Cell;
+import org.mesohub.format.workbook.Book.Style;
+import org.mesohub.format.workbook.Book.Type;
 
 /** Converts cells to text: numbers with Excel's 15 digits, dates as ISO 8601 local times. */
 final class CellTexts {
@@ -46,7 +46,7 @@ final class CellTexts {
   /** Days beyond which a cell formatted as a time is taken to hold a date as well. */
   private static final int TIME_DAYS_MAX = 10_000;
 
-  private final BookParts book;
+  private final Book book;
   private final RowSink sink;
   private final Matcher number = NUMBER.matcher("");
 
@@ -56,7 +56,7 @@ final class CellTexts {
   private boolean lacksResults;
   private boolean notedPercent;
 
-  CellTexts(BookParts book, RowSink sink) {
+  CellTexts(Book book, RowSink sink) {
     this.book = book;
     this.sink = sink;
   }
@@ -143,8 +143,8 @@ final class CellTexts {
     return !calculated;
   }
 
-  private boolean hasResult(BookParts.Sheet sheet) {
-    try (var rows = new SheetRows(book, sheet)) {
+  private boolean hasResult(Book.Sheet sheet) {
+    try (Book.Rows rows = book.rows(sheet)) {
       while (rows.next()) {
         if (rows.cells().stream().anyMatch(Cell::hasResult)) {
           return true;

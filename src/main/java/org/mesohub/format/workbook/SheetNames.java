@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.container.Members;
-import org.mesohub.format.workbook.BookParts.Sheet;
+import org.mesohub.format.workbook.Book.Sheet;
 
 /** Selects sheets by name, and judges whether a name can be that of a station. */
 final class SheetNames {

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.ForwardingSink;
-import org.mesohub.format.workbook.BookParts.Sheet;
+import org.mesohub.format.workbook.Book.Sheet;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnLabels;
 import org.mesohub.observation.ColumnVector;

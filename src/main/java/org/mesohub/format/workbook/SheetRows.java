@@ -5,35 +5,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.mesohub.format.read.LongValues;
-import org.mesohub.format.workbook.BookParts.Style;
+import org.mesohub.format.workbook.Book.Cell;
+import org.mesohub.format.workbook.Book.Style;
+import org.mesohub.format.workbook.Book.Type;
 
-/** The rows of a sheet as they are stored (ECMA-376, 18.3.1). The text of formulas is skipped. */
-final class SheetRows implements AutoCloseable {
+/** The rows of a sheet of an .xlsx file (ECMA-376, 18.3.1). The text of formulas is skipped. */
+final class SheetRows implements Book.Rows {
   private static final int ROWS_MAX = 1 << 20;
   private static final int COLUMNS_MAX = 1 << 14;
   private static final int LETTERS = 26;
-
-  enum Type {
-    NUMBER,
-    TEXT,
-    /** The result of a formula, which may spell an error. */
-    RESULT,
-    BOOLEAN,
-    ERROR
-  }
-
-  /**
-   * A cell with a value or a formula.
-   *
-   * @param column counted from 0
-   * @param value as stored; for a formula, its cached result
-   */
-  record Cell(int column, Type type, String value, Style style, boolean formula) {
-    /** Whether it proves that formulas were calculated: other programs store 0 or nothing. */
-    boolean hasResult() {
-      return formula && !value.isEmpty() && !value.equals("0");
-    }
-  }
 
   private final BookParts book;
   private final XmlPart xml;
@@ -48,23 +28,23 @@ final class SheetRows implements AutoCloseable {
   private boolean inData;
   private boolean ended;
 
-  SheetRows(BookParts book, BookParts.Sheet sheet) {
+  SheetRows(BookParts book, XmlPart xml) {
     this.book = book;
-    this.xml = book.open(sheet.path());
+    this.xml = xml;
   }
 
-  /** Advances to the next row; false after the last, when the part has been verified. */
-  boolean next() {
+  @Override
+  public boolean next() {
     return !ended && Workbook.DECODING.call(this::advance);
   }
 
-  /** The number of the current row, counted from 1. */
-  int number() {
+  @Override
+  public int number() {
     return number;
   }
 
-  /** Valid until {@link #next}. */
-  List<Cell> cells() {
+  @Override
+  public List<Cell> cells() {
     return cells;
   }
 

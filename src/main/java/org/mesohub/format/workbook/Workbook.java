@@ -1,7 +1,9 @@
 package org.mesohub.format.workbook;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReadOption;
@@ -14,15 +16,14 @@ import org.mesohub.format.container.Layer;
 import org.mesohub.format.container.Members;
 import org.mesohub.format.container.TextReaders;
 import org.mesohub.format.container.ZipArchive;
-import org.mesohub.format.workbook.BookParts.Sheet;
+import org.mesohub.format.workbook.Book.Sheet;
 
 /**
- * Reads each visible or selected sheet of an Excel workbook (.xlsx) as a CSV file. A sheet that is
- * refused and does not look like observations is skipped with a warning, provided that another
- * sheet is read.
+ * Reads each visible or selected sheet of an Excel workbook as a CSV file. A sheet that is refused
+ * and does not look like observations is skipped with a warning, provided that another sheet is
+ * read.
  */
 public final class Workbook {
-  static final String FORMAT = "xlsx";
   static final Decoding DECODING = new Decoding("the workbook");
 
   private static final int REFUSALS_SHOWN_MAX = 3;
@@ -33,39 +34,44 @@ public final class Workbook {
   private final Layer layer;
   private final TextReaders readers;
   private final Members sheets;
-  private final BookParts parts;
+  private final Book book;
   private final CellTexts cells;
   private final SheetOverlap overlap = new SheetOverlap();
   private final List<Sheet> stationSheets = new ArrayList<>();
-  private final List<String> refusals = new ArrayList<>();
+  private final Map<Sheet, String> refusals = new LinkedHashMap<>();
   private boolean delivered;
 
   /** Null until a sheet lacks a station. */
   private @Nullable Boolean hasSheetPerStation;
 
-  private Workbook(Layer layer, TextReaders readers, BookParts parts) {
+  private Workbook(Layer layer, TextReaders readers, Book book) {
     this.layer = layer;
     this.readers = readers;
     this.sheets = new Members(layer);
-    this.parts = parts;
-    this.cells = new CellTexts(parts, layer.sink());
+    this.book = book;
+    this.cells = new CellTexts(book, layer.sink());
   }
 
-  /** Reads a workbook and returns the name of its format. */
+  /** Reads an .xlsx file and returns the name of its format. */
   public static String read(ZipArchive archive, Layer layer, TextReaders readers) {
-    new Workbook(layer, readers, new BookParts(archive, layer)).read();
-    return FORMAT;
+    var book = new BookParts(archive, layer);
+    read(book, layer, readers);
+    return book.format();
+  }
+
+  static void read(Book book, Layer layer, TextReaders readers) {
+    new Workbook(layer, readers, book).read();
   }
 
   private void read() {
     String wanted = layer.options().hints().settings().sheets();
-    for (Sheet sheet : SheetNames.select(parts.sheets(), wanted)) {
+    for (Sheet sheet : SheetNames.select(book.sheets(), wanted)) {
       read(sheet, !wanted.isEmpty());
       overlap.check();
     }
     layer.sink().applied(ReadOption.SHEET);
     List<Sheet> hidden =
-        wanted.isEmpty() ? parts.sheets().stream().filter(Sheet::hidden).toList() : List.of();
+        wanted.isEmpty() ? book.sheets().stream().filter(Sheet::hidden).toList() : List.of();
     String skipped =
         "skipped the hidden %s %s; --sheet NAME reads one"
             .formatted(hidden.size() == 1 ? "sheet" : "sheets", SheetNames.list(hidden));
@@ -73,7 +79,7 @@ public final class Workbook {
       String reason =
           refusals.isEmpty()
               ? "the workbook has no cells with values; check the file"
-              : String.join("\n", refusals.stream().limit(REFUSALS_SHOWN_MAX).toList());
+              : String.join("\n", refusals.values().stream().limit(REFUSALS_SHOWN_MAX).toList());
       throw new FormatException(hidden.isEmpty() ? reason : skipped + "\n" + reason, 0);
     }
     if (!hidden.isEmpty()) {
@@ -86,9 +92,13 @@ public final class Workbook {
               "no column names the station, so each sheet's name is its station: %s; for another id, give --sheet NAME --station ID"
                   .formatted(SheetNames.list(stationSheets)));
     }
-    for (String refusal : refusals) {
-      layer.sink().warn("skipped " + refusal.split("[;\n]", 2)[0]);
-    }
+    refusals.forEach(
+        (sheet, refusal) ->
+            layer
+                .sink()
+                .warn(
+                    "skipped %s; if it holds observations, put the file again with --sheet %s, which says how to store them"
+                        .formatted(refusal.split("[;\n]", 2)[0], SheetNames.quoted(sheet))));
     if (cells.lacksResults()) {
       layer
           .sink()
@@ -104,7 +114,7 @@ public final class Workbook {
   private void read(Sheet sheet, boolean required) {
     ReaderOptions options = layer.options();
     SourceHints hints = options.hints();
-    var merges = new MergedRanges(parts, sheet);
+    var merges = new MergedRanges(book, sheet);
     FormatException refusal = tryRead(sheet, merges, options);
     if (refusal != null
         && hints.settings().station().isEmpty()
@@ -120,7 +130,7 @@ public final class Workbook {
       if (required || hasObservations(sheet)) {
         throw refusal;
       }
-      refusals.add(String.valueOf(refusal.getMessage()));
+      refusals.put(sheet, String.valueOf(refusal.getMessage()));
     }
   }
 
@@ -130,8 +140,8 @@ public final class Workbook {
     String label = "sheet " + SheetNames.quoted(sheet);
     Members.Member member =
         sheets.open(label, sink -> readers.open(options, overlap.observe(sheet, sink)));
-    try (var rows = new SheetRows(parts, sheet)) {
-      var table = new SheetTable(merges, new CsvFeed(layer, FORMAT, member));
+    try (Book.Rows rows = book.rows(sheet)) {
+      var table = new SheetTable(merges, new CsvFeed(layer, book.format(), member));
       var midnights = new Midnights();
       while (rows.next()) {
         List<String> texts = cells.of(rows.cells(), midnights);
@@ -154,7 +164,7 @@ public final class Workbook {
   private boolean isStation(Sheet sheet) {
     if (hasSheetPerStation == null) {
       hasSheetPerStation =
-          parts.sheets().stream()
+          book.sheets().stream()
                   .filter(one -> !one.hidden() && SheetNames.mayBeStation(one))
                   .filter(this::hasObservations)
                   .limit(2)
@@ -166,7 +176,7 @@ public final class Workbook {
 
   /** Whether a sheet has rows with a date and a number. If not, its checksum has been verified. */
   private boolean hasObservations(Sheet sheet) {
-    try (var rows = new SheetRows(parts, sheet)) {
+    try (Book.Rows rows = book.rows(sheet)) {
       var midnights = new Midnights();
       int dated = 0;
       while (dated < DATED_ROWS_MIN && rows.next()) {

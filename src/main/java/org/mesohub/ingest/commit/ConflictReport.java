@@ -48,7 +48,7 @@ final class ConflictReport {
           0,
           text
               + "; the later value is kept. Check the stations, times and --zone, or put the parts separately"
-              + (format.contains("xlsx") ? " with --sheet" : ""));
+              + (format.contains("xls") ? " with --sheet" : ""));
     }
     return new PutFindings(findings.rejectedCells(), notes, warnings);
   }

@@ -52,7 +52,9 @@ class UnsupportedFormatsTest {
     named("GIF89a", "GIF image");
     named("II*\0", "TIFF image");
     named("SQLite format 3\0", "SQLite");
-    named("\320\317\21\340\241\261\32\341", ".xls", "save it as .xlsx");
+    named("\11\0\4\0\2\0\20\0", "Excel 2, 3 or 4", "save it as .xlsx");
+    named("<html>\n<body><TABLE border=1><tr><td>1", "HTML", ".xls;", "save it as .xlsx");
+    named("<?xml?>\n<Workbook xmlns='urn:schemas-microsoft-com:office:spreadsheet'>", ".xls;");
     named("7z\274\257\47\34", "7z", "unpack");
     named("Rar!\32\7\1\0", "RAR", "unpack");
     named(zip(files("mimetype", "x", "content.xml", "<x/>")), ".ods", "save it as .xlsx");

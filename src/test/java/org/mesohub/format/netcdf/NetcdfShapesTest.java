@@ -64,6 +64,22 @@ class NetcdfShapesTest {
   }
 
   @Test
+  void stations_that_are_only_numbered_are_reported() {
+    byte[] file = Shapes.file("numbered4");
+    assertThat(Collected.of(file).warnings).singleElement().asString().contains("ids are 0 to 1");
+    assertThat(Collected.of(Shapes.file("orthogonal4")).warnings).isEmpty();
+
+    Collected named =
+        Collected.of(
+            ReaderOptions.DEFAULTS.withHints(
+                SourceHints.NONE.withMapping(
+                    "station = label\ntime = time (UTC)\nair_temperature[Cel] = x (degC)")),
+            reader -> reader.feed(file, 0, file.length));
+    assertThat(named.rows()).hasSize(5).allMatch(row -> row.matches(".*default/[AB] .*"));
+    assertThat(named.warnings).isEmpty();
+  }
+
+  @Test
   void each_station_has_its_own_sensor_height() {
     assertThat(rows(Shapes.file("heights4")))
         .containsExactly(

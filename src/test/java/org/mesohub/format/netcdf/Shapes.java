@@ -25,7 +25,7 @@ final class Shapes {
           "contiguous4");
 
   static final List<String> OTHERS =
-      List.of("bounds3", "bounds4", "heights4", "snapshot4", "gaps4");
+      List.of("bounds3", "bounds4", "heights4", "snapshot4", "gaps4", "numbered4");
 
   private Shapes() {}
 

@@ -217,7 +217,11 @@ public class WorkbookTest {
 
     assertThat(all.rows())
         .isEqualTo(Collected.of(zip(files("a", table("A"), "b", table("B")))).rows());
-    assertThat(all.warnings).singleElement().asString().startsWith("skipped sheet 'S0': ");
+    assertThat(all.warnings)
+        .singleElement()
+        .asString()
+        .startsWith("skipped sheet 'S0': ")
+        .contains("again with --sheet 'S0'");
     assertThat(all.rejects).extracting(Reject::line).containsExactly(3L);
     assertThat(all.reasons().get(0)).startsWith("sheet 'S3': ");
     assertThat(folder).isEmptyDirectory();
