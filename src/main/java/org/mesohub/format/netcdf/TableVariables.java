@@ -115,12 +115,15 @@ final class TableVariables {
   private @Nullable Variable id() {
     Predicate<Variable> ofStations =
         v -> geometry.stations != null && v.shape().equals(List.of(geometry.stations));
+    Predicate<Variable> isId =
+        ofStations.and(v -> KeyHeadings.STATION.contains(Heading.of(v.name()).key()));
     List<Predicate<Variable>> signs =
         List.of(
             v ->
                 v.name().equals("station") && (v.type() == Header.Type.CHAR || !ofStations.test(v)),
             v -> v.text("cf_role").equals("timeseries_id"),
-            ofStations.and(v -> KeyHeadings.STATION.contains(Heading.of(v.name()).key())),
+            isId.and(v -> !v.name().equals(v.shape().get(0).name())),
+            isId,
             ofStations.and(v -> Geometry.namesStations(v.name())),
             ofStations.and(v -> v.name().equals(v.shape().get(0).name())));
     return signs.stream()

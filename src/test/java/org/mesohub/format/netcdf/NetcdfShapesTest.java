@@ -75,8 +75,10 @@ class NetcdfShapesTest {
                 SourceHints.NONE.withMapping(
                     "station = label\ntime = time (UTC)\nair_temperature[Cel] = x (degC)")),
             reader -> reader.feed(file, 0, file.length));
-    assertThat(named.rows()).hasSize(5).allMatch(row -> row.matches(".*default/[AB] .*"));
-    assertThat(named.warnings).isEmpty();
+    for (Collected read : List.of(named, Collected.of(Shapes.file("identified4")))) {
+      assertThat(read.rows()).hasSize(5).allMatch(row -> row.matches(".*default/[AB] .*"));
+      assertThat(read.warnings).isEmpty();
+    }
   }
 
   @Test

@@ -72,8 +72,9 @@ save("heights", array.isel(time=[0]).assign_coords(z=heights), False)
 save("grid", xr.Dataset(
     {"x": (("time", "lat", "lon"), np.zeros((3, 2, 2)), AIR)},
     {"time": TIMES, "lat": [1.0, 2.0], "lon": [3.0, 4.0]}))
-save("numbered", array.drop_vars("id").assign_coords(
-    station=[0, 1], label=("station", ["A", "B"])), False)
+numbered = array.drop_vars("id").assign_coords(station=[0, 1])
+save("numbered", numbered.assign_coords(label=("station", ["A", "B"])), False)
+save("identified", numbered.assign_coords(station_id=("station", ["A", "B"])), False)
 save("snapshot", array.isel(time=[0]).assign(x=array.x.isel(time=0, drop=True)), False)
 
 # A long attribute among many makes HDF5 skip blocks of its heap.
