@@ -240,7 +240,7 @@ public final class StatisticsRequest {
   @Internal
   public List<String> extremes(Subject subject) {
     return computed.stream().anyMatch(one -> one.measure().needsExtremes())
-        ? subject.extremes()
+        ? Subject.extremes(subject.variable())
         : List.of();
   }
 

@@ -119,9 +119,9 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
     return SUMMABLE.getOrDefault(variable, "mm");
   }
 
-  /** The dictionary's variables for its minimum and maximum over an interval. */
-  @Internal
-  public List<String> extremes() {
+  /** The dictionary's variables for the minimum and maximum of another over an interval. */
+  @Internal(shared = true)
+  public static List<String> extremes(String variable) {
     return Stream.of(variable + "_minimum", variable + "_maximum")
         .filter(id -> VariableDictionary.variable(id).isPresent())
         .toList();

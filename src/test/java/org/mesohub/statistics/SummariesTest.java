@@ -143,6 +143,18 @@ class SummariesTest {
   }
 
   @Test
+  void monthlySunshineBelongsToItsMonthAndToNoDay() {
+    for (String end : List.of("2021-01-31", "2021-02-28", "2021-03-31")) {
+      long time = Observations.micros(end + "T23:59:00Z");
+      data.add(Observations.STATION, time, SUNSHINE + "/2592000s", end.substring(6, 7));
+    }
+    assertThat(data.run("var=duration_of_sunshine&stat=sum&every=month"))
+        .map(row -> row.period() + " " + row.values()[0])
+        .containsExactly("2021-01 1.0", "2021-02 2.0", "2021-03 3.0");
+    assertThat(data.run("var=duration_of_sunshine&stat=sum")).isEmpty();
+  }
+
+  @Test
   void radiationIsAddedAcrossUnits() {
     data.add(RADIATION + "[J/cm2]/86400s", "1T23:59=100")
         .add(RADIATION + "[MJ/m2]/86400s", "2T23:59=2");

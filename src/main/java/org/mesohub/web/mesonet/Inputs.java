@@ -18,8 +18,10 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.segment.Origin;
+import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.statistics.time.Micros;
 import org.mesohub.web.Site;
 
 /**
@@ -32,7 +34,7 @@ final class Inputs {
     NONE,
     /** Each kind of report in millimetres, with the dry hours that METAR texts imply. */
     PRECIPITATION,
-    /** The speeds that tell which directions are calms. */
+    /** The speeds that identify calms, and the extremes that are reported beside daily means. */
     SPEEDS,
     /** When each version of a row was committed. */
     ARRIVAL
@@ -70,6 +72,15 @@ final class Inputs {
           .map(column -> decimal(column, "m/s"))
           .distinct()
           .forEach(columns::add);
+      requested.stream()
+          .map(Sensor::column)
+          .flatMap(
+              own ->
+                  header.stream()
+                      .filter(column -> isExtremeOf(own, column))
+                      .map(column -> decimal(column, own.unit())))
+          .distinct()
+          .forEach(columns::add);
     }
     productCount = columns.size();
     for (String id : DerivedSensors.inputs(request.wanted())) {
@@ -99,7 +110,12 @@ final class Inputs {
     variables.addAll(
         switch (request.product().inputs()) {
           case PRECIPITATION -> PRECIPITATION_VARIABLES;
-          case SPEEDS -> speeds(request.wanted().asked().stream());
+          case SPEEDS ->
+              Stream.concat(
+                      speeds(request.wanted().asked().stream()).stream(),
+                      request.wanted().asked().stream()
+                          .flatMap(id -> Subject.extremes(id).stream()))
+                  .toList();
           case NONE, ARRIVAL -> List.<String>of();
         });
     if (needsDates(request.product().inputs())) {
@@ -111,6 +127,15 @@ final class Inputs {
   /** Totals and statistics keep the rows of a daily table on their dates. */
   private static boolean needsDates(Kind kind) {
     return kind == Kind.PRECIPITATION || kind == Kind.SPEEDS;
+  }
+
+  /** Whether a column holds a sensor's minimum or maximum of a day or more. */
+  static boolean isExtremeOf(Column sensor, Column column) {
+    return column.intervalSeconds() * Micros.SECOND >= Micros.DAY
+        && column.level().equals(sensor.level())
+        && column.sensor() == sensor.sensor()
+        && Subject.extremes(sensor.variable()).contains(column.variable())
+        && Units.convertible(column.unit(), sensor.unit());
   }
 
   private static List<String> speeds(Stream<String> variables) {

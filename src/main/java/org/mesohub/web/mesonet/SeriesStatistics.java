@@ -99,6 +99,14 @@ final class SeriesStatistics {
             .toArray();
     Column column = subject(own, intervals.length == 1 ? intervals[0] : own.intervalSeconds());
     var vectors = new ArrayList<ColumnVector>();
+    if (intervals.length == 1) {
+      vectors.addAll(extremes(series.inputs(), own, intervals[0], checks));
+    }
+    if (!vectors.isEmpty()) {
+      column =
+          new Column(
+              own.variable(), own.level(), own.sensor(), intervals[0], own.unit(), own.kind());
+    }
     if (Compass.isDirection(own)) {
       options.statistics = OF_DIRECTIONS;
       if (column.variable().equals(own.variable())) {
@@ -114,6 +122,16 @@ final class SeriesStatistics {
             row -> series.intervalSeconds(sensor, row),
             nowMicros)
         : run(options, series.datedBatch(site, vectors), nowMicros);
+  }
+
+  /** The extremes that are reported beside a sensor's means of an interval. */
+  private static List<ColumnVector> extremes(
+      Series inputs, Column sensor, int intervalSeconds, Checks checks) {
+    return IntStream.range(0, inputs.sensors.size())
+        .filter(i -> inputs.sensors.get(i).column().intervalSeconds() == intervalSeconds)
+        .filter(i -> Inputs.isExtremeOf(sensor, inputs.sensors.get(i).column()))
+        .<ColumnVector>mapToObj(i -> inputs.vector(i, checks.removedBits()))
+        .toList();
   }
 
   /** A file's own variable is renamed, because the engine reserves names such as rain. */

@@ -186,7 +186,7 @@ public class MetarReaderTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "SMXX01 ABCD 151200\n", "\u0001\n001\nSIXX01 ABCD 151200\n"})
   void a_ship_report_is_refused_by_name(String heading) {
-    String synop = heading + "BBXX\nSHIP 15121 99512 70123 41597\n71702 10057=\n";
+    String synop = heading + "BBXX\nSHIP 15121 99512 70123 41560\n62204 10081=\n";
     assertThat(recognizes(synop)).isTrue();
     assertThatThrownBy(() -> read(synop)).hasMessageContaining("SHIP (BBXX)");
   }

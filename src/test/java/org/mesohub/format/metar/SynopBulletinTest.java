@@ -19,8 +19,8 @@ public class SynopBulletinTest {
       AAXX 15121
       11001 41/// ///// 10057 20036=
       11002 NIL=
-      15121 01597 71702 10057 20036 39390 42628 50004 60021 78082 222// 00032
-      333 10100 4/012 55304 0//// 20643 69977 83820 90710 91108 555 10000=
+      15121 01560 62204 10081 20044 39512 42701 52011 60031 76162 222// 00047
+      333 10125 4/006 55302 0//// 20515 69947 85625 90710 91113 555 10000=
       AAXX 15094
       11003 41/// ///10=
       """;
@@ -73,7 +73,7 @@ public class SynopBulletinTest {
 
   @Test
   void reports_without_equals_signs_end_where_the_next_begins() {
-    String groups = " 41597 71702 10057 20036 39390\n333 10100\n";
+    String groups = " 41560 62204 10081 20044 39512\n333 10100\n";
     Collected read = read("202401.txt", "AAXX 15121\n60351" + groups + "60355" + groups);
     assertThat(read.rows()).hasSize(2).noneMatch(row -> row.contains("precipitation"));
     assertThat(read.rejectedCells).isEmpty();

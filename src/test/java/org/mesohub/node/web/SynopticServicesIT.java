@@ -224,6 +224,20 @@ class SynopticServicesIT {
   }
 
   @Test
+  void theExtremesOfADailyMeanAreThoseOfItsTable() {
+    put(
+        "air_temperature[Cel]/86400s,air_temperature_minimum[Cel]/86400s,air_temperature_maximum[Cel]/86400s",
+        "9,MEANS,2016-07-01T23:59:00Z,15,10,25\n");
+    String query = "statistics?stid=means&vars=air_temp&";
+    JsonArray days =
+        member(query + "start=20160701&end=20160701&units=english", "STATISTICS")
+            .getJsonArray("air_temp_set_1");
+    assertThat(values(days, "min max mean")).containsExactly("50.0 77.0 59.0");
+    assertThat(get(query + "start=201607010000&end=201607020000&type=all").body())
+        .contains("\"minimum\":10.0", "\"maximum\":25.0");
+  }
+
+  @Test
   void calendarStatisticsUseLocalDays() {
     String query = "statistics?stid=air&vars=air_temp&";
     for (String times : List.of("start=20180315&end=20180316", "recent=2")) {
