@@ -8,6 +8,7 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.layout.TableLayouts;
 import org.mesohub.format.profile.Profile;
+import org.mesohub.format.records.IsdRecordReader;
 import org.mesohub.format.text.LineSplitter;
 
 /**
@@ -72,19 +73,18 @@ public final class TextDetector implements FormatReader {
     if (headLen == 0) {
       throw new FormatException("input is empty; " + FormatDetector.ACCEPTED, 0);
     }
-    int from = startsWith(UTF8_MARK) ? UTF8_MARK.length : 0;
+    int from = 0;
+    // A script that saves a download with a mark may add it to the download's own.
+    while (hasMarkAt(from)) {
+      from += UTF8_MARK.length;
+    }
     boolean littleEndian = isUtf16(1);
     if (littleEndian || isUtf16(0)) {
       known = new Utf16Reader(littleEndian, new TextDetector(options, sink, true));
     } else if (hasCrLineEnds()) {
       known = new CrLineEndingReader(new TextDetector(options, sink, true));
     } else {
-      Profile profile =
-          options.hints().mapping().isEmpty() ? options.profiles().find(head, from, headLen) : null;
-      known =
-          profile == null
-              ? FormatDetector.reader(head, from, headLen, options, sink)
-              : TableLayouts.reader(profile, options, sink);
+      known = ofContent(from);
     }
     reader = known;
     known.feed(head, from, headLen - from);
@@ -92,8 +92,22 @@ public final class TextDetector implements FormatReader {
     return known;
   }
 
-  private boolean startsWith(byte[] mark) {
-    return headLen >= mark.length && Arrays.equals(head, 0, mark.length, mark, 0, mark.length);
+  private FormatReader ofContent(int from) {
+    if (options.hints().mapping().isEmpty()) {
+      Profile profile = options.profiles().find(head, from, headLen);
+      if (profile != null) {
+        return TableLayouts.reader(profile, options, sink);
+      }
+      if (IsdRecordReader.begins(head, from, headLen)) {
+        return new IsdRecordReader(options, sink);
+      }
+    }
+    return FormatDetector.reader(head, from, headLen, options, sink);
+  }
+
+  private boolean hasMarkAt(int at) {
+    int end = at + UTF8_MARK.length;
+    return end <= headLen && Arrays.equals(head, at, end, UTF8_MARK, 0, UTF8_MARK.length);
   }
 
   /**

@@ -6,7 +6,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.format.FormatException;
 import org.mesohub.format.noaa.Decoder;
 import org.mesohub.format.noaa.IsdLiteColumns;
 import org.mesohub.format.table.CellKinds;
@@ -31,10 +30,6 @@ final class IsdLiteLayout extends ArchiveLayout {
   private static final Pattern FIXED_WIDTH =
       Pattern.compile("[0-9]{4}(?: [0-9]{2}){3}(?: [ 0-9-]{4}[0-9]){8}");
 
-  /** The beginning of a record of the full database, whose files have the same names. */
-  private static final Pattern FULL_RECORD =
-      Pattern.compile("[0-9]{4}[0-9A][0-9]{22}.[-+][0-9]{5}[-+][0-9]{6}");
-
   IsdLiteLayout() {
     super(TITLE);
   }
@@ -42,9 +37,6 @@ final class IsdLiteLayout extends ArchiveLayout {
   @Override
   public @Nullable Table find(TableSample sample) {
     List<TableRow> rows = sample.rows().subList(0, Math.min(ROWS_TESTED, sample.rows().size()));
-    if (isFullRecord(rows.get(0))) {
-      return sample.withoutHeading(0);
-    }
     boolean isNamed = NAME.matcher(ArchiveStations.fileName(sample.under(0))).matches();
     int first = 0;
     while (first < rows.size() && rows.get(first).isComment()) {
@@ -62,17 +54,8 @@ final class IsdLiteLayout extends ArchiveLayout {
         : null;
   }
 
-  private static boolean isFullRecord(TableRow row) {
-    return FULL_RECORD.matcher(row.text()).lookingAt();
-  }
-
   @Override
   public TableSection open(Table table) {
-    if (isFullRecord(table.sample().rows().get(0))) {
-      throw new FormatException(
-          "this is ISD in its fixed-width form, which is not read; nothing was stored: download the station as global-hourly CSV or as ISD-Lite",
-          0);
-    }
     int[] times = IntStream.range(0, IsdLiteColumns.TIME_PARTS).toArray();
     var known = TimeField.Known.zone(ZoneOffset.UTC).withFormat("yyyy MM dd HH");
     KeyField station =
@@ -101,7 +84,6 @@ final class IsdLiteLayout extends ArchiveLayout {
 
   @Override
   Function<Integer, @Nullable Decoder> decoders(Table table) {
-    return index ->
-        isFullRecord(table.sample().rows().get(0)) ? null : IsdLiteColumns.decoder(index);
+    return IsdLiteColumns::decoder;
   }
 }

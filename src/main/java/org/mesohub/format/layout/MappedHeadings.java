@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 
-/** Joins headings that are spread over two lines. */
+/** Joins headings that are spread over several lines. */
 final class MappedHeadings {
   private static final Pattern WORD = Pattern.compile("\\S+");
+  private static final int CONTINUATIONS_MAX = 3;
 
   private MappedHeadings() {}
 
@@ -33,6 +35,23 @@ final class MappedHeadings {
         IntStream.range(0, lower.width())
             .mapToObj(i -> (upper.cell(i) + " " + lower.name(i)).strip())
             .toList());
+  }
+
+  /** The table whose headings continue in the lines without values below them. */
+  static Table continued(Table upper) {
+    Table table = upper;
+    for (int i = 0; i < CONTINUATIONS_MAX; i++) {
+      TableRow line = table.next();
+      if (line == null || line.cells().stream().anyMatch(CellKinds::isValue)) {
+        break;
+      }
+      List<String> names = new ArrayList<>();
+      for (String name : table.names()) {
+        names.add((name + " " + line.cell(names.size())).strip());
+      }
+      table = table.skipRow().withNames(names);
+    }
+    return table;
   }
 
   /** Between blanks, a word belongs to the first cell that ends to the right of its beginning. */

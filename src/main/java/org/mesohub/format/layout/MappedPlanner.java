@@ -174,7 +174,8 @@ final class MappedPlanner {
                           || mapping.isWide()
                           || candidate.names().stream().noneMatch(CellKinds::isValue)));
       if (found != null) {
-        found = joined(found);
+        found =
+            mapping.source().isHeadingContinued() ? MappedHeadings.continued(found) : joined(found);
       } else if (byPosition) {
         found = headless(sample, references);
       }
@@ -365,7 +366,7 @@ final class MappedPlanner {
         && indexes(Role.STATION).length == 0
         && !mapping.isLong()
         && !mapping.isWide()) {
-      clock.requireDistinctDates();
+      clock.checkDates();
     }
     var plan =
         new TablePlan(profile.isEmpty() ? "mapped" : profile, table, clock.field)

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
@@ -23,6 +24,7 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TimeField;
+import org.mesohub.observation.Day;
 
 /** Plans the times and intervals of a mapped table. */
 final class MappedTimes {
@@ -30,7 +32,9 @@ final class MappedTimes {
       Pattern.compile("(?:GMT|UTC)? ?([-+]?)([0-9]{1,2})(?::([0-5][0-9])|([.,][0-9]{1,4}))?");
 
   private static final int HOUR_SECONDS = 3_600;
+  private static final int DAY_SECONDS = 86_400;
   private static final int OFFSET_HOURS_MAX = 14;
+  private static final int SPARSE_ROWS_MAX = 5;
 
   private final Table table;
   private final Timing timing;
@@ -124,8 +128,11 @@ final class MappedTimes {
     return seconds == 0 ? TableInterval.seconds("", field.sampledClockTimes()) : seconds;
   }
 
-  /** Refuses a table of one station that is more likely those of several, joined by its user. */
-  void requireDistinctDates() {
+  /**
+   * Refuses a table of one station that is more likely those of several, joined by its user. Warns
+   * of one that may have longer periods than days.
+   */
+  void checkDates() {
     long[] dates = field.sampledClockTimes();
     long repeats = dates.length - Arrays.stream(dates).distinct().count();
     if (repeats > 1 && 3 * repeats > dates.length) {
@@ -133,6 +140,16 @@ final class MappedTimes {
           "%d of the first %d rows repeat a date, and would replace each other; nothing was stored: put one file for each station, or a --mapping with 'station = COLUMN'"
               .formatted(repeats, dates.length),
           0);
+    }
+    if (dates.length > SPARSE_ROWS_MAX
+        && timing.seconds() == DAY_SECONDS
+        && IntStream.range(1, dates.length)
+            .allMatch(i -> Math.abs(dates[i] - dates[i - 1]) > Day.MICROS)) {
+      table
+          .context()
+          .sink()
+          .warn(
+              "the rows are stored as daily values, but none of the first are on consecutive days; if they summarize longer periods, revert the put");
     }
   }
 

@@ -79,7 +79,7 @@ final class MappingParser {
             filters,
             flags,
             settings(),
-            rules.source("2".equals(settings.get("header")) ? 2 : 1),
+            rules.source(settings.getOrDefault("header", "")),
             rules.titles(),
             rules.lines(),
             rules.timing(),
@@ -266,9 +266,9 @@ final class MappingParser {
       throw invalid("the mapping's decimal '" + decimal + "' is not supported; use . or ,");
     }
     String header = settings.get("header");
-    if (header != null && !header.matches("(?i)none|2")) {
+    if (header != null && !header.matches("(?i)none|2|continued")) {
       throw invalid(
-          "the mapping's header '%s' is not supported; write none or 2, or remove the line"
+          "the mapping's header '%s' is not supported; write none, 2 or continued, or remove the line"
               .formatted(header));
     }
     return new ColumnMapping.Settings(

@@ -40,6 +40,7 @@ final class RuleParser {
           "title",
           "filename",
           "skip",
+          "only",
           "widths",
           "interval",
           "stamp",
@@ -102,7 +103,7 @@ final class RuleParser {
     } else {
       return false;
     }
-    needsColumns |= !name.matches("about|match|ask|skip|(skip)?members|widths");
+    needsColumns |= !name.matches("about|match|ask|skip|only|(skip)?members|widths");
     return true;
   }
 
@@ -204,7 +205,7 @@ final class RuleParser {
     return texts.containsKey(name) ? Glob.alternatives(text(name)) : List.of();
   }
 
-  SourceRules source(int headingLines) {
+  SourceRules source(String header) {
     return new SourceRules(
         text("about"),
         matches,
@@ -219,7 +220,8 @@ final class RuleParser {
         patterns("ignore"),
         stationDigits,
         text("stationprefix"),
-        headingLines);
+        header.equals("2") ? 2 : 1,
+        header.equalsIgnoreCase("continued"));
   }
 
   Titles titles() {
@@ -227,7 +229,7 @@ final class RuleParser {
   }
 
   LineRules lines() {
-    return new LineRules(skippedFirst, skipped, widths, repeats, groupWidths);
+    return new LineRules(skippedFirst, skipped, patterns("only"), widths, repeats, groupWidths);
   }
 
   Timing timing() {

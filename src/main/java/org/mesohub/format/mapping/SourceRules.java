@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param stationDigits by column of the station, the least digits of a numeric id
  * @param stationPrefix what is removed from the beginning of ids
  * @param headingLines the lines over which each heading is spread
+ * @param isHeadingContinued whether the lines without values below the heading belong to it
  */
 public record SourceRules(
     String about,
@@ -36,7 +37,8 @@ public record SourceRules(
     List<String> ignored,
     List<Integer> stationDigits,
     String stationPrefix,
-    int headingLines) {
+    int headingLines,
+    boolean isHeadingContinued) {
   public boolean warnsOf(List<String> headings) {
     return !warning.isEmpty()
         && (warnIf == null || warnIf.matcher(String.join("\t", headings)).find());

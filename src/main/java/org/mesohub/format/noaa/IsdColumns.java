@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.heading.ColumnNames;
@@ -72,6 +74,16 @@ public final class IsdColumns {
       groups.put("GD" + i, layer("9,99,X,S99999,X,X", i - 1, true));
     }
     return groups;
+  }
+
+  /** The ids of the groups that are read. */
+  static Set<String> names() {
+    return GROUPS.keySet();
+  }
+
+  /** The characters of such a group's cell, with its commas. */
+  static String shape(String id) {
+    return Objects.requireNonNull(GROUPS.get(id), id).shape;
   }
 
   /** Whether a column is a group by its name and by how most of its sampled cells are written. */

@@ -3,9 +3,11 @@ package org.mesohub.format.profile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +63,12 @@ public final class Profiles {
                 "wunderground",
                 "weatherlink",
                 "zentra",
+                "bom",
+                "bdmep",
+                "jma",
+                "smn-mexico",
+                "oklahoma-current",
+                "polar",
                 "stations")
             .flatMap(name -> Profile.parse(name, resource(name + EXTENSION)).stream())
             .toList();
@@ -130,6 +138,11 @@ public final class Profiles {
             .toList();
   }
 
+  /** The first profile of a name that is shipped: the user's, if one replaces it. */
+  public Profile named(String name) {
+    return select(name).candidates().get(0);
+  }
+
   /** By name, the description of each profile. */
   public Map<String, String> descriptions() {
     Map<String, String> all = new LinkedHashMap<>();
@@ -158,9 +171,12 @@ public final class Profiles {
   /** The profile of a text that begins with these bytes; null for none. */
   public @Nullable Profile find(byte[] b, int from, int to) {
     List<Profile> candidates = candidates();
-    List<String> lines = candidates.isEmpty() ? List.of() : firstLines(b, from, to);
+    Map<Charset, List<String>> lines = new HashMap<>();
     for (Profile profile : candidates) {
-      if (profile.recognizes(lines)) {
+      Charset encoding =
+          Objects.requireNonNullElse(
+              profile.mapping().settings().encoding(), StandardCharsets.UTF_8);
+      if (profile.recognizes(lines.computeIfAbsent(encoding, in -> firstLines(b, from, to, in)))) {
         return profile;
       }
     }
@@ -177,7 +193,7 @@ public final class Profiles {
     return candidates.get(0);
   }
 
-  private static List<String> firstLines(byte[] b, int from, int to) {
+  private static List<String> firstLines(byte[] b, int from, int to, Charset encoding) {
     List<String> lines = new ArrayList<>();
     int rows = 0;
     int run = 0;
@@ -192,9 +208,7 @@ public final class Profiles {
       run = digits <= letters ? 0 : run + 1;
       rows += run > 0 ? 1 : 0;
       if (run <= ROWS_MATCHED) {
-        lines.add(
-            new String(b, at, Math.min(end - at, LINE_BYTES_MAX), StandardCharsets.UTF_8)
-                .stripTrailing());
+        lines.add(new String(b, at, Math.min(end - at, LINE_BYTES_MAX), encoding).stripTrailing());
       }
       at = end + 1;
     }

@@ -25,6 +25,7 @@ public final class JsonReaders {
   private static final Pattern OBJECT = Pattern.compile("\\s*\\{");
   private static final Pattern CSIJSON =
       Pattern.compile("\\s*\\{\\s*\"head\"\\s*:\\s*\\{\\s*\"(?:transaction|signature)\"");
+  private static final Pattern BOM = Pattern.compile("\\s*\\{\\s*\"observations\"\\s*:\\s*\\{");
   private static final Set<String> SYNOPTIC = Set.of("STATION", "SUMMARY", "QC_SUMMARY");
 
   private JsonReaders() {}
@@ -46,6 +47,9 @@ public final class JsonReaders {
       throw new FormatException(
           "this is Campbell Scientific's CSIJSON, which is not read; nothing was stored: have the logger send TOA5, with format=toa5 or FileOption 1008",
           0);
+    }
+    if (BOM.matcher(head).lookingAt() && head.contains("\"aifstime_utc\"")) {
+      return JsonRowsReader.ofBom(options, sink);
     }
     return OBJECT.matcher(head).lookingAt()
         ? ofObject(Outline.of(b, from, to), options, sink)

@@ -28,6 +28,10 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
 
   private final Shape shape;
   private final String member;
+
+  /** The depth of the object that has the member. */
+  private final int memberDepth;
+
   private final RowSink sink;
   private final JsonParts parts = JsonParts.sequence(this);
   private final LineDecoder decoder = new LineDecoder(null);
@@ -47,11 +51,26 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
    * @param member the name of the rows in {@link Shape#MEMBER}
    */
   JsonRowsReader(Shape shape, String member, ReaderOptions options, RowSink sink) {
+    this(shape, member, 1, options, sink);
+  }
+
+  private JsonRowsReader(
+      Shape shape, String member, int memberDepth, ReaderOptions options, RowSink sink) {
     this.shape = shape;
     this.member = member;
+    this.memberDepth = memberDepth;
     this.sink = sink;
     this.table = new RecordTable(options, sink);
     this.labelled = LabelledRows.allows(options.hints()) ? new LabelledRows(options, sink) : null;
+  }
+
+  /** Reads {@code observations.data} of Australia's Bureau of Meteorology like its CSV form. */
+  static JsonRowsReader ofBom(ReaderOptions options, RowSink sink) {
+    var reader = new JsonRowsReader(Shape.MEMBER, "data", 2, options, sink);
+    if (options.hints().mapping().isEmpty()) {
+      reader.table.profile(options.profiles().named("bom"));
+    }
+    return reader;
   }
 
   @Override
@@ -88,7 +107,8 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
       throw JsonReaders.severalDocuments();
     }
     sawEnclosing = true;
-    return depth == 1 || (depth == 2 && bracket == '[' && name.equals(member));
+    return depth <= memberDepth
+        || (depth == memberDepth + 1 && bracket == '[' && name.equals(member));
   }
 
   @Override
@@ -98,11 +118,11 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
 
   @Override
   public void part(String name, JsonCursor json) {
-    if (shape == Shape.MEMBER && parts.depth() == 1) {
+    if (shape == Shape.MEMBER && parts.depth() <= memberDepth) {
       String skipped =
           "the rows are in %s; %s is not read"
               .formatted(RejectReporter.quote(member), RejectReporter.quote(name));
-      if (json.peek() == '[') {
+      if (json.peek() == '[' && memberDepth == 1) {
         sink.warn(skipped);
       } else {
         sink.note(skipped);

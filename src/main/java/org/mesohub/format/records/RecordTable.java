@@ -13,6 +13,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.heading.OwnNames;
+import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.observation.Variable;
@@ -39,6 +40,7 @@ final class RecordTable {
   private Map<String, String> units = Map.of();
   private List<String> names = List.of();
   private @Nullable TableFeed feed;
+  private @Nullable Profile profile;
   private boolean lacksUnits;
   private boolean isStationList;
 
@@ -50,6 +52,11 @@ final class RecordTable {
   /** Sets the units that the input declares, by column; before the first record. */
   void units(Map<String, String> declared) {
     units = declared;
+  }
+
+  /** Sets the profile of the records' producer; before the first record. */
+  void profile(Profile ofProducer) {
+    profile = ofProducer;
   }
 
   void add(JsonRecord row) {
@@ -104,7 +111,7 @@ final class RecordTable {
                     new TableFeed.Source(
                         name, units.getOrDefault(name, ""), !units.isEmpty() && isText(name)))
             .toList();
-    var opened = new TableFeed("JSON", sources, sample.get(0).line, options, sink);
+    var opened = new TableFeed("JSON", sources, sample.get(0).line, profile, options, sink);
     feed = opened;
     sample.forEach(row -> write(opened, row));
     sample.clear();

@@ -2,6 +2,7 @@ package org.mesohub.format.records;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.CsvText;
 import org.mesohub.format.FormatException;
@@ -14,6 +15,7 @@ import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.heading.OwnNames;
 import org.mesohub.format.layout.TableLayouts;
 import org.mesohub.format.mapping.ColumnMapping;
+import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
@@ -47,6 +49,19 @@ public final class TableFeed {
    */
   public TableFeed(
       String format, List<Source> columns, long line, ReaderOptions options, RowSink sink) {
+    this(format, columns, line, null, options, sink);
+  }
+
+  /**
+   * @param profile describes the columns; null if the sender's mapping or their names do
+   */
+  TableFeed(
+      String format,
+      List<Source> columns,
+      long line,
+      @Nullable Profile profile,
+      ReaderOptions options,
+      RowSink sink) {
     BatchFiller.checkColumns(columns.size() - OwnNames.KEYS.size());
     ColumnMapping mapping = ColumnMapping.parse(options.hints().mapping());
     ColumnMapping.Settings settings = mapping.settings();
@@ -57,7 +72,10 @@ public final class TableFeed {
           0);
     }
     List<String> names = columns.stream().map(Source::name).toList();
-    this.reader = TableLayouts.reader(options, sink, first -> noTable(format, names));
+    this.reader =
+        profile == null
+            ? TableLayouts.reader(options, sink, first -> noTable(format, names))
+            : TableLayouts.reader(profile, options, sink);
     this.records = (LineSplitter.Lines) reader;
     out.append("sep=,");
     send(line);

@@ -27,6 +27,7 @@ final class NumberWords {
           "CALM",
           "CALMA",
           "C",
+          "静穏",
           "CALM, NO WIND",
           "VARIABLE WIND DIRECTION",
           "ШТИЛЬ, БЕЗВЕТРИЕ",
@@ -37,12 +38,13 @@ final class NumberWords {
       Set.of("T", "TRACE", "TRACE OF PRECIPITATION", "СЛЕДЫ ОСАДКОВ");
 
   /**
-   * In English, German, French, Spanish, Portuguese, Italian and Russian. A bare O is east or west.
+   * In English, German, French, Spanish, Portuguese, Italian, Russian and Japanese. A bare O is
+   * east or west.
    */
   private static final Pattern CARDINAL =
       Pattern.compile(
-          "(NORTH|NORTE|NORD|NOR|СЕВЕР[АО])|(SOUTH|S[UÜ]D|SUR|SUL|ЮГ[АО])"
-              + "|(WEST|OESTE|OUEST|OVEST|ЗАПАД[АО])|(EAST|L?ESTE|EST|OST|ВОСТОК[АО])"
+          "(NORTH|NORTE|NORD|NOR|СЕВЕР[АО]|北)|(SOUTH|S[UÜ]D|SUR|SUL|ЮГ[АО]|南)"
+              + "|(WEST|OESTE|OUEST|OVEST|ЗАПАД[АО]|西)|(EAST|L?ESTE|EST|OST|ВОСТОК[АО]|東)"
               + "|^WIND BLOWING FROM THE |^ВЕТЕР, ДУЮЩИЙ С |[- ]");
 
   private NumberWords() {}

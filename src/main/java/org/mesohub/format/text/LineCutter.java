@@ -31,6 +31,7 @@ public final class LineCutter {
   private final LineRules rules;
   private final Output output;
   private final byte[][] prefixes;
+  private final byte[][] only;
   private final byte[][] missing;
   private final int[] widths;
   private final int leading;
@@ -44,6 +45,7 @@ public final class LineCutter {
     this.rules = rules;
     this.output = output;
     this.prefixes = bytes(rules.skippedPrefixes());
+    this.only = bytes(rules.onlyPrefixes());
     this.missing = bytes(missing);
     this.leading = rules.widths().size();
     List<Integer> all = new ArrayList<>(rules.widths());
@@ -56,14 +58,26 @@ public final class LineCutter {
   }
 
   public void line(byte[] b, int from, int to, long number) {
-    if (number <= rules.skippedFirst()) {
+    if (number <= rules.skippedFirst() || beginsWithAny(prefixes, b, from, to)) {
       return;
     }
-    for (byte[] prefix : prefixes) {
-      if (Arrays.equals(b, from, Math.min(to, from + prefix.length), prefix, 0, prefix.length)) {
-        return;
+    if (only.length == 0) {
+      pass(b, from, to, number);
+    } else if (beginsWithAny(only, b, from, to)) {
+      pass(b, from < to && b[from] == '#' ? from + 1 : from, to, number);
+    }
+  }
+
+  private static boolean beginsWithAny(byte[][] texts, byte[] b, int from, int to) {
+    for (byte[] text : texts) {
+      if (Arrays.equals(b, from, Math.min(to, from + text.length), text, 0, text.length)) {
+        return true;
       }
     }
+    return false;
+  }
+
+  private void pass(byte[] b, int from, int to, long number) {
     if (widths.length == 0) {
       output.line(b, from, to, number);
       return;

@@ -52,12 +52,15 @@ public final class PatternTimeSyntax implements TimeSyntax {
   }
 
   /**
-   * The syntax of a pattern, or of a keyword of {@link CountedTimeSyntax}.
+   * The syntax of a pattern, or of a keyword of {@link CountedTimeSyntax} or {@link YearDaySyntax}.
    *
    * @param yearMax the latest year that two digits may stand for
    * @throws FormatException for a pattern that is invalid or cannot give a timestamp
    */
   public static TimeSyntax of(String format, int yearMax) {
+    if (format.equals(YearDaySyntax.KEYWORD)) {
+      return new YearDaySyntax();
+    }
     try {
       return CountedTimeSyntax.named(format)
           .orElseGet(() -> new PatternTimeSyntax(format, yearMax));

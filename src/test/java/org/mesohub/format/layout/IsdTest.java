@@ -35,6 +35,10 @@ public class IsdTest {
       "009999","99999","NOWHERE","","","","+00.000","+000.000","+7018.0","20110309","20130730"
       """;
 
+  private static final String MANDATORY =
+      "0000729999000012022030511534+41500-093250FM-15+029099999V020"
+          + "2701N00511006101MN0099991N1-00121-00342999999";
+
   /** Hourly reports that have one group each. */
   private static TextInput group(String name, String... cells) {
     var lines = new String[cells.length + 1];
@@ -234,13 +238,37 @@ public class IsdTest {
   }
 
   @Test
-  void theFixedWidthFormIsNamed() {
-    assertThat(
-            named(
-                    "729999-00001-2022",
-                    "0000729999000012022030511534+41500-093250FM-15+029099999V0202701N00511006101MN0099991N1-00121-00341099991")
-                .refusal())
-        .contains("ISD in its fixed-width form");
+  void theFixedWidthFormGivesTheRowsOfTheCsv() {
+    String csv =
+        """
+        STATION,DATE,LATITUDE,LONGITUDE,ELEVATION,REPORT_TYPE,WND,CIG,VIS,TMP,DEW,SLP,GA1,KA1,MA1,OC1,REM
+        72999900001,2022-03-05T11:53:00,41.500,-93.250,290.0,FM-15,"270,1,N,0051,1","00610,1,M,N","009999,1,N,1","-0012,1","-0034,2","99999,9","07,5,+00610,5,99,9","060,N,-0021,1","10003,5,09652,5","0099,5",MET047KAAA 051153Z 27010KT 6SM M01/M03 A2954 RMK AO2
+        """;
+    String record =
+        MANDATORY
+            + "ADDAW1105CO119-06GA1075+006105999GE19MSL   +99999+99999IA2999+99999KA1060N-00211"
+            + "MA1100035096525OC100995REMMET047KAAA 051153Z 27010KT 6SM M01/M03 A2954 RMK AO2 "
+            + "EQDQ01  99993PRCP99\r\n";
+
+    assertThat(cells(TextInput.of(record))).isEqualTo(cells(TextInput.of(csv)));
+    assertThat(rows(TextInput.of(record))).isEqualTo(rows(TextInput.of(csv)));
+    assertThat(TextInput.of(record).read().notes).contains("not stored: AW1, CO1, GE1, IA2");
+  }
+
+  @Test
+  void aDamagedFixedWidthRecordIsReported() {
+    var read =
+        TextInput.of(
+                MANDATORY + "ADDZZ1OC100995",
+                MANDATORY.replace("1153", "1253") + "ADDOC1009",
+                MANDATORY.substring(0, 100))
+            .read();
+
+    assertThat(read.rowCount()).isEqualTo(2);
+    assertThat(read.cellReasons())
+        .hasSize(2)
+        .allMatch(why -> why.contains("unknown or incomplete"));
+    assertThat(read.reasons()).singleElement().asString().contains("105 characters");
   }
 
   @Test

@@ -1,0 +1,71 @@
+package org.mesohub.format.records;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.TreeSet;
+import org.mesohub.format.FormatReader;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.noaa.IsdRecord;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.text.LineSplitter;
+
+/** Reads the fixed-width form of NOAA's Integrated Surface Database as its CSV form. */
+public final class IsdRecordReader implements FormatReader, LineSplitter.Lines {
+  private final RowSink sink;
+  private final RejectReporter rejects;
+  private final TableFeed table;
+  private final LineSplitter lines = new LineSplitter(this);
+  private final Set<String> skipped = new TreeSet<>();
+
+  public IsdRecordReader(ReaderOptions options, RowSink sink) {
+    this.sink = sink;
+    this.rejects = new RejectReporter(sink);
+    var columns = IsdRecord.NAMES.stream().map(name -> new TableFeed.Source(name, "", false));
+    this.table = new TableFeed("ISD file", columns.toList(), 1, options, sink);
+  }
+
+  /** Whether a text that begins with these bytes has this form. */
+  public static boolean begins(byte[] b, int from, int to) {
+    int length = Math.min(to - from, IsdRecord.CONTROL_CHARS);
+    return IsdRecord.begins(new String(b, from, length, StandardCharsets.ISO_8859_1));
+  }
+
+  @Override
+  public String format() {
+    return "isd";
+  }
+
+  @Override
+  public void feed(byte[] buf, int off, int len) {
+    lines.feed(buf, off, len);
+  }
+
+  @Override
+  public void line(byte[] b, int off, int len, long line) {
+    String text = new String(b, off, len, StandardCharsets.ISO_8859_1).stripTrailing();
+    IsdRecord parsed = IsdRecord.parse(text, skipped::add);
+    if (parsed != null) {
+      table.row(parsed.cells(), line);
+      if (parsed.fault() != null) {
+        rejects.addCell(line, parsed.fault(), b, off, len);
+      }
+    } else if (!text.isEmpty()) {
+      rejects.add(line, "the line lacks the 105 characters that begin an ISD record", b, off, len);
+    }
+  }
+
+  @Override
+  public void tooLong(byte[] b, int off, int len, long line) {
+    rejects.tooLong(line, b, off, len);
+  }
+
+  @Override
+  public void finish() {
+    lines.finish();
+    table.finish();
+    if (!skipped.isEmpty()) {
+      sink.note("not stored: " + String.join(", ", skipped));
+    }
+  }
+}
