@@ -260,8 +260,8 @@ class ServiceFilesTest {
     var rows =
         put.read(
             """
-            Year MonthOfYear DayOfMonth HourOfDay(UTC) DayOfYear AirTemperature(C) LongwaveRadiationUp(W/m2)
-            2020 5 3 7 124 -30.5 190.5
+            Year MonthOfYear DayOfMonth DayOfYear HourOfDay(UTC) AirTemperature(C) LongwaveRadiationUp(W/m2)
+            2020 5 3 124 7 -30.5 190.5
             """);
 
     assertThat(rows.get(0))
