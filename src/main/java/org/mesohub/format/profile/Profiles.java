@@ -99,6 +99,12 @@ public final class Profiles {
     return Collections.unmodifiableMap(readers);
   }
 
+  /** Whether a reader's format is the one that a sender named. All station lists report one. */
+  public static boolean yields(String named, String reported) {
+    return named.equals(reported)
+        || (reported.equals("station-list") && !READERS.containsKey(named));
+  }
+
   public static boolean isProfileFile(String name) {
     return name.endsWith(EXTENSION) && !name.startsWith(".");
   }

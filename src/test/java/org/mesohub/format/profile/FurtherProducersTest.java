@@ -258,6 +258,8 @@ class FurtherProducersTest {
     put.format("knmi-stations").read(KNMI_STATIONS + "# STN,YYYYMMDD,TG\n  298,20200701,  125\n");
 
     assertThat(put.sink.rejects).isEmpty();
+    assertThat(Profiles.yields("knmi-stations", put.format)).isTrue();
+    assertThat(Profiles.yields("isd", put.format)).isFalse();
     assertThat(put.sink.stations).hasSize(2);
     assertThat(put.sink.stations.toString())
         .contains("298", "DE POLDER", "4.5", "52.25", "-1.5", "399", "Heuvel", "114.5");
