@@ -18,6 +18,7 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.FormatReaders;
 import org.mesohub.format.KnownStations;
 import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.profile.Profiles;
 import org.mesohub.ingest.buffer.PutCollector;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PutInfo;
@@ -327,7 +328,7 @@ public final class StreamingPutSession implements PutSession {
       guard.read(reader::finish);
       format = reader.format();
       reader = null; // its tables are not counted while the put waits for its commit
-      if (!options.format().isEmpty() && !options.format().equals(format)) {
+      if (!options.format().isEmpty() && !Profiles.yields(options.format(), format)) {
         throw new ApiException(
             ApiException.Reason.INVALID,
             "the input is "

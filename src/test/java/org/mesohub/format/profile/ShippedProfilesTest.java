@@ -373,7 +373,7 @@ class ShippedProfilesTest {
     assertThat(
             put.station("A")
                 .read(
-                    "PST,Max TemperatureF,Mean TemperatureF,Min TemperatureF, Max Wind SpeedMPH, Max Gust SpeedMPH\n2014-1-1,63,42,24,15,31\n")
+                    "PST,Max TemperatureF,Mean TemperatureF,Min TemperatureF, Max Wind SpeedMPH, Max Gust SpeedMPH\n2014-1-1,65,45,25,15,31\n")
                 .get(0))
         .containsEntry("wind_speed_maximum[[mi_i]/h]/86400s", "15")
         .containsEntry("wind_speed_of_gust[[mi_i]/h]/86400s", "31");
@@ -608,7 +608,7 @@ class ShippedProfilesTest {
   void dailyFilesOfSeveralStationsAreNotMergedIntoOne() {
     String file =
         "PST,Max TemperatureF,Mean TemperatureF,Min TemperatureF,Zip\n"
-            + "2014-1-1,63,42,24,1\n2014-1-2,60,40,20,1\n2014-1-1,50,41,30,2\n2014-1-2,52,42,31,2\n";
+            + "2014-1-1,65,45,25,1\n2014-1-2,60,40,20,1\n2014-1-1,50,41,30,2\n2014-1-2,52,42,31,2\n";
 
     assertThatThrownBy(() -> put.station("A").read(file))
         .hasMessageContaining("2 of the first 4 rows repeat a date");
