@@ -85,6 +85,12 @@ class SummariesTest {
   }
 
   @Test
+  void aFilesOwnVariableIsNotTakenForAMean() {
+    data.add("max_temperature[Cel]/86400s", "1T23:59=12 2T23:59=14");
+    assertThat(lines("var=max_temperature&stat=max&every=all")).containsExactly("[14.0] 1.0");
+  }
+
+  @Test
   void theCoverageIsThatOfTheStatisticWithTheFewestDays() {
     data.add(MEAN, "1T23:59=4").add(MAXIMUM, "1T23:59=12 2T23:59=14");
     assertThat(lines("var=air_temperature&stat=max&every=all"))

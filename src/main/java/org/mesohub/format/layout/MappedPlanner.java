@@ -219,7 +219,7 @@ final class MappedPlanner {
               .limit(1)
               .allMatch(
                   time -> row.cell(find(candidate, time)).chars().anyMatch(Character::isDigit))
-          && filter(candidate).test(row)) {
+          && filter(candidate, false).test(row)) {
         return candidate;
       }
     }
@@ -317,11 +317,14 @@ final class MappedPlanner {
         .toArray();
   }
 
-  private Predicate<TableRow> filter(Table of) {
+  /** The conditions of the {@code require} lines, or else of the {@code where} lines. */
+  private Predicate<TableRow> filter(Table of, boolean required) {
     Predicate<TableRow> all = row -> true;
     for (Map.Entry<String, List<String>> filter : mapping.filters().entrySet()) {
-      int index = find(of, filter.getKey());
-      all = all.and(row -> filter.getValue().contains(row.cell(index)));
+      if (mapping.required().contains(filter.getKey()) == required) {
+        int index = find(of, filter.getKey());
+        all = all.and(row -> filter.getValue().contains(row.cell(index)));
+      }
     }
     return all;
   }
@@ -372,7 +375,7 @@ final class MappedPlanner {
         new TablePlan(profile.isEmpty() ? "mapped" : profile, table, clock.field)
             .network(KeyField.network(context, indexes(Role.NETWORK)));
     if (!mapping.filters().isEmpty()) {
-      plan.only(filter(table));
+      plan.only(filter(table, false)).require(filter(table, true));
       mapping.filters().keySet().forEach(name -> used.add(find(table, name)));
     }
     if (!mapping.titles().templates().isEmpty()) {
@@ -776,7 +779,7 @@ final class MappedPlanner {
         || !mapping.columnMissing().isEmpty()
         || !mapping.constants().isEmpty()) {
       throw new FormatException(
-          "the mapping has no time, so it describes a station list, which takes no *, 'where', 'scale', 'missing COLUMN' or constant position; remove that",
+          "the mapping has no time, so it describes a station list, which takes no *, 'where', 'require', 'scale', 'missing COLUMN' or constant position; remove that",
           0);
     }
     var list =

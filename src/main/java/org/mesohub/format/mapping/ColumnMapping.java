@@ -5,6 +5,7 @@ import java.nio.charset.Charset;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.text.LineRules;
 import org.mesohub.observation.Column;
@@ -21,6 +22,7 @@ import org.mesohub.observation.Column;
  * @param columnMissing by column, its own codes for a missing value
  * @param scales by column, the factor of its values
  * @param filters by column, the values of the rows to read
+ * @param required the columns of the filters that reject other rows instead of skipping them
  * @param flags the verdicts of quality codes
  * @param settings how the table is written
  * @param warnings what the user should check
@@ -33,6 +35,7 @@ public record ColumnMapping(
     Map<String, List<String>> columnMissing,
     Map<String, BigDecimal> scales,
     Map<String, List<String>> filters,
+    Set<String> required,
     FlagCodes flags,
     Settings settings,
     SourceRules source,

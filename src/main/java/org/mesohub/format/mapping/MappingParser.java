@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,7 +41,8 @@ final class MappingParser {
       Set.of("zone", "timeformat", "missing", "separator", "decimal", "encoding", "header");
 
   private static final Set<String> POSITION = Set.of("latitude", "longitude", "surface_altitude");
-  private static final Pattern OF_COLUMN = Pattern.compile("(?i)(missing|scale|where)\\s++(.+)");
+  private static final Pattern OF_COLUMN =
+      Pattern.compile("(?i)(missing|scale|where|require)\\s++(.+)");
   private static final Pattern VERDICT = Pattern.compile("(?i)(failed|passed)(?:\\s++(.+))?");
 
   private final Map<Role, List<String>> roles = new EnumMap<>(Role.class);
@@ -50,6 +52,7 @@ final class MappingParser {
   private final Map<String, String> columnMissing = new LinkedHashMap<>();
   private final Map<String, BigDecimal> scales = new LinkedHashMap<>();
   private final Map<String, List<String>> filters = new LinkedHashMap<>();
+  private final Set<String> required = new HashSet<>();
   private final FlagCodes flags = new FlagCodes(new HashMap<>(), new LinkedHashMap<>());
   private final Map<String, String> settings = new HashMap<>();
   private final List<String> warnings = new ArrayList<>();
@@ -77,6 +80,7 @@ final class MappingParser {
             codes,
             scales,
             filters,
+            required,
             flags,
             settings(),
             rules.source(settings.getOrDefault("header", "")),
@@ -151,8 +155,12 @@ final class MappingParser {
   private void columnSetting(String setting, String column, String value) {
     switch (setting) {
       case "missing" -> columnMissing.put(column, value);
-      case "where" ->
-          filters.put(column, Arrays.stream(value.split(",", -1)).map(String::strip).toList());
+      case "where", "require" -> {
+        filters.put(column, Arrays.stream(value.split(",", -1)).map(String::strip).toList());
+        if (setting.equals("require")) {
+          required.add(column);
+        }
+      }
       default -> {
         if (!value.matches("-?[0-9]{1,9}(?:[.,][0-9]{1,12})?") || value.matches("[-0.,]+")) {
           throw badLine("has the scale '" + value + "'; use a number such as 0.1");

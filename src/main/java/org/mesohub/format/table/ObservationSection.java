@@ -67,6 +67,9 @@ final class ObservationSection implements TableSection {
       skipped++;
       return null;
     }
+    if (plan.requirement != null && !plan.requirement.test(row)) {
+      return "the row is misaligned, or a cell has a value that the format does not allow; correct the row and put it again";
+    }
     if (row.hasStrayQuote && !plan.allowsStrayQuotes) {
       return "a double quote is not closed or stands inside a field";
     }

@@ -20,6 +20,7 @@ public final class TablePlan {
   final List<Series> series = new ArrayList<>();
   KeyField network;
   @Nullable Predicate<TableRow> filter;
+  @Nullable Predicate<TableRow> requirement;
   int variableIndex = -1;
   int widthMin;
   boolean allowsStrayQuotes;
@@ -72,6 +73,12 @@ public final class TablePlan {
   /** Skips the rows that do not match, and reports their number. */
   public TablePlan only(Predicate<TableRow> wanted) {
     filter = wanted;
+    return this;
+  }
+
+  /** Rejects the rows that do not match. */
+  public TablePlan require(Predicate<TableRow> valid) {
+    requirement = valid;
     return this;
   }
 

@@ -81,8 +81,7 @@ public final class Reports {
   }
 
   /**
-   * @param unit replaces the millimetre, here and in all that follows, for amounts that are no
-   *     depths
+   * @param unit the unit of all values that are otherwise millimetres
    */
   @Internal(shared = true)
   public Reports(List<Column> header, Predicate<Column> wanted, String unit) {

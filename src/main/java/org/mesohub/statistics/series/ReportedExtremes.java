@@ -9,13 +9,14 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Units;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.time.Micros;
 
 /** The minimum and maximum that a table reports beside the mean of a day or a longer interval. */
 final class ReportedExtremes {
-  /** The variables whose value over a long interval is a mean, and no total, extreme or state. */
+  /** The dictionary's variables whose value over a long interval is a mean. */
   private static final Pattern AVERAGED =
       Pattern.compile(
           ".*_temperature(_midrange)?|relative_humidity|wind_speed|surface_air_pressure|air_pressure_at_mean_sea_level");
@@ -33,6 +34,7 @@ final class ReportedExtremes {
   /** Whether each value of a column is the mean of a day or more. */
   static boolean holdsMeans(Column column) {
     return column.intervalSeconds() * Micros.SECOND >= 23 * Micros.HOUR
+        && VariableDictionary.variable(column.variable()).isPresent()
         && AVERAGED.matcher(column.variable()).matches();
   }
 

@@ -256,6 +256,18 @@ public class IsdTest {
   }
 
   @Test
+  void aFixedWidthRecordMayLackItsPosition() {
+    String record = MANDATORY.replace("+41500-093250FM-15+0290", "+99999+999999FM-15+9999");
+    var read = TextInput.of(record).read();
+
+    assertThat(read.cellReasons()).isEmpty();
+    assertThat(read.rows())
+        .singleElement()
+        .asString()
+        .doesNotContain("=99.999", "=999.999", "=9999.0");
+  }
+
+  @Test
   void aDamagedFixedWidthRecordIsReported() {
     var read =
         TextInput.of(

@@ -254,12 +254,33 @@ class FurtherProducersTest {
   }
 
   @Test
+  void knmiHeadingsThatWereChangedGetAWarning() {
+    put.read("# STN,YYYYMMDD,   HH,    T\n  298,20200701,    3,  125\n");
+    assertThat(put.sink.warnings).isEmpty();
+
+    put.read("stn,yyyymmdd,hh,t,rh\n7,20200701,3,21,65\n");
+    assertThat(put.sink.warnings).singleElement().asString().contains("RH as precipitation");
+  }
+
+  @Test
+  void aConvertedKnmiDownloadIsNoStationList() {
+    for (String table :
+        List.of(
+            "# STN,YYYYMMDD,TG\n  298,20200701, 12.5\n",
+            "# STN;YYYYMMDD;TG\n298;20200701;12,5\n")) {
+      assertThatThrownBy(() -> new Put().read(KNMI_STATIONS + table))
+          .hasMessageContaining("no longer KNMI's tenths");
+    }
+  }
+
+  @Test
   void knmiCommentsAreAStationList() {
     put.format("knmi-stations").read(KNMI_STATIONS + "# STN,YYYYMMDD,TG\n  298,20200701,  125\n");
 
     assertThat(put.sink.rejects).isEmpty();
     assertThat(Profiles.yields("knmi-stations", put.format)).isTrue();
     assertThat(Profiles.yields("isd", put.format)).isFalse();
+    assertThat(put.sink.notes).anyMatch(note -> note.contains("no observations"));
     assertThat(put.sink.stations).hasSize(2);
     assertThat(put.sink.stations.toString())
         .contains("298", "DE POLDER", "4.5", "52.25", "-1.5", "399", "Heuvel", "114.5");

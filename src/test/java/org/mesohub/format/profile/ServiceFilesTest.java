@@ -99,7 +99,7 @@ class ServiceFilesTest {
   }
 
   @Test
-  void metOfficeMonthsLoseTheirMarksAndMisalignedRowsAreSkipped() {
+  void metOfficeMonthsLoseTheirMarksAndMisalignedRowsAreRejected() {
     var rows =
         put.read(
             """
@@ -107,6 +107,7 @@ class ServiceFilesTest {
             Location 300000E 400000N, Lat 55.000 Lon -6.000, 150m amsl
                yyyy  mm   tmax    tmin      af    rain     sun
                           degC    degC    days      mm   hours
+               2019  12    11.5     2.5       0    60.5    30.0
                2020   1    ---     1.5       4    50.5    10.0#
                2020   2   10.5*   -1.5*     12*  103.5*   20.0*  Provisional
                2020   3    11.5     2.5       0    60.5    30.0
@@ -120,7 +121,7 @@ class ServiceFilesTest {
     assertThat(rows.get(1))
         .containsEntry("mean_daily_minimum_temperature[Cel]" + MONTH, "-1.5")
         .containsEntry(SUNSHINE + MONTH, "72000.0");
-    assertThat(put.sink.notes).contains("1 rows of other kinds were skipped");
+    assertThat(put.sink.reasons()).hasSize(2).allMatch(why -> why.contains("misaligned"));
   }
 
   @Test
@@ -218,6 +219,12 @@ class ServiceFilesTest {
         .containsEntry("key", "20001 2020-07-01T09:00:00Z")
         .containsEntry("surface_air_pressure[mm[Hg]]", "740.0")
         .containsEntry("air_pressure_at_mean_sea_level[mm[Hg]]", "750.5");
+  }
+
+  @Test
+  void rp5HasTheSameRowsInTheFormOfASheet() {
+    String sheet = RP5.replace("\"", "").replace(';', ',').replaceFirst("# Weather.*", "\"$0\"");
+    assertThat(new Put().zone("UTC").read(sheet)).isEqualTo(new Put().zone("UTC").read(RP5));
   }
 
   @Test
