@@ -41,12 +41,13 @@ class ArchitectureTest {
       hash:;
       concurrent:;
       observation:;
-      station:;
+      station: observation;
+      quality: observation station;
       format: observation station;
       segment: hash observation;
       placement: segment;
-      catalog: proto observation station segment placement;
-      query: hash observation segment catalog;
+      catalog: proto observation station quality segment placement;
+      query: hash observation station quality segment catalog;
       statistics: observation query;
       web: hash observation station format segment query statistics;
       export: hash observation format;
@@ -58,12 +59,12 @@ class ArchitectureTest {
       cluster: concurrent proto placement catalog;
       api: observation station format segment placement catalog query routing store;
       admission: api;
-      access: hash observation segment catalog query routing store api;
-      analysis: hash observation query statistics api;
+      access: hash observation station segment catalog query routing store api;
+      analysis: hash observation station quality query statistics api;
       config: placement tls api;
-      retrieval: observation station segment catalog query store cluster api admission;
+      retrieval: observation station quality segment catalog query store cluster api admission;
       cache: concurrent hash observation query routing api;
-      ingest: proto hash concurrent observation station format segment catalog query store cluster api
+      ingest: proto hash concurrent observation station quality format segment catalog query store cluster api
           admission retrieval;
       objects: proto concurrent observation segment catalog query store cluster api admission
           retrieval ingest;
@@ -87,7 +88,7 @@ class ArchitectureTest {
       node: proto observation format segment placement catalog query routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
-      cli: proto observation format segment placement query statistics web export tls api config grpc recovery
+      cli: proto observation station quality format segment placement catalog query statistics web export tls api config grpc recovery
           node;
       """;
 
@@ -124,6 +125,7 @@ class ArchitectureTest {
     "org.mesohub.hash..",
     "org.mesohub.observation..",
     "org.mesohub.station..",
+    "org.mesohub.quality..",
     "org.mesohub.format..",
     "org.mesohub.segment..",
     "org.mesohub.catalog..",

@@ -16,6 +16,7 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.config.HostPort;
 import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VersionRead;
@@ -25,27 +26,18 @@ import org.mesohub.tls.PublicTls;
 class BuildersTest {
   /** By type, a value that is no default. For other types it is null. */
   private static final Map<Class<?>, Object> OTHER =
-      Map.of(
-          boolean.class,
-          true,
-          int.class,
-          7,
-          long.class,
-          7L,
-          String.class,
-          "other",
-          Duration.class,
-          Duration.ofDays(7),
-          Path.class,
-          Path.of("other"),
-          HostPort.class,
-          new HostPort("127.0.0.1", 7),
-          PublicTls.class,
-          new PublicTls(Path.of("certificate"), Path.of("key")),
-          PutOptions.Token.class,
-          new PutOptions.Token("client", 7),
-          VersionRead.class,
-          VersionRead.UNFILTERED);
+      Map.ofEntries(
+          Map.entry(boolean.class, true),
+          Map.entry(int.class, 7),
+          Map.entry(long.class, 7L),
+          Map.entry(String.class, "other"),
+          Map.entry(Duration.class, Duration.ofDays(7)),
+          Map.entry(Path.class, Path.of("other")),
+          Map.entry(HostPort.class, new HostPort("127.0.0.1", 7)),
+          Map.entry(PublicTls.class, new PublicTls(Path.of("certificate"), Path.of("key"))),
+          Map.entry(PutOptions.Token.class, new PutOptions.Token("client", 7)),
+          Map.entry(VersionRead.class, VersionRead.UNFILTERED),
+          Map.entry(RuleMode.class, RuleMode.RAW));
 
   static Stream<Record> defaults() {
     return Stream.of(Query.of(Selection.ALL), PutOptions.plain("feed"), ConfigFile.defaults());

@@ -23,6 +23,7 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutSession;
 import org.mesohub.api.Reach;
+import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
@@ -302,6 +303,12 @@ public final class ScopedNode implements NodeApi {
   @Override
   public Commits commits() {
     return new ScopedCommits(node.commits(), scope());
+  }
+
+  @Override
+  @Internal(shared = true)
+  public StationEdits edits() {
+    return new ScopedEdits(node.edits(), scope());
   }
 
   @Override

@@ -110,6 +110,7 @@ public interface Commits {
    *
    * @param upTo later puts of the source stay; 0 for the latest commit
    * @param networks the revert fails as FORBIDDEN if it would touch another network
+   * @param curates whether the caller has {@link Right#CURATE}
    */
   record Revert(
       long commit,
@@ -119,7 +120,8 @@ public interface Commits {
       boolean dryRun,
       String principal,
       Predicate<String> networks,
-      @Internal(shared = true) boolean allSources) {
+      @Internal(shared = true) boolean allSources,
+      @Internal(shared = true) boolean curates) {
     @Internal(shared = true)
     public Revert {}
 
@@ -132,7 +134,7 @@ public interface Commits {
         boolean dryRun,
         String principal,
         Predicate<String> networks) {
-      this(commit, putId, source, upTo, dryRun, principal, networks, false);
+      this(commit, putId, source, upTo, dryRun, principal, networks, false, true);
     }
 
     /** For a caller who may change all networks. */
@@ -142,7 +144,8 @@ public interface Commits {
     }
 
     public Revert withNetworks(Predicate<String> allowed) {
-      return new Revert(commit, putId, source, upTo, dryRun, principal, allowed, allSources);
+      return new Revert(
+          commit, putId, source, upTo, dryRun, principal, allowed, allSources, curates);
     }
 
     /** What is reverted, for messages and logs. */
@@ -162,6 +165,7 @@ public interface Commits {
    * @param droppedDays days of the reverted commit that are no longer stored
    * @param rows bounds of the times and networks concerned
    * @param copies in a dry run, other clusters that may store such rows
+   * @param edits the records and rules of stations that it undoes
    */
   record Reverted(
       long commit,
@@ -171,7 +175,8 @@ public interface Commits {
       long droppedDays,
       Selection rows,
       List<CopyHolder> copies,
-      @Internal(shared = true) Repeated repeated) {
+      @Internal(shared = true) Repeated repeated,
+      @Internal(shared = true) long edits) {
     @Internal(shared = true)
     public Reverted {}
 
@@ -191,12 +196,13 @@ public interface Commits {
           droppedDays,
           rows,
           copies,
-          new Repeated(0, List.of(), List.of(), true));
+          new Repeated(0, List.of(), List.of(), true),
+          0);
     }
 
     public Reverted withCopies(List<CopyHolder> holders) {
       return new Reverted(
-          commit, basis, alreadyReverted, counts, droppedDays, rows, holders, repeated);
+          commit, basis, alreadyReverted, counts, droppedDays, rows, holders, repeated, edits);
     }
   }
 

@@ -18,6 +18,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationPlace;
 import org.mesohub.station.Description;
+import org.mesohub.station.History;
 import org.mesohub.station.Located;
 import org.mesohub.store.RejectStore.Rejected;
 
@@ -85,9 +86,9 @@ public interface NodeApi {
   /**
    * The version of the data that a read would see.
    *
-   * @param epoch increases whenever rows or station lists are stored, corrected, deleted or
-   *     expired, and may increase without such a change
-   * @param lists equal as long as the station lists are unchanged
+   * @param epoch increases whenever rows, station records or rules are stored, corrected, deleted
+   *     or expired, and may increase without such a change
+   * @param lists equal as long as the station records are unchanged
    */
   record Version(long epoch, Object lists) {}
 
@@ -287,6 +288,12 @@ public interface NodeApi {
     return Commits.NONE;
   }
 
+  /** Changes and lists the records and rules of stations. */
+  @Internal(shared = true)
+  default StationEdits edits() {
+    return StationEdits.NONE;
+  }
+
   /** Stores and reads objects. */
   ObjectApi objects();
 
@@ -348,7 +355,8 @@ public interface NodeApi {
    * @param source source name of the put that described it; empty if none did
    * @param variables dictionary ids of the variables that it has values of, ascending
    * @param places position history from its rows, in time order
-   * @param listed the position that applies to rows without one
+   * @param listed the current position of its records
+   * @param history its records, which apply to rows without a position
    */
   record StationInfo(
       StationKey key,
@@ -359,7 +367,8 @@ public interface NodeApi {
       String source,
       List<String> variables,
       List<StationPlace> places,
-      ListedPlace listed)
+      ListedPlace listed,
+      @Internal(shared = true) History history)
       implements Located {
     @Internal(shared = true)
     public StationInfo {}
@@ -400,7 +409,8 @@ public interface NodeApi {
           source,
           variables,
           places,
-          listed);
+          listed,
+          History.NONE);
     }
 
     public String elevationMetres() {

@@ -10,7 +10,9 @@ public enum Right {
   /** Federation calls, as the cluster that has the principal's name. */
   PEER,
   /** Maintenance, such as compaction. */
-  ADMIN;
+  ADMIN,
+  /** Flags, adjustments and the records of single stations. */
+  CURATE;
 
   /** As written in configuration. */
   @Override

@@ -84,6 +84,7 @@ public final class Catalogue {
   private static Transition execute(CatalogueState now, Entry entry) {
     return switch (entry.getCommandCase()) {
       case COMMIT_ROWS -> commitRows(now, entry.getCommitRows());
+      case COMMIT_EDITS -> commitRows(now, entry.getCommitEdits());
       case DELETE_ROWS -> RowDeletions.apply(now, entry.getDeleteRows());
       case DELETE_COPIES -> RowDeletions.apply(now, entry.getDeleteCopies());
       case RETRACT_COPIES -> RowDeletions.apply(now, entry.getRetractCopies());
@@ -133,13 +134,22 @@ public final class Catalogue {
         }
       }
     }
-    boolean changes = command.hasBody() || command.hasStations();
+    boolean changes = command.hasBody() || command.hasStations() || command.hasEdits();
     if (changes && command.getCondemnEpoch() != state.condemnEpoch()) {
       return conflict(state, "chunks were concurrently marked for garbage collection");
     }
     if (command.hasStations()
         && !ids(command.getStations().getBasisList()).equals(state.stationPages())) {
       return conflict(state, "station descriptions changed concurrently");
+    }
+    if (command.hasEdits()) {
+      if (command.getEdits().getBasis() != state.edits().commit()) {
+        return conflict(state, "records or rules of stations changed concurrently");
+      }
+      String refusal = state.edits().refusal(command.getEdits());
+      if (refusal != null) {
+        return refused(state, "INVALID", refusal);
+      }
     }
     String moved = movedDay(state, command.getDaysList());
     if (moved != null) {
@@ -148,6 +158,9 @@ public final class Catalogue {
     CatalogueState next = changes ? state.committed() : state;
     if (command.hasStations()) {
       next = next.withStationPages(ids(command.getStations().getPagesList()));
+    }
+    if (command.hasEdits()) {
+      next = next.withEdits(command.getEdits());
     }
     next = withRun(next, command);
     TokenWindow tokens = next.tokens().expire(next.timeMicros());

@@ -1,11 +1,16 @@
 package org.mesohub.catalog;
 
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.placement.Roster;
+import org.mesohub.proto.internal.v1.EditsDelta;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Tombstone;
 import org.pcollections.HashTreePSet;
@@ -27,7 +32,7 @@ import org.pcollections.TreePVector;
  * @param condemnEpoch rises with every condemnation
  * @param runsEpoch rises whenever references to chunks come or go
  * @param retention how far back states can be read
- * @param stationPages stored pages with station descriptions, in station order
+ * @param stationPages stored pages with station descriptions, and those of {@code edits}
  * @param restore what has come of a snapshot that is to take the place of an empty catalogue
  * @param roster members of the cluster
  * @param registers small values that the members agree on
@@ -50,7 +55,48 @@ public record CatalogueState(
     Roster roster,
     Registers registers,
     StoredObjects objects,
-    InlineChunks inline) {
+    InlineChunks inline,
+    @Internal(shared = true) Edits edits) {
+  @Internal(shared = true)
+  public CatalogueState {}
+
+  /** Without records and rules of stations. */
+  public CatalogueState(
+      String clusterId,
+      long commit,
+      long timeMicros,
+      TreePMap<Day, DayEntry> days,
+      PVector<Tombstone> tombstones,
+      TokenWindow tokens,
+      MapPSet<ChunkId> condemned,
+      long condemnEpoch,
+      long runsEpoch,
+      Retention retention,
+      List<ChunkId> stationPages,
+      RestoreParts restore,
+      Roster roster,
+      Registers registers,
+      StoredObjects objects,
+      InlineChunks inline) {
+    this(
+        clusterId,
+        commit,
+        timeMicros,
+        days,
+        tombstones,
+        tokens,
+        condemned,
+        condemnEpoch,
+        runsEpoch,
+        retention,
+        stationPages,
+        restore,
+        roster,
+        registers,
+        objects,
+        inline,
+        Edits.NONE);
+  }
 
   /** A catalogue that is readable as of every commit and describes no stations. */
   public CatalogueState(
@@ -185,6 +231,25 @@ public record CatalogueState(
         });
   }
 
+  /** Applies a change of edits as the state's last commit. */
+  CatalogueState withEdits(EditsDelta delta) {
+    Edits changed = edits.with(delta, commit, timeMicros);
+    var pages = new LinkedHashSet<>(stationPages);
+    var obsolete = new HashSet<>(edits.pages());
+    obsolete.removeAll(changed.pages());
+    pages.removeAll(obsolete);
+    Stream.concat(delta.getShortenedList().stream(), delta.getBatchesList().stream())
+        .flatMap(batch -> batch.getPagesList().stream())
+        .forEach(hash -> pages.add(ChunkId.ofHash(hash.toByteArray())));
+    CatalogueState next =
+        pages.equals(Set.copyOf(stationPages)) ? this : withStationPages(List.copyOf(pages));
+    return next.with(
+        state -> {
+          state.edits = changed;
+          state.runsEpoch++;
+        });
+  }
+
   CatalogueState withRestore(RestoreParts parts) {
     return with(next -> next.restore = parts);
   }
@@ -272,6 +337,7 @@ public record CatalogueState(
     Registers registers;
     StoredObjects objects;
     InlineChunks inline;
+    Edits edits;
 
     Next(CatalogueState from) {
       clusterId = from.clusterId;
@@ -290,6 +356,7 @@ public record CatalogueState(
       registers = from.registers;
       objects = from.objects;
       inline = from.inline;
+      edits = from.edits;
     }
 
     CatalogueState state() {
@@ -309,7 +376,8 @@ public record CatalogueState(
           roster,
           registers,
           objects,
-          inline);
+          inline,
+          edits);
     }
   }
 }

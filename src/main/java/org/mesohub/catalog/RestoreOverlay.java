@@ -12,6 +12,7 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
+import org.mesohub.proto.internal.v1.EditsDelta;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.segment.ChunkId;
 import org.pcollections.TreePMap;
@@ -96,7 +97,7 @@ public final class RestoreOverlay {
    * put tokens of both.
    *
    * @param rows the rows of {@code here}, compared with the backup
-   * @param stationPages the descriptions of both
+   * @param stationPages the descriptions of both, and the pages of their edits
    */
   public static CatalogueState of(
       CatalogueState here, CatalogueState backup, CommitRows rows, List<ChunkId> stationPages) {
@@ -105,6 +106,12 @@ public final class RestoreOverlay {
             .at(Math.max(here.timeMicros(), backup.timeMicros()))
             .committedAs(Math.max(here.commit(), backup.commit()) + 1);
     next = Catalogue.withRun(next, rows).withStationPages(stationPages);
+    if (!here.edits().isEmpty()) {
+      var edits = EditsDelta.newBuilder();
+      here.edits().batches().forEach(batch -> edits.addBatches(batch.toProto()));
+      // Pages that a repair has dropped must not return.
+      next = next.withEdits(edits.build()).withStationPages(stationPages);
+    }
     TreePMap<Day, DayEntry> days = next.days();
     // Caches identify a day by its version, which both catalogues may have used.
     for (Day day : here.days().keySet()) {

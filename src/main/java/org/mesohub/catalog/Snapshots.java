@@ -30,9 +30,10 @@ public final class Snapshots {
    * while parts of a restore wait for the others; level 4 from when the catalogue names the
    * members; level 5 from when it has registers, level 6 from when it has objects. Entries of
    * levels 7 to 9 and 12 leave a state that older releases can read. Level 10 is used once there
-   * are deletions of other clusters, level 11 while there are reverts.
+   * are deletions of other clusters, level 11 while there are reverts, level 13 once there are
+   * edits of stations.
    */
-  public static final int FEATURE_LEVEL = 12;
+  public static final int FEATURE_LEVEL = 13;
 
   /** Level that every voter must know before the catalogue names the members. */
   public static final int WITH_MEMBERS = 4;
@@ -61,6 +62,10 @@ public final class Snapshots {
   /** Level that every voter must know before puts of several sources share a commit. */
   @Internal(shared = true)
   public static final int WITH_SHARED_SOURCES = 12;
+
+  /** Level that every voter must know before a station has a record or a rule. */
+  @Internal(shared = true)
+  public static final int WITH_EDITS = 13;
 
   private static final int WITH_PARTS = 3;
   private static final int WITHOUT_PARTS = 2;
@@ -97,6 +102,7 @@ public final class Snapshots {
       snapshot.addMarkCommits(mark.commit()).addMarkTimesUs(mark.timeMicros());
     }
     state.stationPages().forEach(id -> snapshot.addStationPages(ByteString.copyFrom(id.hash())));
+    state.edits().batches().forEach(batch -> snapshot.addEdits(batch.toProto()));
     Map<RunRef, Integer> positions = new HashMap<>();
     for (Map.Entry<Day, DayEntry> e : state.days().entrySet()) {
       DayEntry entry = e.getValue();
@@ -133,6 +139,9 @@ public final class Snapshots {
 
   /** Level that a release must know to read a state. */
   public static int levelOf(CatalogueState state) {
+    if (!state.edits().isEmpty()) {
+      return WITH_EDITS;
+    }
     if (!state.retention().reversals().list().isEmpty()
         || state.tombstones().stream().anyMatch(Tombstone::retracts)) {
       return WITH_REVERTS;
@@ -216,7 +225,8 @@ public final class Snapshots {
         Rosters.fromProto(snapshot.getMembersEpoch(), snapshot.getMembersList()),
         Registers.fromProto(snapshot.getRegistersEpoch(), snapshot.getRegistersList()),
         snapshot.hasObjects() ? StoredObjects.fromProto(snapshot.getObjects()) : StoredObjects.NONE,
-        InlineChunks.of(days.values()));
+        InlineChunks.of(days.values()),
+        Edits.fromProto(snapshot.getEditsList()));
   }
 
   private static RestoreParts restore(Snapshot snapshot) {

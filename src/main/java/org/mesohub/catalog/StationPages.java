@@ -1,19 +1,27 @@
 package org.mesohub.catalog;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.StationEntry;
 import org.mesohub.proto.internal.v1.StationPage;
 import org.mesohub.segment.CorruptChunkException;
 import org.mesohub.station.Description;
+import org.mesohub.station.Edit;
 
-/** Station descriptions to and from the pages that the store keeps: deflated protobuf. */
+/** Station descriptions and edits to and from the pages that the store keeps: deflated protobuf. */
 public final class StationPages {
-  /** Page format this release writes and the only one it reads. */
+  /** Of a page of descriptions. */
   private static final int FORMAT = 1;
+
+  private static final int EDITS_FORMAT = 2;
 
   /** Stations of a page, at most. */
   private static final int PAGE_STATIONS_MAX = 4_096;
@@ -28,22 +36,38 @@ public final class StationPages {
 
   /** Pages of stations in ascending order. */
   public static List<byte[]> encode(Collection<StationDescription> ascending) {
+    return pages(
+        FORMAT, ascending.stream().map(StationPages::entry), StationPage.Builder::addStations);
+  }
+
+  /** Pages of the edits of one batch, without their stamp. */
+  @Internal(shared = true)
+  public static List<byte[]> encodeEdits(List<Edit> edits) {
+    return pages(
+        EDITS_FORMAT,
+        edits.stream().map(edit -> EditCodec.unstamped(edit).build()),
+        StationPage.Builder::addEdits);
+  }
+
+  private static <T extends MessageLite> List<byte[]> pages(
+      int format, Stream<T> entries, BiConsumer<StationPage.Builder, T> add) {
     List<byte[]> pages = new ArrayList<>();
-    var page = StationPage.newBuilder().setFormat(FORMAT);
+    var page = StationPage.newBuilder().setFormat(format);
+    int count = 0;
     int bytes = 0;
-    for (StationDescription station : ascending) {
-      StationEntry entry = entry(station);
+    for (Iterator<T> left = entries.iterator(); left.hasNext(); count++) {
+      T entry = left.next();
       int size = entry.getSerializedSize();
-      if (page.getStationsCount() == PAGE_STATIONS_MAX
-          || (bytes > 0 && bytes + size > PAGE_BYTES_MAX)) {
+      if (count == PAGE_STATIONS_MAX || (bytes > 0 && bytes + size > PAGE_BYTES_MAX)) {
         pages.add(DeflatedPage.encode(page.build()));
-        page.clearStations();
+        page.clear().setFormat(format);
+        count = 0;
         bytes = 0;
       }
-      page.addStations(entry);
+      add.accept(page, entry);
       bytes += size;
     }
-    if (page.getStationsCount() > 0) {
+    if (count > 0) {
       pages.add(DeflatedPage.encode(page.build()));
     }
     return pages;
@@ -51,17 +75,27 @@ public final class StationPages {
 
   /** The stations of a page. Throws {@link CorruptChunkException}. */
   public static List<StationDescription> decode(byte[] page) {
+    return parse(page, FORMAT).getStationsList().stream().map(StationPages::description).toList();
+  }
+
+  /** The edits of a page, without a stamp. Throws {@link CorruptChunkException}. */
+  @Internal(shared = true)
+  public static List<Edit> decodeEdits(byte[] page) {
+    return parse(page, EDITS_FORMAT).getEditsList().stream().map(EditCodec::read).toList();
+  }
+
+  private static StationPage parse(byte[] page, int format) {
     StationPage read;
     try {
       read = StationPage.parseFrom(DeflatedPage.decode(page));
     } catch (InvalidProtocolBufferException e) {
       throw new CorruptChunkException("a page of station descriptions cannot be read", e);
     }
-    if (read.getFormat() != FORMAT) {
+    if (read.getFormat() != format) {
       throw new CorruptChunkException(
-          "a page of station descriptions has format " + read.getFormat() + ", not " + FORMAT);
+          "a page of station descriptions has format " + read.getFormat() + ", not " + format);
     }
-    return read.getStationsList().stream().map(StationPages::description).toList();
+    return read;
   }
 
   private static StationEntry entry(StationDescription station) {

@@ -1,15 +1,19 @@
 package org.mesohub.format;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Change;
 import org.mesohub.station.Described;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
+import org.mesohub.station.Edit;
 
 /**
  * One entry of a station list. Texts are empty and numbers null where the list has no value.
@@ -46,6 +50,12 @@ public record StationRecord(StationKey key, @Internal(shared = true) Description
             networkName,
             status,
             timeZone));
+  }
+
+  /** What the entry changes. */
+  @Internal(shared = true)
+  public List<Edit> edits() {
+    return List.of(new Edit(key, TimeRange.ALL, Change.Describe.listed(description), ""));
   }
 
   public @Nullable Decimal latitude() {

@@ -25,6 +25,7 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutSession;
 import org.mesohub.api.Reach;
+import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.forward.listing.DayListing;
 import org.mesohub.forward.listing.FederatedListing;
@@ -361,6 +362,11 @@ final class FederatedNode implements NodeApi {
             : done;
       }
     };
+  }
+
+  @Override
+  public StationEdits edits() {
+    return local.edits();
   }
 
   @Override

@@ -26,6 +26,7 @@ import org.mesohub.grpc.service.Health;
 import org.mesohub.grpc.service.ObjectCalls;
 import org.mesohub.grpc.service.ObservationApi;
 import org.mesohub.grpc.service.Reflection;
+import org.mesohub.grpc.service.StationApi;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.WebGuard;
 
@@ -96,6 +97,7 @@ public record GrpcServices(
     var context = new ServiceContext(vertx, admission, metrics);
     var turns = new ObjectReadLimiter(objects);
     services.add(ObservationApi.of(context, node, results, guard));
+    services.add(StationApi.of(context, node));
     services.add(ObjectCalls.of(context, node, turns));
     services.add(BackupApi.of(context, node));
     services.add(LegacyService.of(context, node, results, trust(), turns));

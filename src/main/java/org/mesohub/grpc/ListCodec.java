@@ -9,12 +9,14 @@ import java.util.TreeSet;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.DayEntry;
+import org.mesohub.catalog.EditCodec;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.query.StationPlace;
 import org.mesohub.station.Description;
+import org.mesohub.station.History;
 import org.pcollections.TreePVector;
 
 /** Decodes the lists of another cluster. A malformed entry fails as INVALID. */
@@ -55,7 +57,8 @@ public final class ListCodec {
         station.getPlacesList().stream()
             .map(at -> new StationPlace(at.getSinceUs(), at.getLatitude(), at.getLongitude()))
             .toList(),
-        NodeApi.ListedPlace.NONE);
+        NodeApi.ListedPlace.NONE,
+        station.hasHistory() ? EditCodec.read(station.getHistory()) : History.NONE);
   }
 
   /** A malformed number counts as unknown. */

@@ -93,6 +93,10 @@ public final class Committer implements AutoCloseable {
     featureLevel = votersFeatureLevel;
   }
 
+  int featureLevel() {
+    return featureLevel.getAsInt();
+  }
+
   /** Whether queries lack CPU now. */
   public boolean queriesWait() {
     return queryDelayNanos.getAsLong() > 0;

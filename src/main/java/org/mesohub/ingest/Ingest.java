@@ -27,8 +27,8 @@ import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.Journal;
-import org.mesohub.catalog.StationDescription;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.format.ReaderOptions;
@@ -54,15 +54,20 @@ import org.mesohub.ingest.session.PutTarget;
 import org.mesohub.ingest.session.ReplacingPut;
 import org.mesohub.ingest.session.StationDictionaryPool;
 import org.mesohub.ingest.session.StreamingPutSession;
+import org.mesohub.ingest.station.EditReverts;
+import org.mesohub.ingest.station.EditService;
+import org.mesohub.ingest.station.EditWriter;
 import org.mesohub.ingest.undo.CommitService;
 import org.mesohub.ingest.undo.Reverter;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.IdleThreads;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.station.Edit;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.RejectStore;
 import org.mesohub.store.StoreException;
@@ -117,8 +122,10 @@ public final class Ingest implements AutoCloseable {
       IdleThreads.pool(PutQueue.LONG_DRAFT_THREADS, "mesohub-long-draft");
 
   private final ExecutorService reverts = IdleThreads.pool(1, "mesohub-revert");
+  private final ExecutorService editors = IdleThreads.pool(1, "mesohub-edit");
   private final Reverter reverter;
   private final CommitPreparer drafter;
+  private final EditWriter editWriter;
   private final StationPut stationPut;
   private final Committer committer;
   private final PutQueue puts;
@@ -183,11 +190,14 @@ public final class Ingest implements AutoCloseable {
             new Target(),
             surplus);
     this.spellings = new SpellingCheck(catalogue::state);
-    this.stationPut = new StationPut(catalogue, store, rejects, leases, pins);
     this.committer =
         new Committer(
             new PutGroupCommit(catalogue, drafter, pins, rejects, space),
             settings.limits.waitingPutsMax());
+    this.editWriter =
+        new EditWriter(
+            catalogue, new StationRegister(store), store, leases, pins, committer::featureLevel);
+    this.stationPut = new StationPut(editWriter, rejects);
     this.understudy = new FollowerCacheWarmer(committer, drafter, engine, pins, catalogue::state);
     this.standby =
         new CacheWarmerSchedule(
@@ -319,7 +329,13 @@ public final class Ingest implements AutoCloseable {
    * @param featureLevel what every voter can read of the catalogue
    */
   public Commits commits(IntSupplier featureLevel) {
-    return new CommitService(vertx, reverter, reverts, settings.networks, featureLevel);
+    return new CommitService(
+        vertx, reverter, new EditReverts(editWriter), reverts, settings.networks, featureLevel);
+  }
+
+  @Internal(shared = true)
+  public StationEdits edits() {
+    return new EditService(vertx, editWriter, editors, settings.networks);
   }
 
   @Internal
@@ -346,8 +362,7 @@ public final class Ingest implements AutoCloseable {
 
   private final class Target implements PutTarget {
     @Override
-    public CompletableFuture<PutOutcome> commit(
-        PutInfo info, PutRows rows, List<StationDescription> stations) {
+    public CompletableFuture<PutOutcome> commit(PutInfo info, PutRows rows, List<Edit> stations) {
       if (info.options().hints().settings().replace()) {
         if (!stations.isEmpty()) {
           rows.close();
@@ -361,10 +376,11 @@ public final class Ingest implements AutoCloseable {
           : committer.exclusively(() -> putStations(info, stations));
     }
 
-    private PutOutcome putStations(PutInfo info, List<StationDescription> list) {
+    private PutOutcome putStations(PutInfo info, List<Edit> list) {
       needRoom();
       return stationPut.commit(
-          spellings.noteList(info, list.stream().map(one -> one.key().network()).toList()), list);
+          spellings.noteList(info, list.stream().map(one -> one.station().network()).toList()),
+          list);
     }
 
     @Override
@@ -445,6 +461,7 @@ public final class Ingest implements AutoCloseable {
     puts.close();
     longDrafts.shutdown();
     reverts.shutdown();
+    editors.shutdown();
     committer.close();
     encoders.shutdownNow();
   }

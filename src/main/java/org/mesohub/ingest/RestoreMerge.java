@@ -1,5 +1,6 @@
 package org.mesohub.ingest;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -97,11 +98,18 @@ public final class RestoreMerge {
     if (here.stationPages().isEmpty()) {
       return backup.stationPages();
     }
-    var all = new TreeMap<>(stations.of(backup));
-    stations.of(here).forEach((key, later) -> all.merge(key, later, StationDescription::with));
-    List<ChunkId> pages = StationPages.encode(all.values()).stream().map(upload::addPage).toList();
+    var all = new TreeMap<>(stations.described(backup).undated());
+    stations
+        .described(here)
+        .undated()
+        .forEach((key, later) -> all.merge(key, later, StationDescription::with));
+    var pages = new LinkedHashSet<ChunkId>();
+    StationPages.encode(all.values()).forEach(page -> pages.add(upload.addPage(page)));
     upload.settle();
-    return pages;
+    for (CatalogueState state : List.of(backup, here)) {
+      state.stationPages().stream().filter(state.edits().pages()::contains).forEach(pages::add);
+    }
+    return List.copyOf(pages);
   }
 
   public void release() {

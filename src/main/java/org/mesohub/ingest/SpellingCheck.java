@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.ingest.commit.PutInfo;
@@ -101,25 +100,8 @@ final class SpellingCheck {
   }
 
   private static PutInfo with(PutInfo info, List<String> notes, List<String> warnings) {
-    PutFindings found = info.findings();
-    return new PutInfo(
-        info.putId(),
-        info.options(),
-        info.content(),
-        info.format(),
-        info.rejected(),
-        info.firstRejects(),
-        info.withoutPosition(),
-        info.stations(),
-        info.days(),
-        info.span(),
-        new PutFindings(
-            found.rejectedCells(), plus(found.notes(), notes), plus(found.warnings(), warnings)));
-  }
-
-  private static List<String> plus(List<String> messages, List<String> more) {
-    var all = new ArrayList<>(messages);
-    all.addAll(more.subList(0, Math.min(more.size(), MESSAGES_MAX)));
-    return all;
+    return info.with(
+        notes.stream().limit(MESSAGES_MAX).toList(),
+        warnings.stream().limit(MESSAGES_MAX).toList());
   }
 }

@@ -21,6 +21,13 @@ public enum Quality {
   public static final Column FAILED_CHECKS =
       new Column("failed_checks", "", 0, 0, "", ValueKind.TEXT);
 
+  /**
+   * The column that a result has last if an adjustment may apply to it, whatever its quality: the
+   * labels of a row's adjusted values.
+   */
+  @Internal(shared = true)
+  public static final Column ADJUSTED = new Column("adjusted", "", 0, 0, "", ValueKind.TEXT);
+
   /** Whether the result of a query for these variables has {@link #FAILED_CHECKS}. */
   @Internal(shared = true)
   public boolean marks(List<String> variables) {

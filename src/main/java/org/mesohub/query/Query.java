@@ -22,6 +22,7 @@ import org.mesohub.observation.TimeRange;
  * @param versions set to return versions for a merge with other clusters
  * @param hint what the consumer does not need; every derived query drops it
  * @param deletions whether a history includes deleted versions, see {@link HistoryColumns#DELETED}
+ * @param rules what flags and adjustments do; a history ignores them
  */
 public record Query(
     Selection selection,
@@ -34,7 +35,39 @@ public record Query(
     Quality quality,
     @Nullable VersionRead versions,
     ScanHint hint,
-    boolean deletions) {
+    boolean deletions,
+    @Internal(shared = true) RuleMode rules) {
+  @Internal
+  public Query {}
+
+  /** With flags and adjustments applied. */
+  public Query(
+      Selection selection,
+      List<String> variables,
+      String units,
+      long asOfCommit,
+      boolean history,
+      long limit,
+      boolean stamped,
+      Quality quality,
+      @Nullable VersionRead versions,
+      ScanHint hint,
+      boolean deletions) {
+    this(
+        selection,
+        variables,
+        units,
+        asOfCommit,
+        history,
+        limit,
+        stamped,
+        quality,
+        versions,
+        hint,
+        deletions,
+        RuleMode.APPLY);
+  }
+
   /** Variables of a query that needs only keys: an empty list would return all columns. */
   public static final List<String> KEYS_ONLY = List.of("air_temperature");
 
@@ -113,7 +146,8 @@ public record Query(
         .stamped(stamped)
         .quality(quality)
         .versions(versions)
-        .deletions(deletions);
+        .deletions(deletions)
+        .rules(rules);
   }
 
   /** Derives a query whose rows are stamped. */
@@ -163,6 +197,7 @@ public record Query(
         .units(units)
         .stamped(true)
         .quality(quality)
+        .rules(rules)
         .versions(read)
         .build();
   }
@@ -180,6 +215,7 @@ public record Query(
     private @Nullable VersionRead versions;
     private ScanHint hint = NONE;
     private boolean deletions;
+    private RuleMode rules = RuleMode.APPLY;
 
     private Builder(Selection selection) {
       this.selection = selection;
@@ -240,6 +276,12 @@ public record Query(
       return this;
     }
 
+    @Internal(shared = true)
+    public Builder rules(RuleMode rules) {
+      this.rules = rules;
+      return this;
+    }
+
     public Query build() {
       return new Query(
           selection,
@@ -252,7 +294,8 @@ public record Query(
           quality,
           versions,
           hint,
-          deletions);
+          deletions,
+          rules);
     }
   }
 }

@@ -46,6 +46,7 @@ import org.mesohub.query.result.ColumnList;
 import org.mesohub.query.result.PartialSums;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.ResultBatches;
+import org.mesohub.query.result.Review;
 import org.mesohub.query.scan.ColumnProbe;
 import org.mesohub.query.scan.JoinedTasks;
 import org.mesohub.query.scan.PlanCursor;
@@ -157,7 +158,8 @@ public final class QueryEngine {
     @Override
     public String fingerprint(CatalogueState at, TimeRange range) {
       var all = new Selection(range, List.of(), Set.of(), null, List.of());
-      return QueryEngine.this.fingerprint(at, Query.of(all), false);
+      return QueryEngine.this.fingerprint(
+          at, Query.builder(all).rules(RuleMode.RAW).build(), false);
     }
 
     @Override
@@ -342,7 +344,8 @@ public final class QueryEngine {
     if (versions == null) {
       planner.demandKnown(at, query.quality().stored(query.variables()), plan);
     }
-    Projection projection = ResultColumns.projection(query, plan.columns(), empty);
+    Projection projection =
+        ResultColumns.projection(query, Review.of(at, query), plan.columns(), empty);
     if (versions == null) {
       return new Shape(predicate, projection, null);
     }
@@ -384,7 +387,8 @@ public final class QueryEngine {
     long commit = commit(at, asOfCommit);
     KeyScope scope = KeyScope.of(selection);
     QueryPlan plan = planner.plan(at, scope);
-    RowPredicate predicate = predicate(at, selection, plan).checking(quality, plan.columns());
+    RowPredicate predicate =
+        predicate(at, Query.builder(selection).asOfCommit(commit).quality(quality).build(), plan);
     return RowCounter.count(
         plan,
         scan(at, scope, plan, predicate, Set.of(), commit, false, keeps(plan, scope, 0)),
@@ -653,7 +657,7 @@ public final class QueryEngine {
   }
 
   private RowPredicate predicate(CatalogueState at, Query query, QueryPlan plan) {
-    return predicate(at, query.selection(), plan).checking(query.quality(), plan.columns());
+    return predicate(at, query.selection(), plan).checking(Review.of(at, query), plan.columns());
   }
 
   private RowPredicate predicate(CatalogueState at, Selection selection, QueryPlan plan) {
@@ -720,7 +724,9 @@ public final class QueryEngine {
         tasks, chunks, hits -> ResultBatches.of(hits, projection), workers, lookAhead);
   }
 
-  private static long commit(CatalogueState at, long asOfCommit) {
+  /** The commit that a read as of a commit sees; 0 asks for the newest. Throws as {@link #open}. */
+  @Internal(shared = true)
+  public static long commit(CatalogueState at, long asOfCommit) {
     if (asOfCommit == Long.MAX_VALUE) {
       return at.commit();
     }

@@ -7,6 +7,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.Rules;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.filter.PredicateCompiler;
 import org.mesohub.query.filter.RowPredicate;
@@ -15,6 +16,7 @@ import org.mesohub.query.result.Hits;
 import org.mesohub.query.result.LatestRows;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.ResultBatches;
+import org.mesohub.query.result.Review;
 import org.mesohub.query.result.SelectionVector;
 import org.mesohub.segment.Fold;
 import org.mesohub.segment.Origin;
@@ -34,10 +36,11 @@ public final class RowsQuery {
    */
   public RowsQuery(Query query, List<Column> stored) {
     this.query = query;
+    Review review = Review.of(query, Rules.NONE);
     this.predicate =
         PredicateCompiler.compile(query.selection(), stored, box -> Set.of())
-            .checking(query.quality(), stored);
-    this.projection = Projection.of(query, stored);
+            .checking(review, stored);
+    this.projection = Projection.of(query, stored, review);
   }
 
   /** Columns of the answer. */

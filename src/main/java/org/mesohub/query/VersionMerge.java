@@ -16,6 +16,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.quality.Rules;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.filter.PredicateCompiler;
 import org.mesohub.query.filter.RowPredicate;
@@ -25,6 +26,7 @@ import org.mesohub.query.result.Hits;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.ResultSlicer;
+import org.mesohub.query.result.Review;
 import org.mesohub.query.result.SelectionVector;
 import org.mesohub.query.scan.MergeScan;
 import org.mesohub.segment.Batches;
@@ -101,12 +103,13 @@ public final class VersionMerge implements RowMerge {
             AnswerMerge.union(inputs.stream().map(Input::columns).toList(), List.of()).stream()
                 .filter(column -> !column.equals(Quality.FAILED_CHECKS))
                 .toList());
+    Review review = Review.of(query, Rules.NONE);
     this.predicate =
         folds
             ? PredicateCompiler.compile(query.selection(), stored, box -> inside)
-                .checking(query.quality(), stored)
+                .checking(review, stored)
             : RowPredicate.TRUE;
-    this.projection = folds ? Projection.of(query, stored) : Projection.identity(stored);
+    this.projection = folds ? Projection.of(query, stored, review) : Projection.identity(stored);
     this.rowsMax =
         Math.max(1, 2 * ResultBatches.rowsMax(stored.size()) / Math.max(2, inputs.size()));
     this.taken = new long[inputs.size()];

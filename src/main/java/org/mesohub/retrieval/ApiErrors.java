@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.cluster.LogException;
+import org.mesohub.quality.InapplicableRuleException;
 import org.mesohub.query.HistoryExpiredException;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.segment.CorruptChunkException;
@@ -33,6 +34,9 @@ public final class ApiErrors {
     if (failure instanceof InvalidQueryException query) {
       return new ApiException(
           query.isTooLarge() ? Reason.TOO_LARGE : Reason.INVALID, message, failure);
+    }
+    if (failure instanceof InapplicableRuleException) {
+      return new ApiException(Reason.INVALID, message, failure);
     }
     if (failure instanceof HistoryExpiredException) {
       return new ApiException(Reason.HISTORY_EXPIRED, message, failure);

@@ -1,41 +1,162 @@
 package org.mesohub.retrieval;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.observation.StationKey;
+import org.mesohub.station.Change;
+import org.mesohub.station.Description;
+import org.mesohub.station.Edit;
+import org.mesohub.station.History;
+import org.mesohub.station.Ledger;
 
 /**
- * Matches the descriptions of station lists to stations, whatever the letter case of their
- * networks. Stored keys keep their spelling, so the order of puts makes no difference.
- *
- * @param byKey the descriptions as they are stored
- * @param networks those of the descriptions
- * @param restricted networks under a sharing policy, which names one spelling: their descriptions
- *     must not appear under another
+ * Matches descriptions and edits to stations, whatever the letter case of their networks and by any
+ * of their ids. Stored keys keep their spelling. Immutable.
  */
-record DescribedStations(
-    SortedMap<StationKey, StationDescription> byKey,
-    NetworkSpellings networks,
-    Set<String> restricted) {
+@Internal(shared = true)
+public final class DescribedStations {
+  /** The source of a station that only commands have described. */
+  private static final String EDITED = "(edited)";
 
-  static DescribedStations of(
-      SortedMap<StationKey, StationDescription> byKey, Set<String> restricted) {
-    List<String> networks = byKey.keySet().stream().map(StationKey::network).toList();
-    return new DescribedStations(byKey, new NetworkSpellings(networks), restricted);
-  }
+  private final SortedMap<StationKey, StationDescription> undated;
+  private final Ledger ledger;
+  private final Set<String> restricted;
+  private final Map<StationKey, List<Edit>> entries = new HashMap<>();
+  private final SortedSet<StationKey> keys;
+  private final NetworkSpellings networks;
 
-  /** What the lists say of a station; its own spelling wins where they disagree. */
-  @Nullable StationDescription describe(StationKey key) {
-    StationDescription merged = null;
-    for (String network : networks.of(key.network())) {
-      if (!network.equals(key.network()) && !restricted.contains(network)) {
-        merged = with(merged, byKey.get(new StationKey(network, key.station())));
+  /**
+   * @param undated what station lists stored before feature level 13; edits apply on top of it
+   * @param restricted networks under a sharing policy, which names one spelling: their descriptions
+   *     must not appear under another
+   */
+  DescribedStations(
+      SortedMap<StationKey, StationDescription> undated, Ledger ledger, Set<String> restricted) {
+    this.undated = undated;
+    this.ledger = ledger;
+    this.restricted = restricted;
+    for (Edit edit : ledger.inForce()) {
+      if (edit.change() instanceof Change.Entry) {
+        entries.computeIfAbsent(edit.station(), absent -> new ArrayList<>(1)).add(edit);
       }
     }
-    return with(merged, byKey.get(key));
+    var all = new TreeSet<>(undated.keySet());
+    all.addAll(entries.keySet());
+    this.networks = new NetworkSpellings(all.stream().map(StationKey::network).toList());
+    if (entries.values().stream().anyMatch(DescribedStations::hasRemoval)) {
+      all.removeIf(this::isRemoved);
+    }
+    this.keys = Collections.unmodifiableSortedSet(all);
+  }
+
+  private static boolean hasRemoval(List<Edit> edits) {
+    return edits.stream().anyMatch(edit -> edit.change() instanceof Change.Remove);
+  }
+
+  private boolean isRemoved(StationKey key) {
+    List<Edit> edits = entries(key);
+    return !edits.isEmpty() && edits.get(edits.size() - 1).change() instanceof Change.Remove;
+  }
+
+  /** The stations with a description, as they are stored: by former ids too. */
+  public SortedSet<StationKey> keys() {
+    return keys;
+  }
+
+  public SortedMap<StationKey, StationDescription> undated() {
+    return undated;
+  }
+
+  /** All edits, those in pages too. */
+  public Ledger ledger() {
+    return ledger;
+  }
+
+  NetworkSpellings networks() {
+    return networks;
+  }
+
+  /** The stations after an earlier commit. */
+  public DescribedStations asOf(long commit) {
+    return new DescribedStations(undated, ledger.asOf(commit), restricted);
+  }
+
+  /** The keys under which a station is described; its own spelling and current id come last. */
+  private List<StationKey> spellings(StationKey key) {
+    var all = new ArrayList<StationKey>(1);
+    List<StationKey> ids = ledger.renames().idsOf(key);
+    for (int i = ids.size() - 1; i >= 0; i--) {
+      for (String network : networks.of(key.network())) {
+        if (!network.equals(key.network()) && !restricted.contains(network)) {
+          all.add(new StationKey(network, ids.get(i).station()));
+        }
+      }
+      all.add(ids.get(i));
+    }
+    return all;
+  }
+
+  /** The edits in force that make the history of a station, in order. */
+  public List<Edit> entries(StationKey key) {
+    var edits = new ArrayList<Edit>(1);
+    spellings(key).forEach(one -> edits.addAll(entries.getOrDefault(one, List.of())));
+    edits.sort(Edit.ORDER);
+    return edits;
+  }
+
+  private @Nullable StationDescription undated(StationKey key) {
+    StationDescription merged = null;
+    for (StationKey one : spellings(key)) {
+      StationDescription later = undated.get(one);
+      merged = merged == null ? later : later == null ? merged : merged.with(later);
+    }
+    return merged;
+  }
+
+  /** {@link History#NONE} if nothing is recorded. */
+  public History history(StationKey key) {
+    return history(key, entries(key));
+  }
+
+  /** The history that a station would have with other entries. */
+  public History history(StationKey key, List<Edit> edits) {
+    StationDescription base = undated(key);
+    History history = base == null ? History.NONE : History.of(base.description());
+    for (Edit edit : edits) {
+      history = history.with(edit);
+    }
+    return history.withFormerIds(
+        ledger.renames().idsOf(key).stream().skip(1).map(StationKey::station).toList());
+  }
+
+  /** The source name of the last list that described a station; empty without a description. */
+  String source(StationKey key) {
+    StationDescription base = undated(key);
+    String source = base == null ? "" : base.source();
+    for (Edit edit : entries(key)) {
+      String own = edit.stamp().source();
+      source =
+          edit.change() instanceof Change.Remove
+              ? ""
+              : !own.isEmpty() ? own : source.isEmpty() ? EDITED : source;
+    }
+    return source;
+  }
+
+  /** The description under which a station is listed at a time. */
+  StationDescription describe(StationKey key, long timeMicros) {
+    Description listed = history(key).listedAt(timeMicros);
+    return new StationDescription(key, listed, source(key));
   }
 
   /** The spellings under which the descriptions of a network may describe rows. */
@@ -51,10 +172,5 @@ record DescribedStations(
     }
     List<String> spellings = rows.of(own).isEmpty() ? networks.of(own) : rows.of(own);
     return new StationKey(spellings.get(0), key.station());
-  }
-
-  private static @Nullable StationDescription with(
-      @Nullable StationDescription earlier, @Nullable StationDescription later) {
-    return earlier == null ? later : later == null ? earlier : earlier.with(later);
   }
 }

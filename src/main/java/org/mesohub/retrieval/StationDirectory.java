@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi.ListedPlace;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
@@ -27,6 +26,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.query.StationSummary;
 import org.mesohub.query.StoredStations;
 import org.mesohub.station.Description;
+import org.mesohub.station.History;
 import org.mesohub.store.StoreException;
 
 /** The stations that have rows, and those that station lists describe, with rows or without. */
@@ -34,10 +34,6 @@ public final class StationDirectory {
   /** Stands for the rows of a station that has none. */
   private static final StationSummary NOT_SEEN =
       new StationSummary(new StationKey("", ""), 0, 0, 0, "", "", "", List.of(), List.of());
-
-  /** What no list describes. */
-  private static final StationDescription NOT_DESCRIBED =
-      new StationDescription(new StationKey("", ""), Description.NONE, "");
 
   /** Station summaries kept; about 200 bytes each. */
   private static final long SUMMARIES_MAX = 100_000;
@@ -53,9 +49,9 @@ public final class StationDirectory {
       Caffeine.newBuilder().maximumSize(1).expireAfterAccess(IDLE_MAX).build();
 
   /** What a list is made of, compared by identity: a new state shares what did not change. */
-  private record Origin(Object days, Object tombstones, Object pages) {
+  private record Origin(Object days, Object tombstones, Object pages, Object edits) {
     static Origin of(CatalogueState state) {
-      return new Origin(state.days(), state.tombstones(), state.stationPages());
+      return new Origin(state.days(), state.tombstones(), state.stationPages(), state.edits());
     }
 
     @Override
@@ -63,7 +59,8 @@ public final class StationDirectory {
       return other instanceof Origin origin
           && days == origin.days
           && tombstones == origin.tombstones
-          && pages == origin.pages;
+          && pages == origin.pages
+          && edits == origin.edits;
     }
 
     @Override
@@ -133,6 +130,7 @@ public final class StationDirectory {
       Selection selection,
       Function<Selection, Map<StationKey, StationSummary>> withRows) {
     DescribedStations described = register.described(state);
+    long now = StationRegister.now(state);
     NetworkSpellings rows = NetworkSpellings.ofRows(state);
     // Rows in any spelling decide whether a described station has rows.
     Map<StationKey, StationSummary> seen =
@@ -151,15 +149,15 @@ public final class StationDirectory {
     seen.forEach(
         (key, summary) -> {
           if (meant.covers(key)) {
-            infos.put(key, info(key, summary, described.describe(key)));
+            infos.put(key, info(key, summary, described, now));
           }
         });
-    for (StationKey listed : described.byKey().keySet()) {
+    for (StationKey listed : described.keys()) {
       StationKey key = described.listedAs(listed, rows);
       if (meant.covers(key)
           && described.matches(listed.network(), rows).stream()
               .noneMatch(network -> seen.containsKey(new StationKey(network, key.station())))) {
-        infos.computeIfAbsent(key, absent -> info(key, NOT_SEEN, described.describe(key)));
+        infos.computeIfAbsent(key, absent -> info(key, NOT_SEEN, described, now));
       }
     }
     BoundingBox box = selection.bbox();
@@ -185,8 +183,9 @@ public final class StationDirectory {
 
   /** Coordinates in rows take precedence; latitude and longitude only as a pair. */
   private static StationInfo info(
-      StationKey key, StationSummary rows, @Nullable StationDescription described) {
-    StationDescription list = described == null ? NOT_DESCRIBED : described;
+      StationKey key, StationSummary rows, DescribedStations described, long nowMicros) {
+    History history = described.history(key);
+    var list = new StationDescription(key, history.listedAt(nowMicros), described.source(key));
     boolean placed = !rows.latitude().isEmpty() && !rows.longitude().isEmpty();
     Description observed =
         Description.of(
@@ -200,7 +199,8 @@ public final class StationDirectory {
         list.source(),
         withPlainNames(rows.variables()),
         rows.places(),
-        new ListedPlace(list.latitude(), list.longitude(), list.elevation()));
+        new ListedPlace(list.latitude(), list.longitude(), list.elevation()),
+        history);
   }
 
   /** Adds the variables under whose plain names a query finds the others. */

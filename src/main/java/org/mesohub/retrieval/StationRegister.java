@@ -3,14 +3,20 @@ package org.mesohub.retrieval;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
+import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.EditBatch;
+import org.mesohub.catalog.Edits;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.catalog.StationPages;
 import org.mesohub.observation.StationKey;
@@ -18,13 +24,13 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.ListedStations;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
 import org.mesohub.station.Located;
 import org.mesohub.store.ChunkStore;
 
-/**
- * Reads the station metadata that station lists have supplied; the last read is cached for a
- * minute.
- */
+/** Reads the descriptions and records of stations; the last read is cached for a minute. */
 public final class StationRegister implements ListedStations {
   /** Longest wait for a page, milliseconds. */
   private static final long GET_TIMEOUT_MS = 15_000;
@@ -32,13 +38,30 @@ public final class StationRegister implements ListedStations {
   /** Descriptions unused for this long are dropped, so that an idle node holds little. */
   private static final Duration IDLE_MAX = Duration.ofSeconds(60);
 
+  /** A record that a client dates "now" by its own clock is current after its commit. */
+  private static final long CLOCK_SKEW_MICROS = TimeUnit.MINUTES.toMicros(1);
+
   private static final DescribedStations NONE_DESCRIBED =
-      DescribedStations.of(Collections.emptySortedMap(), Set.of());
+      new DescribedStations(Collections.emptySortedMap(), Ledger.EMPTY, Set.of());
+
+  private record Key(List<ChunkId> pages, Edits edits) {}
+
+  /**
+   * The decoded pages of a state.
+   *
+   * @param edits by page, without their stamps
+   */
+  private record Pages(
+      SortedMap<StationKey, StationDescription> undated, Map<ChunkId, List<Edit>> edits) {}
 
   private final ChunkStore store;
   private final Set<String> restricted;
-  private final Cache<List<ChunkId>, DescribedStations> read =
-      Caffeine.newBuilder().maximumSize(1).expireAfterAccess(IDLE_MAX).build();
+  private final Cache<Key, DescribedStations> read = lastRead();
+  private final Cache<List<ChunkId>, Pages> decoded = lastRead();
+
+  private static <K, V> Cache<K, V> lastRead() {
+    return Caffeine.newBuilder().maximumSize(1).expireAfterAccess(IDLE_MAX).build();
+  }
 
   /** For a cluster without sharing policies. */
   public StationRegister(ChunkStore store) {
@@ -53,15 +76,25 @@ public final class StationRegister implements ListedStations {
     this.restricted = Set.copyOf(restricted);
   }
 
-  /** The descriptions of a pinned state, ascending; blocks. */
+  /** The current descriptions of a pinned state, ascending; blocks. */
   public SortedMap<StationKey, StationDescription> of(CatalogueState state) {
-    return described(state).byKey();
+    DescribedStations described = described(state);
+    var all = new TreeMap<StationKey, StationDescription>();
+    described.keys().forEach(key -> all.put(key, described.describe(key, now(state))));
+    return all;
   }
 
-  DescribedStations described(CatalogueState state) {
-    return state.stationPages().isEmpty()
+  /** The time as of which a state lists its stations. */
+  static long now(CatalogueState state) {
+    return state.timeMicros() + CLOCK_SKEW_MICROS;
+  }
+
+  /** The stations of a pinned state; blocks. */
+  @Internal(shared = true)
+  public DescribedStations described(CatalogueState state) {
+    return state.stationPages().isEmpty() && state.edits().isEmpty()
         ? NONE_DESCRIBED
-        : read.get(state.stationPages(), this::load);
+        : read.get(new Key(state.stationPages(), state.edits()), this::load);
   }
 
   @Override
@@ -72,7 +105,7 @@ public final class StationRegister implements ListedStations {
   @Override
   public Set<StationKey> inside(CatalogueState at, BoundingBox box, TimeRange range) {
     DescribedStations described = described(at);
-    if (described.byKey().isEmpty()) {
+    if (described.keys().isEmpty()) {
       return Set.of();
     }
     var networks = new HashSet<String>();
@@ -84,7 +117,7 @@ public final class StationRegister implements ListedStations {
     var inside = new HashSet<StationKey>();
     String network = null;
     var spellings = new HashSet<String>();
-    for (StationKey listed : described.byKey().keySet()) {
+    for (StationKey listed : described.keys()) {
       if (!listed.network().equals(network)) {
         network = listed.network();
         spellings = new HashSet<>(described.matches(network, rows));
@@ -92,7 +125,7 @@ public final class StationRegister implements ListedStations {
       }
       for (String spelling : spellings) {
         var key = new StationKey(spelling, listed.station());
-        if (isInside(described.describe(key), box)) {
+        if (isInside(described.describe(key, now(at)), box)) {
           inside.add(key);
         }
       }
@@ -100,19 +133,46 @@ public final class StationRegister implements ListedStations {
     return Collections.unmodifiableSet(inside);
   }
 
-  static boolean isInside(@Nullable Located station, BoundingBox box) {
-    return station != null
-        && station.hasPosition()
+  static boolean isInside(Located station, BoundingBox box) {
+    return station.hasPosition()
         && box.contains(
             Double.parseDouble(station.longitude()), Double.parseDouble(station.latitude()));
   }
 
-  private DescribedStations load(List<ChunkId> pages) {
-    var stations = new TreeMap<StationKey, StationDescription>();
+  private DescribedStations load(Key key) {
+    Pages pages = decoded.get(key.pages, ids -> decode(ids, key.edits.pages()));
+    if (pages.edits.isEmpty()) {
+      return new DescribedStations(pages.undated, key.edits.ledger(), restricted);
+    }
+    var edits = new ArrayList<>(key.edits.ledger().all());
+    for (EditBatch batch : key.edits.batches()) {
+      for (ChunkId page : batch.pages()) {
+        // A repair drops lost pages from the state, and leaves their batches.
+        for (Edit edit : pages.edits.getOrDefault(page, List.of())) {
+          edits.add(edit.stamped(batch.stamp(), edit.index()));
+        }
+      }
+    }
+    return new DescribedStations(pages.undated, new Ledger(edits), restricted);
+  }
+
+  private Pages decode(List<ChunkId> pages, Set<ChunkId> ofEdits) {
+    var undated = new TreeMap<StationKey, StationDescription>();
+    var edits = new HashMap<ChunkId, List<Edit>>();
+    // Successive lists repeat most of their lines.
+    var changes = new HashMap<Change, Change>();
     for (ChunkId page : pages) {
       byte[] bytes = Blocking.await(store.get(page), GET_TIMEOUT_MS, "the store");
-      StationPages.decode(bytes).forEach(station -> stations.put(station.key(), station));
+      if (ofEdits.contains(page)) {
+        edits.put(
+            page,
+            StationPages.decodeEdits(bytes).stream()
+                .map(edit -> edit.with(changes.computeIfAbsent(edit.change(), first -> first)))
+                .toList());
+      } else {
+        StationPages.decode(bytes).forEach(station -> undated.put(station.key(), station));
+      }
     }
-    return DescribedStations.of(Collections.unmodifiableSortedMap(stations), restricted);
+    return new Pages(Collections.unmodifiableSortedMap(undated), edits);
   }
 }

@@ -28,6 +28,7 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.cluster.CatalogueLog;
@@ -337,8 +338,14 @@ public final class LocalNode implements NodeApi {
   public Future<Version> version() {
     return translated(
         parts.retrieval.glance(
-            state ->
-                new Version(state.runsEpoch() + parts.damage.generation(), state.stationPages())));
+            state -> new Version(state.runsEpoch() + parts.damage.generation(), lists(state))));
+  }
+
+  /** An empty list without any. */
+  private static List<?> lists(CatalogueState state) {
+    return state.edits().isEmpty()
+        ? state.stationPages()
+        : List.of(state.stationPages(), state.edits().commit());
   }
 
   @Override
@@ -452,6 +459,12 @@ public final class LocalNode implements NodeApi {
   @Override
   public Commits commits() {
     return parts.commits;
+  }
+
+  @Override
+  @Internal(shared = true)
+  public StationEdits edits() {
+    return parts.ingest.edits();
   }
 
   @Override

@@ -78,7 +78,7 @@ public record Description(List<String> texts) {
     return from(field -> isChangedBy(update, field) ? "" : get(field));
   }
 
-  private boolean isChangedBy(Description update, Field field) {
+  boolean isChangedBy(Description update, Field field) {
     String old = get(field);
     String text = update.get(field);
     return !text.isEmpty()

@@ -1,4 +1,4 @@
-/** The description of a station: its fields, and how they are validated and merged. Pure. */
+/** The description of a station, the edits that change it, and the history they make. Pure. */
 @NullMarked
 package org.mesohub.station;
 

@@ -9,6 +9,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.observation.StationKey;
+import org.mesohub.station.History;
+import org.mesohub.station.Ledger;
 
 class DescribedStationsTest {
   private static final StationKey LOWER = new StationKey("raws", "AB1");
@@ -24,7 +26,8 @@ class DescribedStationsTest {
     var both =
         Map.of(LOWER, description(LOWER, "Lower", "UT"), UPPER, description(UPPER, "Upper", ""));
 
-    assertThat(DescribedStations.of(new TreeMap<>(both), Set.of()).describe(UPPER))
+    assertThat(
+            new DescribedStations(new TreeMap<>(both), Ledger.EMPTY, Set.of()).describe(UPPER, 0))
         .extracting(StationDescription::name, StationDescription::state)
         .containsExactly("Upper", "UT");
   }
@@ -32,11 +35,13 @@ class DescribedStationsTest {
   @Test
   void a_description_under_a_sharing_policy_appears_under_no_other_spelling() {
     var listed = new TreeMap<>(Map.of(LOWER, description(LOWER, "Private", "UT")));
-    DescribedStations described = DescribedStations.of(listed, Set.of("raws"));
+    DescribedStations described = new DescribedStations(listed, Ledger.EMPTY, Set.of("raws"));
 
-    assertThat(described.describe(UPPER)).isNull();
+    assertThat(described.history(UPPER)).isEqualTo(History.NONE);
     assertThat(described.matches("raws", ROWS)).isEmpty();
     assertThat(described.listedAs(LOWER, ROWS)).isEqualTo(LOWER);
-    assertThat(DescribedStations.of(listed, Set.of("RAWS")).describe(UPPER)).isNotNull();
+    assertThat(
+            new DescribedStations(listed, Ledger.EMPTY, Set.of("RAWS")).describe(UPPER, 0).name())
+        .isEqualTo("Private");
   }
 }

@@ -217,7 +217,8 @@ public record ListCorrections(
         one.source(),
         lastMicros == null ? List.of() : one.variables(),
         one.places(),
-        one.listed());
+        one.listed(),
+        one.history());
   }
 
   private static boolean isCorrectable(Listed<?> list) {

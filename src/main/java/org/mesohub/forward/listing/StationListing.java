@@ -78,7 +78,8 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
             .sorted(Comparator.comparingLong(StationPlace::sinceMicros))
             .limit(PLACES_MAX)
             .toList(),
-        named.listed());
+        named.listed(),
+        named.history());
   }
 
   @Override

@@ -91,7 +91,7 @@ public record RoutePlanner(
     return FanOutPlan.of(
         shares,
         localDays.with(deleted.days()).days(),
-        !state.stationPages().isEmpty(),
+        !state.stationPages().isEmpty() || !state.edits().isEmpty(),
         peers.stream()
             .filter(PeerTracker::hasOlderRules)
             .anyMatch(older -> shares.stream().anyMatch(one -> one.peer().equals(older.cluster()))),

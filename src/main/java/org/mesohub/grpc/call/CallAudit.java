@@ -20,8 +20,8 @@ import org.mesohub.api.Right;
 import org.mesohub.proto.v1.ScrubRequest;
 
 /**
- * The audit records of one call: its refusal, or the outcome of a call that deletes or administers.
- * A change may complete after its client has gone, which adds a second record.
+ * The audit records of one call: its refusal, or the outcome of a call that deletes, curates or
+ * administers. A change may complete after its client has gone, which adds a second record.
  */
 public final class CallAudit {
   private static final int ITEMS_MAX = 100;
@@ -41,7 +41,7 @@ public final class CallAudit {
     this.method = method;
     this.principal = principal;
     this.address = address;
-    this.audited = right == Right.DELETE || right == Right.ADMIN;
+    this.audited = right == Right.DELETE || right == Right.ADMIN || right == Right.CURATE;
   }
 
   /** Audits a call that its right alone does not select. */

@@ -41,6 +41,9 @@ public record LeaderMethod(Right right, boolean changes, int stalenessField) {
           observation("Rejects", Right.READ, false),
           observation("Follow", Right.READ, false),
           observation("Compact", Right.ADMIN, true),
+          station("Edit", Right.CURATE),
+          station("ListEdits", Right.READ),
+          station("Show", Right.READ),
           object("Put", Right.PUT, 0),
           object("Get", Right.READ, GetObjectRequest.MAX_STALENESS_MS_FIELD_NUMBER),
           object("Stat", Right.READ, StatObjectRequest.MAX_STALENESS_MS_FIELD_NUMBER),
@@ -108,6 +111,11 @@ public record LeaderMethod(Right right, boolean changes, int stalenessField) {
     return Map.entry(
         "/mesohub.v1.ObjectService/" + method,
         new LeaderMethod(right, right != Right.READ, stalenessField));
+  }
+
+  private static Map.Entry<String, LeaderMethod> station(String method, Right right) {
+    return Map.entry(
+        "/mesohub.v1.StationService/" + method, new LeaderMethod(right, right != Right.READ, 0));
   }
 
   private static Map.Entry<String, LeaderMethod> cluster(String method) {

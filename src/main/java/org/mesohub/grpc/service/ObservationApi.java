@@ -152,7 +152,7 @@ public final class ObservationApi {
     Principals.demand(who, Right.PUT);
     return node.calledBy(who.caller())
         .commits()
-        .revert(CommitCodec.revert(request, who.name()))
+        .revert(CommitCodec.revert(request, who.name(), who.rights().contains(Right.CURATE)))
         .map(CommitCodec::reverted);
   }
 

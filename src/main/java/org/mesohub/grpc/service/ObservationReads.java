@@ -128,6 +128,7 @@ public final class ObservationReads {
             .units(RequestCodec.units(request.getUnits()))
             .quality(RequestCodec.quality(request.getQuality()))
             .asOfCommit(request.getAsOfCommit())
+            .rules(RequestCodec.rules(request.getRaw()))
             .build();
     NodeApi node = reading(call, request.getMaxStalenessMs(), request.getScope());
     answer(

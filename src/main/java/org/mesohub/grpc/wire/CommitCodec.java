@@ -63,7 +63,7 @@ public final class CommitCodec {
     return response.build();
   }
 
-  public static Commits.Revert revert(RevertRequest request, String principal) {
+  public static Commits.Revert revert(RevertRequest request, String principal, boolean curates) {
     RequestCodec.bytes("source", request.getSource(), NAME_BYTES_MAX);
     RequestCodec.bytes("put_id", request.getPutId(), NAME_BYTES_MAX);
     return new Commits.Revert(
@@ -74,12 +74,14 @@ public final class CommitCodec {
         request.getDryRun(),
         principal,
         any -> true,
-        request.getAllSources());
+        request.getAllSources(),
+        curates);
   }
 
   public static RevertResponse reverted(Commits.Reverted outcome) {
     return RevertResponse.newBuilder()
         .setCommit(outcome.commit())
+        .setEdits(outcome.edits())
         .setBasis(outcome.basis())
         .setAlreadyReverted(outcome.alreadyReverted())
         .setRemoved(outcome.counts().removed())

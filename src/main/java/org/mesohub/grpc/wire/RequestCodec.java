@@ -28,6 +28,7 @@ import org.mesohub.query.Conditions;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.query.UnitChoice;
 import org.mesohub.query.VariableNames;
@@ -177,6 +178,7 @@ public final class RequestCodec {
         .history(request.getHistory())
         .limit(request.getLimit())
         .deletions(request.getDeletions())
+        .rules(rules(request.getRaw()))
         .quality(quality(request.getQuality()))
         .build();
   }
@@ -188,6 +190,10 @@ public final class RequestCodec {
   public static Query inUnits(Query query) {
     return query.of(
         Conditions.inUnits(query.selection(), UnitChoice.parse(query.units())), query.limit());
+  }
+
+  public static RuleMode rules(boolean raw) {
+    return raw ? RuleMode.RAW : RuleMode.APPLY;
   }
 
   public static Quality quality(org.mesohub.proto.v1.Quality quality) {

@@ -11,6 +11,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.catalog.DayEntry;
+import org.mesohub.catalog.EditCodec;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.VersionCodec;
 import org.mesohub.observation.Day;
@@ -156,8 +157,11 @@ public final class ResponseCodec {
   }
 
   public static StationInfo station(NodeApi.StationInfo station) {
-    return StationInfo.newBuilder()
-        .setStation(
+    var info = StationInfo.newBuilder();
+    if (station.history().isDetailed()) {
+      info.setHistory(EditCodec.write(station.history()));
+    }
+    return info.setStation(
             Station.newBuilder().setNetwork(station.key().network()).setId(station.key().station()))
         .setLatitude(station.latitude())
         .setLongitude(station.longitude())

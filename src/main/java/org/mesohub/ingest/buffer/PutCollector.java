@@ -19,7 +19,6 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOutcome;
-import org.mesohub.catalog.StationDescription;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
@@ -41,6 +40,7 @@ import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.Withdrawals;
+import org.mesohub.station.Edit;
 import org.mesohub.store.RejectStore.Rejected;
 
 /**
@@ -83,7 +83,7 @@ public final class PutCollector implements RowSink {
   private final MessageList notes = new MessageList(NOTES_MAX);
   private final MessageList warnings = new MessageList(WARNINGS_MAX);
   private final ImplausibleRows ahead = new ImplausibleRows(System.currentTimeMillis() * 1_000);
-  private final List<StationDescription> described = new ArrayList<>();
+  private final List<Edit> described = new ArrayList<>();
   private final SpillWriter spills;
   private final Map<Column, Set<Column>> moves = new HashMap<>();
   private int moveCount;
@@ -316,12 +316,12 @@ public final class PutCollector implements RowSink {
     for (StationRecord record : read) {
       var key = new StationKey(networks.network(record.key().network()), record.key().station());
       requireInScope(key.network());
-      described.add(new StationDescription(key, record.description(), source));
+      record.edits().forEach(edit -> described.add(edit.of(key)));
     }
   }
 
-  /** Stations of a station list, in input order; empty for observations. */
-  public List<StationDescription> described() {
+  /** The edits of a station list, in input order; empty for observations. */
+  public List<Edit> described() {
     return List.copyOf(described);
   }
 
@@ -353,7 +353,7 @@ public final class PutCollector implements RowSink {
 
   public long stations() {
     if (!described.isEmpty()) {
-      return described.stream().map(StationDescription::key).distinct().count();
+      return described.stream().map(Edit::station).distinct().count();
     }
     return Math.max(stations.size(), stationCount);
   }

@@ -1,6 +1,7 @@
 package org.mesohub.ingest.commit;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
@@ -31,4 +32,25 @@ public record PutInfo(
     long stations,
     long days,
     PutOutcome.@Nullable Span span,
-    PutFindings findings) {}
+    PutFindings findings) {
+  /** With further findings. */
+  public PutInfo with(List<String> notes, List<String> warnings) {
+    var all =
+        new PutFindings(
+            findings.rejectedCells(),
+            Stream.concat(findings.notes().stream(), notes.stream()).toList(),
+            Stream.concat(findings.warnings().stream(), warnings.stream()).toList());
+    return new PutInfo(
+        putId,
+        options,
+        content,
+        format,
+        rejected,
+        firstRejects,
+        withoutPosition,
+        stations,
+        days,
+        span,
+        all);
+  }
+}

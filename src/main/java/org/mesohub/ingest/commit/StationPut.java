@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -15,108 +16,150 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.catalog.StationPages;
 import org.mesohub.catalog.TokenWindow;
-import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.cluster.LogException;
-import org.mesohub.concurrent.Optimistic;
 import org.mesohub.ingest.IngestLimits;
-import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.RunUpload;
+import org.mesohub.ingest.station.EditWriter;
+import org.mesohub.ingest.station.ListDiff;
 import org.mesohub.observation.StationKey;
-import org.mesohub.proto.internal.v1.Applied;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
+import org.mesohub.proto.internal.v1.Done;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.StationsDelta;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.retrieval.NetworkSpellings;
-import org.mesohub.retrieval.Pins;
-import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.station.Change;
 import org.mesohub.station.Description;
-import org.mesohub.store.ChunkStore;
+import org.mesohub.station.Edit;
 import org.mesohub.store.RejectStore;
 
 /**
- * Commits a station list: diffs it against the stored descriptions, rewrites all of them as pages,
- * and proposes these by compare-and-set. Blocks; for the committer's thread.
+ * Commits a station list as one batch of edits. Until all members can read those, it rewrites the
+ * undated descriptions instead. Blocks; for the committer's thread.
  */
-public final class StationPut {
-  /** More networks might not fit into a log entry. */
-  private static final int RECORDED_NETWORKS_MAX = 4_096;
-
+public record StationPut(EditWriter writer, RejectStore rejects) {
   /** Longest wait for the store to keep rejects, milliseconds. */
   private static final long REJECTS_TIMEOUT_MS = 30_000;
 
-  private final CatalogueLog catalogue;
-  private final StationRegister register;
-  private final ChunkStore store;
-  private final RejectStore rejects;
-  private final Leases leases;
-  private final Pins pins;
+  /** The source of a list whose put names none: only commands have no source. */
+  private static final String UNNAMED = "(station list)";
 
-  public StationPut(
-      CatalogueLog catalogue, ChunkStore store, RejectStore rejects, Leases leases, Pins pins) {
-    this.catalogue = catalogue;
-    this.register = new StationRegister(store);
-    this.store = store;
-    this.rejects = rejects;
-    this.leases = leases;
-    this.pins = pins;
+  public PutOutcome commit(PutInfo info, List<Edit> list) {
+    var rejectsStored = new AtomicBoolean(info.options().dryRun() || info.firstRejects().isEmpty());
+    return writer.retrying(state -> attempt(state, info, list, rejectsStored));
   }
 
-  public PutOutcome commit(PutInfo info, List<StationDescription> list) {
-    return Optimistic.retry(
-            Optimistic.ATTEMPTS_MAX,
-            attempt -> {
-              try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
-                return attempt(pinned.state(), info, list, attempt);
-              }
-            })
-        .orElseThrow(
-            () ->
-                new ApiException(
-                    ApiException.Reason.OVERLOADED,
-                    "repeated write conflicts with other station lists; nothing was stored, try again"));
-  }
-
-  /** One try; null when it is to be tried again. */
+  /** Null on a conflict. */
   private @Nullable PutOutcome attempt(
-      CatalogueState state, PutInfo info, List<StationDescription> list, int attempt) {
-    PutOutcome replayed = replayed(state, info);
+      CatalogueState state, PutInfo read, List<Edit> list, AtomicBoolean rejectsStored) {
+    PutOutcome replayed = replayed(state, read);
     if (replayed != null) {
       return replayed;
     }
-    SortedMap<StationKey, StationDescription> all = new TreeMap<>(register.of(state));
-    PutTally tally = merge(all, list);
-    boolean dryRun = info.options().dryRun();
-    if (!dryRun && attempt == 0 && !info.firstRejects().isEmpty()) {
+    var warnings = new ArrayList<String>();
+    boolean dated = writer.isSupported(state);
+    var diff = new ListDiff(writer.described(state), dated ? list : undated(state, list, warnings));
+    if (diff.stations() > IngestLimits.STATIONS_MAX) {
+      throw new ApiException(
+          ApiException.Reason.INVALID,
+          "this list would raise the number of described stations to "
+              + diff.stations()
+              + ", and the limit is "
+              + IngestLimits.STATIONS_MAX
+              + "; nothing was stored: put a list of fewer stations");
+    }
+    warnings.addAll(diff.warnings());
+    PutInfo info = read.with(List.of(), warnings);
+    var tally = new PutTally(diff.stored(), diff.unchanged(), diff.corrected(), 0);
+    if (!rejectsStored.getAndSet(true)) {
       Blocking.await(rejects.add(info.firstRejects()), REJECTS_TIMEOUT_MS, "the store");
     }
-    if (dryRun) {
+    if (info.options().dryRun()) {
       return PutOutcomes.of(info, tally, 0);
     }
+    var command = CommitRows.newBuilder().addPuts(PutOutcomes.put(info, tally));
     if (!tally.changes()) {
-      // A leader that was succeeded unawares may know only what was described before.
-      if (!catalogue.confirmed().stationPages().equals(state.stationPages())) {
-        return null;
+      boolean done =
+          writer.isCurrent(state)
+              && (info.options().token() == null
+                  || writer.propose(upload -> Entry.newBuilder().setCommitRows(command)) != null);
+      return done ? PutOutcomes.of(info, tally, 0) : null;
+    }
+    String source = info.options().source();
+    CommitRecord.Builder record = PutOutcomes.record(info).setKind(CommitRecord.Kind.STATIONS);
+    Done done =
+        dated
+            ? writer.commit(
+                state,
+                EditWriter.batch(
+                    diff.edits(), info.options().principal(), source.isEmpty() ? UNNAMED : source),
+                diff.shortened(ListDiff.SURPLUS_MAX),
+                command,
+                record)
+            : writer.propose(
+                upload ->
+                    Entry.newBuilder()
+                        .setCommitRows(
+                            command
+                                .setCondemnEpoch(state.condemnEpoch())
+                                .setStations(rewritten(state, diff.edits(), source, upload)))
+                        .setRecord(
+                            EditWriter.withNetworks(
+                                record,
+                                list.stream().map(line -> line.station().network()).toList())));
+    return done == null ? null : PutOutcomes.of(info, tally, done.getCommit());
+  }
+
+  /** What older members can store of a list. Throws UNAVAILABLE if it has dates. */
+  private List<Edit> undated(CatalogueState state, List<Edit> list, List<String> warnings) {
+    var plain = new ArrayList<Edit>();
+    for (Edit line : list) {
+      if (!line.period().equals(TimeRange.ALL)) {
+        writer.requireSupport(state);
       }
-      if (info.options().token() == null) {
-        return PutOutcomes.of(info, tally, 0);
+      if (line.change() instanceof Change.Describe describe) {
+        plain.add(line.with(Change.Describe.listed(describe.values())));
       }
     }
-    var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);
-    boolean settled = true;
-    try {
-      return propose(state, info, list, tally, tally.changes() ? pages(upload, all) : null);
-    } catch (LogException e) {
-      settled = e.reason() != LogException.Reason.INDETERMINATE;
-      throw e;
-    } finally {
-      // An entry that may still be applied keeps its pages until the node restarts and knows.
-      if (settled) {
-        upload.release();
+    warnings.add(
+        "not every member is known to support station records, so this list cannot be reverted"
+            + (plain.equals(list)
+                ? ""
+                : ", and its further columns were not stored: put it again after the upgrade"));
+    return plain;
+  }
+
+  private StationsDelta.Builder rewritten(
+      CatalogueState state, List<Edit> list, String source, RunUpload upload) {
+    SortedMap<StationKey, StationDescription> all =
+        new TreeMap<>(writer.described(state).undated());
+    var spellings =
+        new NetworkSpellings(
+            Stream.concat(all.keySet().stream(), list.stream().map(Edit::station))
+                .map(StationKey::network)
+                .toList());
+    for (Edit line : list) {
+      StationKey key = line.station();
+      Description values = ((Change.Describe) line.change()).values();
+      // Readers combine the spellings of a network, so the others must not contradict the line.
+      // Nothing is copied between them: they may have different sharing policies.
+      for (String network : spellings.of(key.network())) {
+        if (!network.equals(key.network())) {
+          all.computeIfPresent(
+              new StationKey(network, key.station()),
+              (other, old) ->
+                  new StationDescription(
+                      other, old.description().withoutChangesOf(values), old.source()));
+        }
       }
+      all.merge(key, new StationDescription(key, values, source), StationDescription::with);
     }
+    return StationsDelta.newBuilder()
+        .addAllBasis(hashes(state.stationPages()))
+        .addAllPages(
+            hashes(StationPages.encode(all.values()).stream().map(upload::addPage).toList()));
   }
 
   private static @Nullable PutOutcome replayed(CatalogueState state, PutInfo info) {
@@ -131,119 +174,13 @@ public final class StationPut {
     if (verdict instanceof TokenWindow.Verdict.Replay replay) {
       return PutOutcomes.replayed(replay.record());
     }
-    // A full window is for the log to tell: only there are tokens that are too old dropped first.
+    // Only the log can refuse for a full window, because it drops expired tokens first.
     ApiException refusal =
         verdict instanceof TokenWindow.Verdict.Full ? null : PutOutcomes.refusal(verdict, token);
     if (refusal != null) {
       throw refusal;
     }
     return null;
-  }
-
-  /** Adds a list to what is described, line by line. */
-  private static PutTally merge(
-      SortedMap<StationKey, StationDescription> all, List<StationDescription> list) {
-    long stored = 0;
-    long unchanged = 0;
-    long corrected = 0;
-    var spellings =
-        new NetworkSpellings(
-            Stream.concat(all.keySet().stream(), list.stream().map(StationDescription::key))
-                .map(StationKey::network)
-                .toList());
-    for (StationDescription station : list) {
-      StationDescription old = all.get(station.key());
-      StationDescription merged = old == null ? station : old.with(station);
-      boolean superseded = supersedeOtherSpellings(all, station, spellings);
-      if (old == null) {
-        stored++;
-      } else if (merged.equals(old) && !superseded) {
-        unchanged++;
-      } else {
-        corrected++;
-      }
-      all.put(station.key(), merged);
-    }
-    if (all.size() > IngestLimits.STATIONS_MAX) {
-      throw new ApiException(
-          ApiException.Reason.INVALID,
-          "this list would raise the number of described stations to "
-              + all.size()
-              + ", and the limit is "
-              + IngestLimits.STATIONS_MAX
-              + "; nothing was stored: put a list of fewer stations");
-    }
-    return new PutTally(stored, unchanged, corrected, 0);
-  }
-
-  /**
-   * Removes what a line contradicts from the descriptions of its station under other spellings of
-   * the network, so that readers, which combine them, see the latest. Nothing is copied between
-   * them: they may have different sharing policies.
-   *
-   * @return whether any changed
-   */
-  private static boolean supersedeOtherSpellings(
-      SortedMap<StationKey, StationDescription> all,
-      StationDescription line,
-      NetworkSpellings spellings) {
-    boolean changed = false;
-    for (String network : spellings.of(line.key().network())) {
-      StationDescription other =
-          network.equals(line.key().network())
-              ? null
-              : all.get(new StationKey(network, line.key().station()));
-      if (other != null) {
-        Description rest = other.description().withoutChangesOf(line.description());
-        changed |= !rest.equals(other.description());
-        all.put(other.key(), new StationDescription(other.key(), rest, other.source()));
-      }
-    }
-    return changed;
-  }
-
-  private static List<ChunkId> pages(
-      RunUpload upload, SortedMap<StationKey, StationDescription> all) {
-    List<ChunkId> ids = new ArrayList<>();
-    for (byte[] page : StationPages.encode(all.values())) {
-      ids.add(upload.addPage(page));
-    }
-    upload.settle();
-    return ids;
-  }
-
-  private @Nullable PutOutcome propose(
-      CatalogueState state,
-      PutInfo info,
-      List<StationDescription> list,
-      PutTally tally,
-      @Nullable List<ChunkId> pages) {
-    var command =
-        CommitRows.newBuilder()
-            .addPuts(PutOutcomes.put(info, tally))
-            .setCondemnEpoch(state.condemnEpoch());
-    if (pages != null) {
-      command.setStations(
-          StationsDelta.newBuilder()
-              .addAllBasis(hashes(state.stationPages()))
-              .addAllPages(hashes(pages)));
-    }
-    List<String> networks =
-        list.stream().map(one -> one.key().network()).distinct().sorted().toList();
-    CommitRecord.Builder record =
-        PutOutcomes.record(info)
-            .addAllNetworks(networks.size() <= RECORDED_NETWORKS_MAX ? networks : List.of());
-    Applied applied =
-        catalogue.propose(Entry.newBuilder().setCommitRows(command).setRecord(record));
-    return switch (applied.getResultCase()) {
-      case DONE -> PutOutcomes.of(info, tally, pages == null ? 0 : applied.getDone().getCommit());
-      case CONFLICT, REPLAYED -> null;
-      case REFUSED ->
-          throw new ApiException(
-              ApiException.Reason.valueOf(applied.getRefused().getReason()),
-              applied.getRefused().getMessage());
-      case RESULT_NOT_SET -> throw new IllegalStateException("the catalogue did not respond");
-    };
   }
 
   private static List<ByteString> hashes(List<ChunkId> ids) {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
-import org.mesohub.catalog.StationDescription;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PutInfo;
+import org.mesohub.station.Edit;
 
 /** This cluster as the destination of received puts. Thread-safe; no method blocks. */
 public interface PutTarget {
@@ -15,8 +15,7 @@ public interface PutTarget {
    *
    * @param stations the entries of a station list; empty for a put of rows
    */
-  CompletableFuture<PutOutcome> commit(
-      PutInfo info, PutRows rows, List<StationDescription> stations);
+  CompletableFuture<PutOutcome> commit(PutInfo info, PutRows rows, List<Edit> stations);
 
   /** Throws unless there is space to receive a put that may spill to disk. */
   void requireSpace(PutOptions options);

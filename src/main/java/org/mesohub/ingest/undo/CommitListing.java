@@ -3,11 +3,13 @@ package org.mesohub.ingest.undo;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.mesohub.api.Commits;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Journal;
 import org.mesohub.catalog.Reversals;
 import org.mesohub.ingest.commit.PutShares;
+import org.mesohub.ingest.station.EditReverts;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.RecordedPut;
 import org.mesohub.proto.internal.v1.Reversal;
@@ -26,6 +28,7 @@ final class CommitListing {
     Journal journal = state.retention().journal();
     long from = journal.records().isEmpty() ? state.commit() + 1 : journal.records().firstKey();
     List<Reversal> active = state.retention().reversals().active();
+    Map<Long, Long> withdrawals = EditReverts.revertedBy(state.edits());
     List<Commits.Change> changes = new ArrayList<>();
     int commits = 0;
     int names = 0;
@@ -37,7 +40,7 @@ final class CommitListing {
         return new Commits.Page(changes, record.getCommit(), from);
       }
       for (RecordedPut put : puts) {
-        Commits.Change change = change(record, put, active);
+        Commits.Change change = change(record, put, active, withdrawals);
         changes.add(change);
         names += 1 + change.networks().size();
       }
@@ -64,7 +67,7 @@ final class CommitListing {
   }
 
   private static Commits.Change change(
-      CommitRecord record, RecordedPut put, List<Reversal> active) {
+      CommitRecord record, RecordedPut put, List<Reversal> active, Map<Long, Long> withdrawals) {
     String source = Journal.source(record, put);
     String rowSource = record.getKind() == CommitRecord.Kind.PUT ? source : "";
     return new Commits.Change(
@@ -85,6 +88,6 @@ final class CommitListing {
             .filter(one -> Reversals.undoes(one, record.getCommit(), rowSource, put.getId()))
             .mapToLong(Reversal::getCommit)
             .min()
-            .orElse(0));
+            .orElse(withdrawals.getOrDefault(record.getCommit(), 0L)));
   }
 }

@@ -9,6 +9,7 @@ import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Commits;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.ingest.NetworkRules;
+import org.mesohub.ingest.station.EditReverts;
 import org.mesohub.retrieval.ApiErrors;
 
 /**
@@ -20,6 +21,7 @@ import org.mesohub.retrieval.ApiErrors;
 public record CommitService(
     Vertx vertx,
     Reverter reverter,
+    EditReverts edits,
     Executor reverts,
     NetworkRules networks,
     IntSupplier featureLevel)
@@ -43,7 +45,12 @@ public record CommitService(
     }
     return ApiErrors.translated(
         Future.fromCompletionStage(
-            CompletableFuture.completedFuture(request).thenApplyAsync(reverter::revert, reverts),
+            CompletableFuture.completedFuture(request).thenApplyAsync(this::run, reverts),
             vertx.getOrCreateContext()));
+  }
+
+  private Reverted run(Revert request) {
+    Reverted withdrawn = edits.revert(request);
+    return withdrawn != null ? withdrawn : reverter.revert(request);
   }
 }

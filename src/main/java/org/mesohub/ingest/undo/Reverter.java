@@ -93,7 +93,8 @@ public record Reverter(
           survey.droppedDays(),
           survey.rows(),
           List.of(),
-          draft.repeated());
+          draft.repeated(),
+          0);
     } catch (LogException e) {
       settled = e.reason() != LogException.Reason.INDETERMINATE;
       throw e;

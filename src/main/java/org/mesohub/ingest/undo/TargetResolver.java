@@ -152,7 +152,8 @@ final class TargetResolver {
       case COPY -> throw refuse.copied();
       case STATIONS ->
           throw refuse.because(
-              Reason.INVALID, "station lists have no history; put the correct list instead");
+              Reason.INVALID,
+              "an earlier release stored this station list, or later lists have superseded it; put the correct list, or use 'mesohub station set'");
       case OBJECT ->
           throw refuse.because(
               Reason.INVALID, "objects have no history; use put --object or delete --object");

@@ -227,7 +227,7 @@ public final class Derivation {
     int rows = batch.rows();
     List<ColumnVector> given =
         inputCells.applyPrecisely(batch).columns().stream()
-            .map(cells -> ValueChecks.removed(none -> null, cells, rows))
+            .map(cells -> ValueChecks.inRange(cells, rows))
             .toList();
     List<ColumnVector> observed = observedCells.apply(batch).columns();
     var outputs = new DerivedCells[derived.size()];

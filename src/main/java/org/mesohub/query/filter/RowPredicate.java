@@ -10,9 +10,11 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.quality.Coverage;
 import org.mesohub.query.Quality;
 import org.mesohub.query.VersionRead;
 import org.mesohub.query.result.ColumnarRows;
+import org.mesohub.query.result.Review;
 import org.mesohub.query.result.ValueChecks;
 
 /**
@@ -23,36 +25,43 @@ import org.mesohub.query.result.ValueChecks;
  * @param clauses per condition the tests of its columns, one of which must hold
  * @param box position test, null for none
  * @param exempt names rows that match whatever their values; null for none
- * @param flags set where values that fail a check satisfy no condition: the stored quality flags of
- *     the tested columns
+ * @param review what is done to values before they are tested
+ * @param flags the stored quality flags of the tested columns, where the review needs them
  */
 public record RowPredicate(
     List<List<ColumnPredicate>> clauses,
     @Nullable BoundingBoxPredicate box,
     @Nullable VersionRead exempt,
-    @Nullable List<Column> flags) {
+    Review review,
+    List<Column> flags) {
   public static final RowPredicate TRUE = new RowPredicate(List.of(), null);
 
   RowPredicate(List<List<ColumnPredicate>> clauses, @Nullable BoundingBoxPredicate box) {
-    this(clauses, box, null, null);
+    this(clauses, box, null, Review.NONE, List.of());
   }
 
-  /** The same after the quality checks of a query over some stored columns. */
-  public RowPredicate checking(Quality quality, List<Column> stored) {
-    return quality != Quality.REMOVE
-        ? this
-        : new RowPredicate(
-            clauses,
-            box,
-            exempt,
-            columns().stream().map(VariableDictionary::flags).filter(stored::contains).toList());
+  /** Tests values after the review of a query over some stored columns. */
+  public RowPredicate checking(Review all, List<Column> stored) {
+    if (all.isIdentity() || clauses.isEmpty()) {
+      return this;
+    }
+    Set<Column> tested = columns();
+    return new RowPredicate(
+        clauses,
+        box,
+        exempt,
+        all.covering(tested),
+        all.quality() == Quality.REMOVE
+            ? tested.stream().map(VariableDictionary::flags).filter(stored::contains).toList()
+            : List.of());
   }
 
   /** The same for a version read. */
   public RowPredicate exempting(VersionRead read) {
     return read.unfiltered().containsAll(VersionRead.UNFILTERED.unfiltered())
         ? TRUE
-        : new RowPredicate(clauses, box == null ? null : box.keepingUnplaced(), read, flags);
+        : new RowPredicate(
+            clauses, box == null ? null : box.keepingUnplaced(), read, review, flags);
   }
 
   public boolean isTrue() {
@@ -67,9 +76,7 @@ public record RowPredicate(
       columns.addAll(box.latitudes());
       columns.addAll(box.longitudes());
     }
-    if (flags != null) {
-      columns.addAll(flags);
-    }
+    columns.addAll(flags);
     return columns;
   }
 
@@ -87,7 +94,10 @@ public record RowPredicate(
       boolean may = false;
       for (ColumnPredicate test : tests) {
         Column column = test.column();
-        may |= !stats.isAbsent(column) && test.mayMatch(stats.min(column), stats.max(column));
+        may |=
+            !stats.isAbsent(column)
+                && (test.mayMatch(stats.min(column), stats.max(column))
+                    || review.rules().adjusts(column));
       }
       if (!may) {
         return false;
@@ -115,15 +125,16 @@ public record RowPredicate(
       return;
     }
     var hit = new boolean[rows];
+    Coverage coverage = review.cover(cells, rows);
     for (List<ColumnPredicate> tests : clauses) {
       Arrays.fill(hit, false);
       for (ColumnPredicate test : tests) {
-        ColumnVector vector = checked(cells, test.column(), rows);
+        ColumnVector vector = checked(cells, coverage, test.column(), rows);
         if (vector == null) {
           continue;
         }
         if (test instanceof ColumnPredicate.Substitute substitute) {
-          markSubstitute(substitute, vector, cells, hit);
+          markSubstitute(substitute, vector, cells, coverage, hit);
         } else {
           test.mark(vector, rows, hit);
         }
@@ -135,14 +146,18 @@ public record RowPredicate(
   }
 
   private void markSubstitute(
-      ColumnPredicate.Substitute test, ColumnVector vector, ColumnarRows cells, boolean[] hit) {
+      ColumnPredicate.Substitute test,
+      ColumnVector vector,
+      ColumnarRows cells,
+      Coverage coverage,
+      boolean[] hit) {
     int rows = hit.length;
     var own = new boolean[rows];
     test.mark(vector, rows, own);
     int[] left = IntStream.range(0, rows).filter(row -> own[row] && !hit[row]).toArray();
     for (int i = 0; i < test.preferred().size() && left.length > 0; i++) {
       Column column = test.preferred().get(i);
-      ColumnVector preferred = checked(cells, column, rows);
+      ColumnVector preferred = checked(cells, coverage, column, rows);
       if (preferred != null) {
         byte[] states = preferred.states();
         left =
@@ -156,8 +171,11 @@ public record RowPredicate(
     }
   }
 
-  private @Nullable ColumnVector checked(ColumnarRows cells, Column column, int rows) {
+  private @Nullable ColumnVector checked(
+      ColumnarRows cells, Coverage coverage, Column column, int rows) {
     ColumnVector vector = cells.column(column);
-    return vector == null || flags == null ? vector : ValueChecks.removed(cells, vector, rows);
+    return vector == null || review.isIdentity()
+        ? vector
+        : ValueChecks.reviewed(review, coverage, cells, vector, rows);
   }
 }

@@ -21,6 +21,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.result.ColumnList;
 import org.mesohub.query.result.Projection;
+import org.mesohub.query.result.Review;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkSummary;
@@ -62,7 +63,7 @@ public final class ResultColumns {
    * @throws InvalidQueryException when the selected rows have too many columns
    */
   public static Projection projection(
-      Query query, List<Column> planned, UnaryOperator<Set<Column>> empty) {
+      Query query, Review review, List<Column> planned, UnaryOperator<Set<Column>> empty) {
     Set<Column> wanted = Projection.named(query.variables(), planned);
     // The columns of sums and extremes are chosen by their consumer.
     boolean isReduced =
@@ -83,7 +84,8 @@ public final class ResultColumns {
         query,
         dropped.isEmpty()
             ? planned
-            : ColumnList.of(planned.stream().filter(column -> !dropped.contains(column)).toList()));
+            : ColumnList.of(planned.stream().filter(column -> !dropped.contains(column)).toList()),
+        review);
   }
 
   private static Set<Column> search(UnaryOperator<Set<Column>> empty, Set<Column> wanted) {

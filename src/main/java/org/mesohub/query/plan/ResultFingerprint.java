@@ -19,6 +19,7 @@ import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
+import org.mesohub.query.result.Review;
 import org.mesohub.segment.Tombstone;
 
 /**
@@ -55,6 +56,7 @@ public final class ResultFingerprint {
     name.question(query);
     name.sorted(owned);
     name.box(at, query.selection().bbox());
+    name.rules(Review.of(at, query));
     boolean past = query.history() || query.asOfCommit() != 0;
     name.add(past ? at.floor() : -1);
     TimeRange range = query.selection().range().intersect(TimeRange.ALL);
@@ -74,7 +76,11 @@ public final class ResultFingerprint {
   /** Whether few runs and deletions are to be named. */
   public static boolean isQuick(CatalogueState at, Query query) {
     TimeRange range = query.selection().range().intersect(TimeRange.ALL);
+    if (!at.edits().isIndexed() || (query.asOfCommit() != 0 && !at.edits().isEmpty())) {
+      return false;
+    }
     int runs = at.tombstones().size() + query.selection().stations().size();
+    runs += at.edits().rules().stations();
     if (!range.isEmpty()) {
       for (DayEntry day :
           at.days().subMap(range.firstDay(), true, range.lastDay(), true).values()) {
@@ -116,6 +122,16 @@ public final class ResultFingerprint {
     if (box != null) {
       add(at.stationPages().size());
       at.stationPages().forEach(page -> digest.update(page.hash()));
+      add(at.edits().commit());
+      at.edits().batches().forEach(batch -> add(batch.stamp().batch()));
+    }
+  }
+
+  /** Adds nothing without rules, so the fingerprints that exports have stored stay valid. */
+  private void rules(Review review) {
+    if (!review.rules().isEmpty()) {
+      add(review.withoutBad() ? 1 : 0);
+      review.rules().edits().forEach(edit -> add(edit.id()));
     }
   }
 

@@ -70,7 +70,9 @@ public final class PartialSums {
       }
       stored.add(column);
     }
-    return projection.quality() == Quality.KEEP ? stored : null;
+    return projection.review().quality() == Quality.KEEP && projection.review().isIdentity()
+        ? stored
+        : null;
   }
 
   /** Projects and sums hits, except those that a scan has summed itself. */

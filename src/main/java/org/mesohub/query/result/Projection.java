@@ -14,6 +14,7 @@ import org.mesohub.observation.Named;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.quality.Coverage;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
@@ -26,22 +27,23 @@ import org.mesohub.query.UnitChoice;
  *
  * @param columns columns of the answer
  * @param sources per column of the answer the stored columns it is made of
- * @param quality what becomes of values that fail a check
+ * @param review what is done to stored values
  * @param flags stored columns with what sources say of values, where that counts
  */
 public record Projection(
-    List<Column> columns, List<List<Column>> sources, Quality quality, Set<Column> flags) {
+    List<Column> columns, List<List<Column>> sources, Review review, Set<Column> flags) {
 
   /**
    * Throws {@code InvalidQueryException} for units. A variable that no column has is none here.
    *
    * @param stored columns of the plan
    */
-  public static Projection of(Query query, List<Column> stored) {
+  public static Projection of(Query query, List<Column> stored, Review review) {
     UnitChoice units = UnitChoice.parse(query.units());
     Map<Column, List<Column>> targets = new LinkedHashMap<>();
     var flags = new LinkedHashSet<Column>();
-    for (Column column : named(query.variables(), stored)) {
+    Set<Column> returned = named(query.variables(), stored);
+    for (Column column : returned) {
       targets.computeIfAbsent(units.target(column), t -> new ArrayList<>()).add(column);
       Column ofSource = VariableDictionary.flags(column);
       if (query.quality() != Quality.KEEP && stored.contains(ofSource)) {
@@ -51,8 +53,11 @@ public record Projection(
     if (query.quality().marks(query.variables())) {
       targets.put(Quality.FAILED_CHECKS, List.of());
     }
-    return new Projection(
-        List.copyOf(targets.keySet()), List.copyOf(targets.values()), query.quality(), flags);
+    Review own = review.covering(returned);
+    if (!own.rules().isEmpty() && returned.stream().anyMatch(own.rules()::adjusts)) {
+      targets.putIfAbsent(Quality.ADJUSTED, List.of());
+    }
+    return new Projection(List.copyOf(targets.keySet()), List.copyOf(targets.values()), own, flags);
   }
 
   /** The columns that variables have, in the order of the variables; all when none is named. */
@@ -92,9 +97,10 @@ public record Projection(
   public AnswerBatch apply(Hits hits) {
     int[] picks = hits.picks();
     int rows = hits.count();
+    Coverage coverage = review.coverPicked(hits);
     var vectors = new ArrayList<ColumnVector>(columns.size());
     for (int i = 0; i < columns.size(); i++) {
-      vectors.add(column(columns.get(i), sources.get(i), hits, rows));
+      vectors.add(column(columns.get(i), sources.get(i), hits, coverage));
     }
     int[] station = picks == null ? hits.station() : SelectionVector.gather(hits.station(), picks);
     StationSubset used =
@@ -119,11 +125,12 @@ public record Projection(
       return apply(hits.get(0));
     }
     int rows = hits.stream().mapToInt(Hits::count).sum();
+    List<Coverage> coverages = hits.stream().map(review::coverPicked).toList();
     var vectors = new ArrayList<ColumnVector>(columns.size());
     for (int i = 0; i < columns.size(); i++) {
       var parts = new ArrayList<@Nullable ColumnVector>(hits.size());
       for (Hits some : hits) {
-        parts.add(given(columns.get(i), sources.get(i), some, some.count()));
+        parts.add(given(columns.get(i), sources.get(i), some, coverages.get(parts.size())));
       }
       vectors.add(Vectors.concat(columns.get(i), parts, hits, rows));
     }
@@ -156,15 +163,20 @@ public record Projection(
         RowSources.concat(hits, some -> some.sources(this::stored), Hits::count));
   }
 
-  private ColumnVector column(Column target, List<Column> sources, Hits hits, int rows) {
-    ColumnVector given = given(target, sources, hits, rows);
-    return given == null ? EmptyVectors.absent(target, rows) : given;
+  private ColumnVector column(Column target, List<Column> sources, Hits hits, Coverage coverage) {
+    ColumnVector given = given(target, sources, hits, coverage);
+    return given == null ? EmptyVectors.absent(target, hits.count()) : given;
   }
 
   /** The cells of a column; null when all are absent. */
-  private @Nullable ColumnVector given(Column target, List<Column> sources, Hits hits, int rows) {
+  private @Nullable ColumnVector given(
+      Column target, List<Column> sources, Hits hits, Coverage coverage) {
+    int rows = hits.count();
     if (target.equals(Quality.FAILED_CHECKS)) {
-      return ValueChecks.marks(hits, columns, this.sources, rows);
+      return ValueChecks.marks(hits, coverage, columns, this.sources, rows);
+    }
+    if (sources.isEmpty()) {
+      return ValueChecks.adjusted(hits, coverage, columns, this.sources, rows);
     }
     ColumnVector result = null;
     for (Column source : sources) {
@@ -174,7 +186,9 @@ public record Projection(
       }
       ColumnVector converted =
           CellConversion.apply(
-              quality == Quality.REMOVE ? ValueChecks.removedOfPicked(hits, picked, rows) : picked,
+              review.isIdentity()
+                  ? picked
+                  : ValueChecks.reviewedOfPicked(review, coverage, hits, picked, rows),
               rows,
               target);
       result = result == null ? converted : Vectors.coalesce(result, converted, rows);
@@ -184,6 +198,6 @@ public record Projection(
 
   /** Stored columns as they are. */
   public static Projection identity(List<Column> columns) {
-    return new Projection(columns, columns.stream().map(List::of).toList(), Quality.KEEP, Set.of());
+    return new Projection(columns, columns.stream().map(List::of).toList(), Review.NONE, Set.of());
   }
 }

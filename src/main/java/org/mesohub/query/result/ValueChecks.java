@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -16,16 +17,25 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Verdict;
+import org.mesohub.quality.Coverage;
+import org.mesohub.quality.Rules;
 import org.mesohub.query.Quality;
+import org.mesohub.station.Change.Grade;
 
 /**
- * Quality control of single values: a range check against the variable dictionary, and the quality
- * flags of their source.
+ * Quality control of single values: a range check against the variable dictionary, the quality
+ * flags of their source, and the flags that people have set, which override both.
  */
 public final class ValueChecks {
   private static final int OUT_OF_RANGE = 1;
   private static final int REFUSED_BY_SOURCE = 2;
-  private static final String[] WORDS = {"", "range", "source", "range,source"};
+  private static final int BAD = 4;
+
+  /** Only marked, never removed. */
+  private static final int SUSPECT = 8;
+
+  /** By bit. */
+  private static final List<String> WORDS = List.of("range", "source", "bad", "suspect");
 
   private ValueChecks() {}
 
@@ -78,24 +88,43 @@ public final class ValueChecks {
         : ((ColumnVector.Floats) cells).values()[row];
   }
 
-  /**
-   * The cells, those that failed missing, as in a network that is not Synoptic's.
-   *
-   * @param others the other columns of the same rows
-   */
-  public static ColumnVector removed(
-      Function<Column, @Nullable ColumnVector> others, ColumnVector cells, int rows) {
-    return removed(others, row -> new StationKey("", ""), cells, rows);
+  /** Adds the flags of people to the failures of some values. */
+  private static byte @Nullable [] graded(
+      byte @Nullable [] failures, Coverage coverage, ColumnVector cells, int rows) {
+    @Nullable Grade[] grades = coverage.grades(cells.column());
+    if (grades == null) {
+      return failures;
+    }
+    byte[] all = failures == null ? new byte[rows] : failures;
+    for (int row = 0; row < rows; row++) {
+      if (grades[row] != null && cells.isPresent(row)) {
+        all[row] =
+            (byte)
+                (grades[row] == Grade.GOOD
+                    ? 0
+                    : all[row] | (grades[row] == Grade.BAD ? BAD : SUSPECT));
+      }
+    }
+    return all;
   }
 
-  /** The cells of one of the columns of some rows, those that failed missing. */
-  public static ColumnVector removed(ColumnarRows all, ColumnVector cells, int rows) {
-    return removed(all::column, all::stationAt, cells, rows);
+  /** The cells, missing where they are out of range. */
+  public static ColumnVector inRange(ColumnVector cells, int rows) {
+    var review = new Review(Quality.REMOVE, Rules.NONE, false);
+    return reviewed(
+        review, Coverage.NONE, none -> null, row -> new StationKey("", ""), cells, rows);
   }
 
-  /** As {@link #removed(ColumnarRows, ColumnVector, int)}, for cells at {@link Hits#picks}. */
-  static ColumnVector removedOfPicked(Hits hits, ColumnVector cells, int rows) {
-    return removed(hits::picked, pickedStations(hits), cells, rows);
+  /** One of the columns of some rows after a review: adjusted, and missing where it failed. */
+  public static ColumnVector reviewed(
+      Review review, Coverage coverage, ColumnarRows all, ColumnVector cells, int rows) {
+    return reviewed(review, coverage, all::column, all::stationAt, cells, rows);
+  }
+
+  /** As {@link #reviewed}, for cells at {@link Hits#picks}. */
+  static ColumnVector reviewedOfPicked(
+      Review review, Coverage coverage, Hits hits, ColumnVector cells, int rows) {
+    return reviewed(review, coverage, hits::picked, pickedStations(hits), cells, rows);
   }
 
   private static IntFunction<StationKey> pickedStations(Hits hits) {
@@ -103,19 +132,26 @@ public final class ValueChecks {
     return row -> hits.stationAt(picks == null ? row : picks[row]);
   }
 
-  private static ColumnVector removed(
+  private static ColumnVector reviewed(
+      Review review,
+      Coverage coverage,
       Function<Column, @Nullable ColumnVector> others,
       IntFunction<StationKey> stations,
-      ColumnVector cells,
+      ColumnVector stored,
       int rows) {
+    ColumnVector cells = coverage.adjust(stored);
+    boolean removes = review.quality() == Quality.REMOVE;
+    if (cells instanceof ColumnVector.Texts || !(removes || review.withoutBad())) {
+      return cells;
+    }
     byte[] failures =
-        cells instanceof ColumnVector.Texts ? null : failures(others, stations, cells, rows);
+        graded(removes ? failures(others, stations, cells, rows) : null, coverage, cells, rows);
     if (failures == null) {
       return cells;
     }
     byte[] states = Arrays.copyOf(cells.states(), rows);
     for (int row = 0; row < rows; row++) {
-      if (failures[row] != 0) {
+      if ((failures[row] & ~SUSPECT) != 0) {
         states[row] = CellState.MISSING;
       }
     }
@@ -128,34 +164,90 @@ public final class ValueChecks {
   /**
    * The cells of {@link Quality#FAILED_CHECKS}; null when nothing failed.
    *
-   * @param columns of the answer, whose labels are told
+   * @param columns of the result, whose labels the marks have
    * @param sources stored columns of each
    */
   static @Nullable ColumnVector marks(
-      Hits hits, List<Column> columns, List<List<Column>> sources, int rows) {
-    String[] texts = new String[rows];
-    boolean any = false;
+      Hits hits, Coverage coverage, List<Column> columns, List<List<Column>> sources, int rows) {
+    return labelled(
+        Quality.FAILED_CHECKS,
+        columns,
+        sources,
+        rows,
+        source -> {
+          ColumnVector stored = hits.picked(source);
+          if (stored == null) {
+            return null;
+          }
+          ColumnVector cells = coverage.adjust(stored);
+          byte[] failures =
+              graded(
+                  failures(hits::picked, pickedStations(hits), cells, rows), coverage, cells, rows);
+          return failures == null ? null : row -> failures[row] == 0 ? null : words(failures[row]);
+        });
+  }
+
+  private static String words(int failure) {
+    var words = new StringJoiner(",", ":", "");
+    for (int bit = 0; bit < WORDS.size(); bit++) {
+      if ((failure >> bit & 1) != 0) {
+        words.add(WORDS.get(bit));
+      }
+    }
+    return words.toString();
+  }
+
+  /** The cells of {@link Quality#ADJUSTED}, as {@link #marks}. */
+  static @Nullable ColumnVector adjusted(
+      Hits hits, Coverage coverage, List<Column> columns, List<List<Column>> sources, int rows) {
+    return labelled(
+        Quality.ADJUSTED,
+        columns,
+        sources,
+        rows,
+        source -> {
+          boolean[] adjusted = coverage.adjusted(source);
+          ColumnVector cells = adjusted == null ? null : hits.picked(source);
+          return adjusted == null || cells == null
+              ? null
+              : row -> adjusted[row] && cells.isPresent(row) ? "" : null;
+        });
+  }
+
+  /**
+   * A text column that names values of each row; null if it would name none.
+   *
+   * @param suffixes for a stored column, per row what follows its label, or null to leave it out
+   */
+  private static @Nullable ColumnVector labelled(
+      Column target,
+      List<Column> columns,
+      List<List<Column>> sources,
+      int rows,
+      Function<Column, @Nullable IntFunction<@Nullable String>> suffixes) {
+    String[] texts = null;
     for (int i = 0; i < columns.size(); i++) {
       for (Column source : sources.get(i)) {
-        ColumnVector cells = source.kind() == ValueKind.TEXT ? null : hits.picked(source);
-        byte[] failures =
-            cells == null ? null : failures(hits::picked, pickedStations(hits), cells, rows);
-        if (failures != null) {
-          any = true;
-          String label = VariableDictionary.label(columns.get(i));
-          for (int row = 0; row < rows; row++) {
-            if (failures[row] != 0) {
-              String text = label + ":" + WORDS[failures[row]];
-              texts[row] = texts[row] == null ? text : texts[row] + " " + text;
-            }
+        IntFunction<@Nullable String> own =
+            source.kind() == ValueKind.TEXT ? null : suffixes.apply(source);
+        if (own == null) {
+          continue;
+        }
+        texts = texts == null ? new String[rows] : texts;
+        String label = VariableDictionary.label(columns.get(i));
+        for (int row = 0; row < rows; row++) {
+          String suffix = own.apply(row);
+          if (suffix != null) {
+            String text = suffix.isEmpty() ? label : label + suffix;
+            texts[row] = texts[row] == null ? text : texts[row] + " " + text;
           }
         }
       }
     }
-    return any ? vector(texts, rows) : null;
+    return texts == null ? null : vector(target, texts, rows);
   }
 
-  private static ColumnVector vector(String[] texts, int rows) {
+  private static ColumnVector vector(Column target, String[] texts, int rows) {
     var states = new byte[rows];
     var codes = new int[rows];
     Map<String, Integer> dictionary = new HashMap<>();
@@ -168,6 +260,6 @@ public final class ValueChecks {
     }
     var words = new String[dictionary.size()];
     dictionary.forEach((text, code) -> words[code] = text);
-    return new ColumnVector.Texts(Quality.FAILED_CHECKS, rows, states, codes, words);
+    return new ColumnVector.Texts(target, rows, states, codes, words);
   }
 }

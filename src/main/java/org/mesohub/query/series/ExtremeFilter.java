@@ -18,6 +18,7 @@ import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.result.Projection;
+import org.mesohub.query.result.Review;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.tile.Tile;
 import org.mesohub.query.tile.TileBlock;
@@ -62,10 +63,12 @@ final class ExtremeFilter {
   }
 
   /** Null unless the compared values are exactly those of one stored decimal column. */
-  static @Nullable ExtremeFilter of(Query query, ScanContext scan, List<PeriodRead> reads) {
+  static @Nullable ExtremeFilter of(
+      Query query, Review review, ScanContext scan, List<PeriodRead> reads) {
     if (!(query.hint() instanceof ScanHint.Extreme wanted)
         || !scan.predicate().isTrue()
         || query.quality() != Quality.KEEP
+        || !review.isIdentity()
         || !query.units().equals("source")) {
       return null;
     }

@@ -135,7 +135,7 @@ public final class SeriesPlanner {
         new SeriesScan.Shared(
             positions(projection.stored(), scan),
             byStation,
-            ExtremeFilter.of(query, scan, reads),
+            ExtremeFilter.of(query, projection.review(), scan, reads),
             sums(PartialSums.of(query, projection), scan),
             settings,
             fromChunks);

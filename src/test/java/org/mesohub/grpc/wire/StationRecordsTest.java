@@ -14,6 +14,7 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.station.Description;
+import org.mesohub.station.History;
 import org.mesohub.station.Located;
 import org.mesohub.web.Site;
 
@@ -34,7 +35,8 @@ class StationRecordsTest {
   @Test
   void every_field_survives_the_wire() {
     var station =
-        new StationInfo(KEY, FULL, 1, 2, 3, "list", List.of("v"), List.of(), ListedPlace.NONE);
+        new StationInfo(
+            KEY, FULL, 1, 2, 3, "list", List.of("v"), List.of(), ListedPlace.NONE, History.NONE);
 
     assertThat(ListCodec.station(ResponseCodec.station(station))).isEqualTo(station);
   }

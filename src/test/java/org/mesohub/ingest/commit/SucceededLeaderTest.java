@@ -8,15 +8,21 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.PutOutcome;
-import org.mesohub.catalog.StationDescription;
+import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.LogException;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.IngestWorld.Row;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.session.PutQueue;
+import org.mesohub.ingest.station.EditWriter;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
+import org.mesohub.station.Change;
+import org.mesohub.station.Description;
+import org.mesohub.station.Edit;
 
 /**
  * Puts that equal what a node has, while the node was frozen or cut off and others lead: what it
@@ -35,9 +41,12 @@ class SucceededLeaderTest {
 
   private static final Origin ORIGIN = Origin.local("s", "");
 
-  private static StationDescription named(String name) {
-    return new StationDescription(
-        new StationKey("1", "A"), name, "", "", "", "", "", "", "", "", "s");
+  private static Edit named(String name) {
+    return new Edit(
+        new StationKey("1", "A"),
+        TimeRange.ALL,
+        Change.Describe.listed(Description.of("", "", "", name)),
+        "");
   }
 
   private static void cutOff() {
@@ -87,7 +96,16 @@ class SucceededLeaderTest {
 
   @Test
   void station_lists_are_confirmed_too() {
-    var stations = new StationPut(world.catalogue, world, world, world.leases, world.pins);
+    var stations =
+        new StationPut(
+            new EditWriter(
+                world.catalogue,
+                new StationRegister(world),
+                world,
+                world.leases,
+                world.pins,
+                () -> Snapshots.FEATURE_LEVEL),
+            world);
     PutInfo info = IngestWorld.info(null, "s", "?");
     stations.commit(info, List.of(named("old")));
     world.meanwhile(() -> stations.commit(info, List.of(named("new"))));

@@ -1,0 +1,282 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.StationEdits;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.quality.EditCheck;
+import org.mesohub.quality.Target;
+import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
+import org.mesohub.query.RuleNames;
+import org.mesohub.query.Selection;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+
+/**
+ * Resolves the stations and variables of a client's edits against the stored data, so that a
+ * misspelt or ambiguous name is refused instead of becoming a rule that covers nothing.
+ */
+@Internal(shared = true)
+public final class EditPlan {
+  /** In a longer request, flags of dictionary variables are not compared with the columns. */
+  private static final int COMPARED_FLAGS_MAX = 16;
+
+  private final NodeApi node;
+  private final StationEdits.Request request;
+  private final Map<String, List<StationInfo>> byId = new HashMap<>();
+  private final List<Edit> resolved = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
+
+  private EditPlan(NodeApi node, StationEdits.Request request) {
+    this.node = node;
+    this.request = request;
+  }
+
+  /**
+   * Resolves and commits edits.
+   *
+   * @param node acts for the caller, and reaches the peers whose stations may be meant
+   */
+  public static Future<StationEdits.Outcome> commit(NodeApi node, StationEdits.Request request) {
+    var plan = new EditPlan(node, request);
+    return plan.listStations().compose(listed -> plan.resolve()).compose(done -> plan.commit());
+  }
+
+  private Future<?> listStations() {
+    List<StationSelector> named =
+        request.edits().stream()
+            .filter(edit -> !(edit.change() instanceof Change.Withdraw))
+            .flatMap(
+                edit ->
+                    (edit.change() instanceof Change.Rename rename
+                            ? Stream.of(edit.station().station(), rename.id())
+                            : Stream.of(edit.station().station()))
+                        .map(id -> new StationSelector(edit.station().network(), id)))
+            .distinct()
+            .toList();
+    if (named.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    return node.listStations(new Selection(TimeRange.ALL, named, Set.of(), null, List.of()))
+        .map(
+            listed -> {
+              for (StationInfo station : listed.items()) {
+                Stream.concat(
+                        Stream.of(station.key().station()), station.history().formerIds().stream())
+                    .forEach(
+                        id -> byId.computeIfAbsent(id, absent -> new ArrayList<>()).add(station));
+              }
+              return listed;
+            });
+  }
+
+  private Future<?> resolve() {
+    var rules = new ArrayList<Edit>();
+    for (Edit asked : request.edits()) {
+      Edit edit = asked.change() instanceof Change.Withdraw ? asked : asked.of(station(asked));
+      if (edit.change() instanceof Change.Rule rule) {
+        List<Edit> named = named(edit, rule);
+        rules.addAll(named);
+        resolved.addAll(named);
+      } else {
+        resolved.add(
+            edit.change() instanceof Change.Sensor sensor ? edit.with(named(sensor)) : edit);
+      }
+    }
+    Future<?> compared = Future.succeededFuture();
+    for (Edit edit : rules) {
+      Target target = Target.parse(((Change.Rule) edit.change()).variable());
+      if (target != null
+          && (rules.size() <= COMPARED_FLAGS_MAX || edit.change() instanceof Change.Adjust)) {
+        compared = compared.compose(before -> compare(edit, target));
+      }
+    }
+    return compared;
+  }
+
+  private List<StationInfo> matches(StationKey asked) {
+    var selector = new StationSelector(asked.network(), asked.station());
+    String network =
+        node.canonical(new Selection(TimeRange.ALL, List.of(selector), Set.of(), null, List.of()))
+            .stations()
+            .get(0)
+            .network();
+    List<StationInfo> all = byId.getOrDefault(asked.station(), List.of());
+    List<StationInfo> exact =
+        all.stream().filter(one -> one.key().network().equals(network)).toList();
+    return !exact.isEmpty()
+        ? exact
+        : all.stream()
+            .filter(one -> network.isEmpty() || one.key().network().equalsIgnoreCase(network))
+            .toList();
+  }
+
+  private StationKey station(Edit edit) {
+    StationKey asked = edit.station();
+    List<StationInfo> found = matches(asked);
+    if (found.size() > 1) {
+      throw invalid(
+          "station '%s' is in several networks; name one of %s"
+              .formatted(
+                  asked.station(),
+                  found.stream()
+                      .map(one -> one.key().toString())
+                      .collect(Collectors.joining(", "))));
+    }
+    if (found.isEmpty()) {
+      boolean creates = edit.change() instanceof Change.Describe && !asked.network().isEmpty();
+      boolean created = resolved.stream().anyMatch(earlier -> earlier.station().equals(asked));
+      if (!creates && !created) {
+        throw new ApiException(
+            Reason.NOT_FOUND,
+            "station '%.140s' is not known; see 'mesohub stations'%s"
+                .formatted(
+                    asked.network().isEmpty() ? asked.station() : asked,
+                    edit.change() instanceof Change.Describe
+                        ? ", or write a new one as NETWORK/ID"
+                        : ""));
+      }
+      if (!created) {
+        warnings.add("station " + asked + " is new");
+      }
+      return asked;
+    }
+    StationKey key = found.get(0).key();
+    if (edit.change() instanceof Change.Rename rename) {
+      matches(new StationKey(key.network(), rename.id())).stream()
+          .filter(other -> !other.key().equals(key))
+          .forEach(
+              other ->
+                  warnings.add(
+                      "station %s exists, and becomes one station with %s"
+                          .formatted(other.key(), key)));
+    }
+    return key;
+  }
+
+  private static Change.Sensor named(Change.Sensor sensor) {
+    List<Target> targets = RuleNames.resolve(sensor.variable());
+    return targets.size() != 1
+        ? sensor
+        : new Change.Sensor(
+            targets.get(0).toString(), sensor.height(), sensor.model(), sensor.serial());
+  }
+
+  private static List<Edit> named(Edit edit, Change.Rule rule) {
+    List<Target> targets = RuleNames.resolve(rule.variable());
+    if (targets.isEmpty()) {
+      return List.of(edit);
+    }
+    if (rule instanceof Change.Flag flag) {
+      return targets.stream()
+          .map(one -> edit.with(new Change.Flag(one.toString(), flag.grade())))
+          .toList();
+    }
+    if (targets.size() > 1) {
+      throw invalid(
+          "'%s' is several variables; adjust one of %s".formatted(rule.variable(), targets));
+    }
+    var adjust = (Change.Adjust) rule;
+    String unit = adjust.unit().isEmpty() ? "" : Units.code(adjust.unit()).orElse(adjust.unit());
+    return List.of(
+        edit.with(
+            new Change.Adjust(
+                targets.get(0).toString(), adjust.operation(), adjust.amount(), unit)));
+  }
+
+  /** Compares a rule with the columns of its period, or of all times if that has none of them. */
+  private Future<?> compare(Edit edit, Target target) {
+    return columns(edit.station(), edit.period())
+        .compose(
+            own -> {
+              if (own.stream().anyMatch(target::covers)) {
+                return Future.succeededFuture(own);
+              }
+              warnings.add(
+                  "%s has no values of %s in this period so far".formatted(edit.station(), target));
+              return columns(edit.station(), TimeRange.ALL);
+            })
+        .map(
+            stored -> {
+              check(edit, target, stored);
+              return stored;
+            });
+  }
+
+  private static void check(Edit edit, Target target, List<Column> stored) {
+    List<Column> covered = stored.stream().filter(target::covers).toList();
+    String name = target.variable();
+    if (!name.equals(Target.ALL)
+        && VariableDictionary.variable(name).isEmpty()
+        && stored.stream().noneMatch(column -> column.variable().equals(name))) {
+      throw invalid(edit.station() + ": " + RuleNames.unknown(name, stored));
+    }
+    if (!(edit.change() instanceof Change.Adjust adjust) || name.equals(Target.ALL)) {
+      return;
+    }
+    List<String> instruments =
+        covered.stream()
+            .filter(column -> column.variable().equals(name))
+            .map(column -> Target.ofInstrument(column).toString())
+            .distinct()
+            .toList();
+    if (instruments.size() > 1) {
+      throw invalid(
+          "%s has several sensors of %s; name one of %s"
+              .formatted(edit.station(), name, String.join(", ", instruments)));
+    }
+    try {
+      covered.forEach(column -> EditCheck.check(adjust, column));
+    } catch (IllegalArgumentException e) {
+      throw invalid(edit.station() + ": " + e.getMessage());
+    }
+  }
+
+  private Future<List<Column>> columns(StationKey station, TimeRange range) {
+    var selector = new StationSelector(station.network(), station.station());
+    var rows = new Selection(range, List.of(selector), Set.of(), null, List.of());
+    return node.query(Query.builder(rows).rules(RuleMode.RAW).build())
+        .map(
+            result -> {
+              result.close();
+              return result.header().columns();
+            });
+  }
+
+  private Future<StationEdits.Outcome> commit() {
+    return node.edits()
+        .edit(
+            new StationEdits.Request(
+                resolved, request.dryRun(), request.principal(), request.networks()))
+        .map(
+            done ->
+                new StationEdits.Outcome(
+                    done.commit(),
+                    done.edits(),
+                    done.unchanged(),
+                    Stream.concat(warnings.stream(), done.warnings().stream())
+                        .distinct()
+                        .toList()));
+  }
+
+  private static ApiException invalid(String message) {
+    return new ApiException(Reason.INVALID, message);
+  }
+}

@@ -1,0 +1,101 @@
+package org.mesohub.api;
+
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.observation.StationKey;
+import org.mesohub.query.Selection;
+import org.mesohub.station.Edit;
+import org.mesohub.station.History;
+
+/** The station records and rules of this cluster. Failures are {@link ApiException}s. */
+@Internal(shared = true)
+public interface StationEdits {
+  /** Fails every operation as INVALID. */
+  StationEdits NONE =
+      new StationEdits() {
+        @Override
+        public Future<Outcome> edit(Request request) {
+          return unsupported();
+        }
+
+        @Override
+        public Future<List<Entry>> list(Filter filter) {
+          return unsupported();
+        }
+
+        @Override
+        public Future<SortedMap<StationKey, History>> histories(Filter filter) {
+          return unsupported();
+        }
+
+        private <T> Future<T> unsupported() {
+          return Future.failedFuture(
+              new ApiException(Reason.INVALID, "this node has no station records"));
+        }
+      };
+
+  /** Commits edits atomically, except those that would change nothing. */
+  Future<Outcome> edit(Request request);
+
+  /** Lists edits in the order in which they apply. */
+  Future<List<Entry>> list(Filter filter);
+
+  /** The histories of the selected stations, by current id. Ignores kinds and times. */
+  Future<SortedMap<StationKey, History>> histories(Filter filter);
+
+  /**
+   * Edits to commit.
+   *
+   * @param edits with their networks and the stored names of variables. A withdrawal needs only its
+   *     target.
+   * @param networks the request fails as FORBIDDEN if it would touch another network
+   */
+  @Internal(shared = true)
+  record Request(List<Edit> edits, boolean dryRun, String principal, Predicate<String> networks) {
+    public Request withNetworks(Predicate<String> allowed) {
+      return new Request(edits, dryRun, principal, allowed);
+    }
+  }
+
+  /**
+   * What a request changed, or would change.
+   *
+   * @param commit 0 in a dry run, and if nothing changed
+   * @param edits the new edits; in place of a withdrawal, what it undoes
+   */
+  @Internal(shared = true)
+  record Outcome(long commit, List<Edit> edits, int unchanged, List<String> warnings) {}
+
+  /**
+   * Which edits to list.
+   *
+   * @param selection only its times, stations and networks count
+   * @param kinds as {@code Change.kind}; empty for all
+   * @param withdrawn whether withdrawals and what they undo are listed too
+   * @param asOfCommit 0 for the latest
+   */
+  @Internal(shared = true)
+  record Filter(
+      Selection selection,
+      Set<String> kinds,
+      boolean withdrawn,
+      long asOfCommit,
+      Predicate<String> networks) {
+    public Filter withNetworks(Predicate<String> allowed) {
+      return new Filter(selection, kinds, withdrawn, asOfCommit, allowed);
+    }
+  }
+
+  /**
+   * A listed edit.
+   *
+   * @param withdrawnBy the id of its withdrawal; empty while it is in force
+   */
+  @Internal(shared = true)
+  record Entry(Edit edit, String withdrawnBy) {}
+}

@@ -1,0 +1,168 @@
+package org.mesohub.grpc.service;
+
+import static org.mesohub.grpc.wire.Invalid.invalid;
+
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.grpc.server.Service;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import org.mesohub.analysis.EditPlan;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.Reach;
+import org.mesohub.api.Right;
+import org.mesohub.api.StationEdits;
+import org.mesohub.catalog.EditCodec;
+import org.mesohub.grpc.Principal;
+import org.mesohub.grpc.call.Call;
+import org.mesohub.grpc.call.Outbound;
+import org.mesohub.grpc.call.ServiceContext;
+import org.mesohub.grpc.wire.RequestCodec;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.v1.EditRequest;
+import org.mesohub.proto.v1.EditResponse;
+import org.mesohub.proto.v1.ListEditsRequest;
+import org.mesohub.proto.v1.ListEditsResponse;
+import org.mesohub.proto.v1.ShowRequest;
+import org.mesohub.proto.v1.ShowResponse;
+import org.mesohub.proto.v1.StationEdit;
+import org.mesohub.proto.v1.StationServiceGrpcService;
+import org.mesohub.query.Selection;
+import org.mesohub.routing.Scope;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Stamp;
+
+/** Serves {@code mesohub.v1.StationService}. */
+public final class StationApi {
+  private static final int EDITS_MAX = 2_000;
+  private static final int SHOWN_MAX = 100;
+
+  /** Length of a message from which no further edit is added. */
+  private static final int MESSAGE_BYTES = 1 << 20;
+
+  private static final List<String> KINDS =
+      StationEdit.getDescriptor().getRealOneofs().get(0).getFields().stream()
+          .map(field -> field.getName())
+          .toList();
+
+  private final NodeApi node;
+
+  private StationApi(NodeApi node) {
+    this.node = node;
+  }
+
+  public static Service of(ServiceContext context, NodeApi node) {
+    var api = new StationApi(node);
+    return context
+        .service(StationServiceGrpcService.SERVICE_DESCRIPTOR)
+        .unary("Edit", Right.CURATE, EditRequest.parser(), api::edit)
+        .serverStream("ListEdits", Right.READ, ListEditsRequest.parser(), api::list)
+        .unary("Show", Right.READ, ShowRequest.parser(), api::show)
+        .build();
+  }
+
+  private Future<EditResponse> edit(Principal who, EditRequest request) {
+    if (request.getEditsCount() == 0 || request.getEditsCount() > EDITS_MAX) {
+      throw invalid("edits: " + request.getEditsCount() + " given; send 1 to " + EDITS_MAX);
+    }
+    List<Edit> edits = request.getEditsList().stream().map(StationApi::read).toList();
+    return EditPlan.commit(
+            node.calledBy(who.caller()).reaching(new Reach(Scope.AUTO, Reach.NO_DEADLINE)),
+            new StationEdits.Request(edits, request.getDryRun(), who.name(), any -> true))
+        .map(
+            done ->
+                EditResponse.newBuilder()
+                    .setCommit(done.commit())
+                    .addAllEdits(
+                        done.edits().stream().limit(2L * EDITS_MAX).map(EditCodec::write).toList())
+                    .setUnchanged(done.unchanged())
+                    .addAllWarnings(done.warnings())
+                    .build());
+  }
+
+  private static Edit read(StationEdit message) {
+    try {
+      return EditCodec.read(message).stamped(Stamp.NONE, 0);
+    } catch (IllegalArgumentException e) {
+      throw invalid("edits: " + e.getMessage());
+    }
+  }
+
+  private void list(Call call, ListEditsRequest request) {
+    if (!KINDS.containsAll(request.getKindsList())) {
+      throw invalid("kinds: expected some of " + String.join(", ", KINDS));
+    }
+    var selection =
+        new Selection(
+            EditCodec.range(
+                request.hasFromUs(), request.getFromUs(), request.hasToUs(), request.getToUs()),
+            RequestCodec.stations(request.getStationsList()),
+            Set.copyOf(request.getNetworksList()),
+            null,
+            List.of());
+    NodeApi view = node.calledBy(call.caller());
+    view.checkAccess(selection);
+    view.edits()
+        .list(
+            new StationEdits.Filter(
+                selection,
+                Set.copyOf(request.getKindsList()),
+                request.getWithdrawn(),
+                request.getAsOfCommit(),
+                any -> true))
+        .onComplete(entries -> write(call, entries.iterator()), call::fail);
+  }
+
+  private static void write(Call call, Iterator<StationEdits.Entry> left) {
+    Outbound.pump(
+        call,
+        () -> {
+          var response = ListEditsResponse.newBuilder();
+          for (int bytes = 0; left.hasNext() && bytes < MESSAGE_BYTES; ) {
+            StationEdits.Entry entry = left.next();
+            StationEdit edit =
+                EditCodec.write(entry.edit()).toBuilder()
+                    .setWithdrawnBy(entry.withdrawnBy())
+                    .build();
+            bytes += edit.getSerializedSize();
+            response.addEdits(edit);
+          }
+          return response.getEditsCount() == 0
+              ? null
+              : Buffer.buffer(response.build().toByteArray());
+        },
+        () -> null);
+  }
+
+  private Future<ShowResponse> show(Principal who, ShowRequest request) {
+    if (request.getStationsCount() == 0 || request.getStationsCount() > SHOWN_MAX) {
+      throw invalid("stations: " + request.getStationsCount() + " given; name 1 to " + SHOWN_MAX);
+    }
+    var selection =
+        new Selection(
+            TimeRange.ALL,
+            RequestCodec.stations(request.getStationsList()),
+            Set.of(),
+            null,
+            List.of());
+    NodeApi view = node.calledBy(who.caller());
+    view.checkAccess(selection);
+    return view.edits()
+        .histories(
+            new StationEdits.Filter(
+                selection, Set.of(), false, request.getAsOfCommit(), any -> true))
+        .map(
+            histories -> {
+              var response = ShowResponse.newBuilder();
+              histories.forEach(
+                  (key, history) ->
+                      response
+                          .addStationsBuilder()
+                          .setNetwork(key.network())
+                          .setStation(key.station())
+                          .setHistory(EditCodec.write(history)));
+              return response.build();
+            });
+  }
+}

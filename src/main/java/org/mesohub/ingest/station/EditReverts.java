@@ -1,0 +1,163 @@
+package org.mesohub.ingest.station;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.Commits;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.EditBatch;
+import org.mesohub.catalog.Edits;
+import org.mesohub.catalog.Journal;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.CommitRows;
+import org.mesohub.proto.internal.v1.Done;
+import org.mesohub.proto.internal.v1.RecordedPut;
+import org.mesohub.query.Selection;
+import org.mesohub.segment.RevertDiff;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
+import org.mesohub.station.Stamp;
+
+/** Reverts station lists and commands by withdrawing their batches. Blocks. */
+public record EditReverts(EditWriter writer) {
+  /** Null if the request names no edits. */
+  public Commits.@Nullable Reverted revert(Commits.Revert request) {
+    Set<Stamp> stamps = targets(writer.catalogue().confirmed(), request);
+    if (stamps.isEmpty()) {
+      return null;
+    }
+    if (stamps.stream().anyMatch(stamp -> !stamp.cluster().isEmpty())) {
+      throw refusal(
+          request,
+          Reason.INVALID,
+          "it was replicated from another cluster; revert it at that cluster");
+    }
+    return writer.retrying(state -> attempt(state, request, stamps));
+  }
+
+  private static Set<Stamp> targets(CatalogueState state, Commits.Revert request) {
+    Journal journal = state.retention().journal();
+    List<Stamp> all = state.edits().batches().stream().map(batch -> batch.stamp()).toList();
+    if (request.source().isEmpty()) {
+      long commit =
+          request.putId().isEmpty() || all.isEmpty()
+              ? request.commit()
+              : commitOfPut(journal, request);
+      CommitRecord record = journal.get(commit);
+      // The commit of a restore may have both rows and edits.
+      return request.upTo() != 0 || (record != null && record.getKind() == CommitRecord.Kind.PUT)
+          ? Set.of()
+          : all.stream().filter(stamp -> stamp.commit() == commit).collect(Collectors.toSet());
+    }
+    Set<Stamp> lists =
+        all.stream()
+            .filter(stamp -> request.commit() == 0 && request.putId().isEmpty())
+            .filter(stamp -> stamp.cluster().isEmpty() && stamp.source().equals(request.source()))
+            .filter(stamp -> request.upTo() == 0 || stamp.commit() <= request.upTo())
+            .collect(Collectors.toSet());
+    if (!lists.isEmpty() && journal.all().anyMatch(record -> hasRowsOf(record, request.source()))) {
+      throw refusal(
+          request,
+          Reason.INVALID,
+          "it has both rows and station lists; revert their commits, see mesohub commits");
+    }
+    return lists;
+  }
+
+  private static long commitOfPut(Journal journal, Commits.Revert request) {
+    return journal.ofPut(request.putId()).stream()
+        .mapToLong(CommitRecord::getCommit)
+        .filter(commit -> request.commit() == 0 || commit == request.commit())
+        .findFirst()
+        .orElse(0);
+  }
+
+  private static boolean hasRowsOf(CommitRecord record, String source) {
+    return record.getKind() == CommitRecord.Kind.PUT
+        && record.getPutsList().stream()
+            .anyMatch(put -> Journal.source(record, put).equals(source));
+  }
+
+  private Commits.@Nullable Reverted attempt(
+      CatalogueState state, Commits.Revert request, Set<Stamp> stamps) {
+    Ledger ledger = writer.described(state).ledger();
+    List<Edit> named = ledger.all().stream().filter(edit -> stamps.contains(edit.stamp())).toList();
+    Set<String> networks =
+        named.stream().map(edit -> edit.station().network()).collect(Collectors.toSet());
+    if (!networks.stream().allMatch(request.networks())) {
+      throw refusal(
+          request,
+          Reason.FORBIDDEN,
+          "it concerns a network that this token may not change; use a token for all its networks");
+    }
+    if (!request.curates() && stamps.stream().anyMatch(stamp -> stamp.source().isEmpty())) {
+      throw refusal(
+          request, Reason.FORBIDDEN, "it needs the right 'curate'; use a token that has it");
+    }
+    List<Edit> inForce = named.stream().filter(edit -> ledger.withdrawalOf(edit) == null).toList();
+    long commit = 0;
+    if (inForce.isEmpty() || request.dryRun()) {
+      if (!writer.isCurrent(state)) {
+        return null;
+      }
+    } else {
+      List<Edit> withdrawals =
+          inForce.stream()
+              .map(edit -> Edit.withdrawal(edit.station().network(), edit.stamp().batch(), ""))
+              .distinct()
+              .toList();
+      var record =
+          CommitRecord.newBuilder()
+              .setKind(CommitRecord.Kind.REVERT)
+              .setPrincipal(request.principal())
+              .setReverts(request.target())
+              .addPuts(RecordedPut.newBuilder().setDeleted(inForce.size()));
+      List<Edit> batch = EditWriter.batch(withdrawals, request.principal(), "");
+      Done done = writer.commit(state, batch, Map.of(), CommitRows.newBuilder(), record);
+      if (done == null) {
+        return null;
+      }
+      commit = done.getCommit();
+    }
+    return new Commits.Reverted(
+        commit,
+        state.commit(),
+        inForce.isEmpty(),
+        RevertDiff.Counts.NONE,
+        0,
+        new Selection(new TimeRange(0, 0), List.of(), networks, null, List.of()),
+        List.of(),
+        new Commits.Repeated(0, List.of(), List.of(), true),
+        inForce.size());
+  }
+
+  /** By commit, the commit of the withdrawal that undoes its batch now. */
+  public static Map<Long, Long> revertedBy(Edits edits) {
+    Ledger ledger = edits.ledger();
+    var byBatch = new HashMap<String, Long>();
+    for (Edit edit : ledger.all()) {
+      if (edit.change() instanceof Change.Withdraw one && ledger.withdrawalOf(edit) == null) {
+        byBatch.putIfAbsent(one.target(), edit.stamp().commit());
+      }
+    }
+    var byCommit = new HashMap<Long, Long>();
+    for (EditBatch batch : byBatch.isEmpty() ? List.<EditBatch>of() : edits.batches()) {
+      Long withdrawal = byBatch.get(batch.stamp().batch());
+      if (withdrawal != null && batch.stamp().cluster().isEmpty()) {
+        byCommit.put(batch.stamp().commit(), withdrawal);
+      }
+    }
+    return byCommit;
+  }
+
+  private static ApiException refusal(Commits.Revert request, Reason reason, String why) {
+    return new ApiException(reason, "cannot revert " + request.target() + ": " + why);
+  }
+}

@@ -1,0 +1,137 @@
+package org.mesohub.ingest.station;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.mesohub.api.StationEdits;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.ingest.NetworkRules;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.query.QueryEngine;
+import org.mesohub.query.Selection;
+import org.mesohub.retrieval.ApiErrors;
+import org.mesohub.retrieval.Pins;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.station.History;
+import org.mesohub.station.Ledger;
+import org.mesohub.station.Renames;
+
+/**
+ * Implements {@link StationEdits} on the leader.
+ *
+ * @param changes runs one request at a time
+ */
+public record EditService(Vertx vertx, EditWriter writer, Executor changes, NetworkRules networks)
+    implements StationEdits {
+  /** The kinds that are never in pages. */
+  private static final Set<String> INLINE_KINDS = Set.of("flag", "adjust", "rename", "withdraw");
+
+  @Override
+  public Future<Outcome> edit(Request request) {
+    List<Edit> edits =
+        request.edits().stream()
+            .map(
+                edit ->
+                    edit.of(
+                        new StationKey(
+                            networks.network(edit.station().network()), edit.station().station())))
+            .toList();
+    var named = new Request(edits, request.dryRun(), request.principal(), request.networks());
+    return ApiErrors.translated(
+        Future.fromCompletionStage(
+            CompletableFuture.supplyAsync(
+                () -> {
+                  writer.catalogue().confirmed();
+                  return writer.retrying(state -> new Editor(writer, state, named).run());
+                },
+                changes),
+            vertx.getOrCreateContext()));
+  }
+
+  @Override
+  public Future<List<Entry>> list(Filter filter) {
+    boolean inline = !filter.kinds().isEmpty() && INLINE_KINDS.containsAll(filter.kinds());
+    return read(
+        filter,
+        (state, commit) -> {
+          Ledger ledger =
+              (inline ? state.edits().ledger() : writer.described(state).ledger()).asOf(commit);
+          Predicate<StationKey> selected = selected(filter, ledger.renames());
+          return (filter.withdrawn() ? ledger.all() : ledger.inForce())
+              .stream()
+                  .filter(
+                      edit ->
+                          filter.kinds().isEmpty() || filter.kinds().contains(edit.change().kind()))
+                  .filter(
+                      edit ->
+                          edit.overlaps(filter.selection().range())
+                              && selected.test(edit.station()))
+                  .map(edit -> entry(edit, ledger))
+                  .toList();
+        });
+  }
+
+  private static Entry entry(Edit edit, Ledger ledger) {
+    Edit withdrawal = ledger.withdrawalOf(edit);
+    return new Entry(
+        edit.change() instanceof Change.Rename
+            ? edit
+            : edit.of(ledger.renames().current(edit.station())),
+        withdrawal == null ? "" : withdrawal.id());
+  }
+
+  @Override
+  public Future<SortedMap<StationKey, History>> histories(Filter filter) {
+    return read(
+        filter,
+        (state, commit) -> {
+          var latest = writer.described(state);
+          var described = commit < state.edits().commit() ? latest.asOf(commit) : latest;
+          Renames renames = described.ledger().renames();
+          SortedMap<StationKey, History> found = new TreeMap<>();
+          Stream.concat(described.keys().stream(), renames.renamed().stream())
+              .filter(selected(filter, renames))
+              .forEach(key -> found.computeIfAbsent(renames.current(key), described::history));
+          return found;
+        });
+  }
+
+  private Predicate<StationKey> selected(Filter filter, Renames renames) {
+    Selection selection = networks.canonical(filter.selection());
+    var named = new HashSet<>(selection.stations());
+    return key ->
+        filter.networks().test(key.network())
+            && (selection.networks().isEmpty() || selection.networks().contains(key.network()))
+            && (named.isEmpty()
+                || renames.idsOf(key).stream()
+                    .anyMatch(
+                        id ->
+                            named.contains(new StationSelector("", id.station()))
+                                || named.contains(
+                                    new StationSelector(id.network(), id.station()))));
+  }
+
+  private <T> Future<T> read(Filter filter, BiFunction<CatalogueState, Long, T> read) {
+    return ApiErrors.translated(
+        vertx.executeBlocking(
+            () -> {
+              writer.catalogue().confirmed();
+              try (Pins.Pinned pinned = writer.pins().pin(writer.catalogue()::rows)) {
+                return read.apply(
+                    pinned.state(), QueryEngine.commit(pinned.state(), filter.asOfCommit()));
+              }
+            },
+            false));
+  }
+}

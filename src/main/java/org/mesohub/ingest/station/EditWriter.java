@@ -1,0 +1,189 @@
+package org.mesohub.ingest.station;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.EditBatch;
+import org.mesohub.catalog.Snapshots;
+import org.mesohub.catalog.StationPages;
+import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.cluster.LogException;
+import org.mesohub.concurrent.Optimistic;
+import org.mesohub.ingest.Leases;
+import org.mesohub.ingest.RunUpload;
+import org.mesohub.proto.internal.v1.Applied;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.CommitRows;
+import org.mesohub.proto.internal.v1.Done;
+import org.mesohub.proto.internal.v1.EditsDelta;
+import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.retrieval.DescribedStations;
+import org.mesohub.retrieval.Pins;
+import org.mesohub.retrieval.StationRegister;
+import org.mesohub.segment.ChunkId;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Stamp;
+import org.mesohub.store.ChunkStore;
+
+/**
+ * Writes what describes stations, by compare-and-set on the state that it was compared with.
+ * Blocks.
+ *
+ * @param featureLevel what every voter can read of the catalogue
+ */
+public record EditWriter(
+    CatalogueLog catalogue,
+    StationRegister register,
+    ChunkStore store,
+    Leases leases,
+    Pins pins,
+    IntSupplier featureLevel) {
+  /** More networks might not fit into a log entry. */
+  private static final int RECORDED_NETWORKS_MAX = 4_096;
+
+  /** A longer batch of entries is stored in pages. */
+  private static final int INLINE_BYTES_MAX = 16 << 10;
+
+  /** Without vowels and look-alikes, so that an id is neither a word nor misread. */
+  private static final String ID_CHARS = "23456789bcdfghjkmnpqrstvwxz";
+
+  private static final int ID_LENGTH = 11;
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  /** Runs attempts on the current state until one does not return null for a conflict. */
+  public <T> T retrying(Function<CatalogueState, @Nullable T> attempt) {
+    return Optimistic.<T>retry(
+            Optimistic.ATTEMPTS_MAX,
+            number -> {
+              try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
+                return attempt.apply(pinned.state());
+              }
+            })
+        .orElseThrow(
+            () ->
+                new ApiException(
+                    Reason.OVERLOADED,
+                    "repeated write conflicts with other changes of stations; nothing was stored, try again"));
+  }
+
+  public DescribedStations described(CatalogueState state) {
+    return register.described(state);
+  }
+
+  /** Whether the stations are still as in a state; a deposed leader may not know of changes. */
+  public boolean isCurrent(CatalogueState state) {
+    CatalogueState now = catalogue.confirmed();
+    return now.stationPages().equals(state.stationPages())
+        && now.edits().commit() == state.edits().commit();
+  }
+
+  public boolean isSupported(CatalogueState state) {
+    return !state.edits().isEmpty() || featureLevel.getAsInt() >= Snapshots.WITH_EDITS;
+  }
+
+  /** Throws UNAVAILABLE unless {@link #isSupported}. */
+  public void requireSupport(CatalogueState state) {
+    if (!isSupported(state)) {
+      throw new ApiException(
+          Reason.UNAVAILABLE,
+          "not every member is known to support dated records and rules of stations; nothing was"
+              + " stored: start and upgrade all members");
+    }
+  }
+
+  /** Makes edits a new batch. */
+  public static List<Edit> batch(List<Edit> edits, String author, String source) {
+    var id = new StringBuilder();
+    RANDOM.ints(ID_LENGTH, 0, ID_CHARS.length()).forEach(i -> id.append(ID_CHARS.charAt(i)));
+    var stamp = new Stamp(id.toString(), "", 0, Stamp.NONE.timeMicros(), author, source);
+    var stamped = new ArrayList<Edit>(edits.size());
+    edits.forEach(
+        edit -> stamped.add(edit.stamped(stamp, edits.size() == 1 ? 0 : stamped.size() + 1)));
+    return stamped;
+  }
+
+  /**
+   * Commits edits.
+   *
+   * @param edits at least one, with their stamps
+   * @param shortened by stamp, what remains of earlier batches
+   * @param command with the put that the commit reports
+   * @return null on a conflict
+   */
+  public @Nullable Done commit(
+      CatalogueState state,
+      List<Edit> edits,
+      Map<Stamp, List<Edit>> shortened,
+      CommitRows.Builder command,
+      CommitRecord.Builder record) {
+    requireSupport(state);
+    Map<Stamp, List<Edit>> batches =
+        edits.stream().collect(groupingBy(Edit::stamp, LinkedHashMap::new, toList()));
+    withNetworks(record, edits.stream().map(edit -> edit.station().network()).toList());
+    return propose(
+        upload -> {
+          var delta = EditsDelta.newBuilder().setBasis(state.edits().commit());
+          batches.forEach((stamp, own) -> delta.addBatches(stored(stamp, own, upload).toProto()));
+          shortened.forEach(
+              (stamp, own) -> delta.addShortened(stored(stamp, own, upload).toProto()));
+          return Entry.newBuilder()
+              .setCommitEdits(command.setCondemnEpoch(state.condemnEpoch()).setEdits(delta))
+              .setRecord(record);
+        });
+  }
+
+  public static CommitRecord.Builder withNetworks(
+      CommitRecord.Builder record, Collection<String> touched) {
+    var networks = new TreeSet<>(touched);
+    return record.addAllNetworks(networks.size() <= RECORDED_NETWORKS_MAX ? networks : List.of());
+  }
+
+  private static EditBatch stored(Stamp stamp, List<Edit> edits, RunUpload upload) {
+    boolean paged =
+        edits.stream().allMatch(edit -> edit.change() instanceof Change.Entry)
+            && (edits.size() > INLINE_BYTES_MAX / 16
+                || new EditBatch(stamp, edits, List.of(), 0).toProto().getSerializedSize()
+                    > INLINE_BYTES_MAX);
+    List<ChunkId> pages =
+        paged ? StationPages.encodeEdits(edits).stream().map(upload::addPage).toList() : List.of();
+    return new EditBatch(stamp, paged ? List.of() : edits, pages, edits.size());
+  }
+
+  /** Proposes an entry once the pages that it has added are durable; null on a conflict. */
+  public @Nullable Done propose(Function<RunUpload, Entry.Builder> entry) {
+    var upload = new RunUpload(store, leases, catalogue::state, Runnable::run);
+    boolean settled = true;
+    try {
+      Entry.Builder proposal = entry.apply(upload);
+      upload.settle();
+      Applied applied = catalogue.propose(proposal);
+      if (applied.hasRefused()) {
+        throw new ApiException(
+            Reason.valueOf(applied.getRefused().getReason()), applied.getRefused().getMessage());
+      }
+      return applied.hasDone() ? applied.getDone() : null;
+    } catch (LogException e) {
+      settled = e.reason() != LogException.Reason.INDETERMINATE;
+      throw e;
+    } finally {
+      // An entry that may still be applied keeps its pages until the node restarts and knows.
+      if (settled) {
+        upload.release();
+      }
+    }
+  }
+}

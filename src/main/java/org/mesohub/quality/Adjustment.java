@@ -1,0 +1,149 @@
+package org.mesohub.quality;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Trace;
+import org.mesohub.observation.Units;
+import org.mesohub.station.Change;
+import org.mesohub.station.Change.Operation;
+
+/**
+ * An adjustment in the unit of one column: {@code gain * value + offset}. Decimals are computed
+ * exactly, and gain only the digits that the result needs. Immutable.
+ */
+final class Adjustment {
+  private static final int CIRCLE = 360;
+
+  /** Digits to which an offset is converted, beyond those that it was given with. */
+  private static final int CONVERTED_DIGITS = 4;
+
+  private static final long DIGITS_END = Decimal.pow10(CellState.SCALE_MAX);
+
+  private final BigDecimal gain;
+  private final BigDecimal offset;
+  private final long gainDigits;
+  private final long offsetDigits;
+  private final boolean rotates;
+  private final @Nullable Trace trace;
+
+  /** Throws {@link IllegalArgumentException} if the column's unit is of another quantity. */
+  Adjustment(Change.Adjust rule, Column column) {
+    String unit = column.unit();
+    this.rotates = rule.operation() == Operation.ROTATE;
+    this.trace = Trace.of(column);
+    if (rule.operation() == Operation.GAIN) {
+      BigDecimal zero =
+          Units.convertible("Cel", unit) ? convert(BigDecimal.ZERO, "Cel", unit) : BigDecimal.ZERO;
+      this.gain = plain(rule.amount());
+      this.offset = plain(zero.multiply(BigDecimal.ONE.subtract(gain)));
+    } else {
+      this.gain = BigDecimal.ONE;
+      this.offset = plain(rotates ? rule.amount() : difference(rule.amount(), rule.unit(), unit));
+    }
+    this.gainDigits = gain.unscaledValue().longValueExact();
+    this.offsetDigits = offset.unscaledValue().longValueExact();
+  }
+
+  private static BigDecimal plain(BigDecimal number) {
+    BigDecimal stripped = number.stripTrailingZeros();
+    return stripped.scale() < 0 ? stripped.setScale(0) : stripped;
+  }
+
+  /** A difference of 1 °C is one of 1.8 °F. */
+  private static BigDecimal difference(BigDecimal amount, String from, String to) {
+    if (from.equals(to)) {
+      return amount;
+    }
+    int scale = Math.max(0, amount.scale()) + CONVERTED_DIGITS;
+    return convert(amount.setScale(scale), from, to)
+        .subtract(convert(BigDecimal.ZERO.setScale(scale), from, to))
+        .setScale(scale, RoundingMode.HALF_EVEN);
+  }
+
+  private static BigDecimal convert(BigDecimal value, String from, String to) {
+    var digits = new Decimal(value.unscaledValue().longValueExact(), value.scale());
+    Decimal converted = Units.convert(digits, from, to);
+    return BigDecimal.valueOf(converted.unscaled(), converted.scale());
+  }
+
+  /** Adjusts the values of some rows in place. */
+  void apply(ColumnVector cells, int from, int to) {
+    byte[] states = cells.states();
+    for (int row = from; row < to; row++) {
+      if (states[row] < 0 || (trace != null && trace.matches(cells, row))) {
+        continue;
+      }
+      if (cells instanceof ColumnVector.Floats floats) {
+        floats.values()[row] = apply(floats.values()[row]);
+      } else {
+        apply(states, ((ColumnVector.Decimals) cells).unscaled(), row);
+      }
+    }
+  }
+
+  private float apply(float value) {
+    if (rotates && !isAngle(value)) {
+      return value;
+    }
+    double result = value * gain.doubleValue() + offset.doubleValue();
+    return (float) (rotates ? result - CIRCLE * Math.floor(result / CIRCLE) : result);
+  }
+
+  /** Other numbers are codes, such as 990 for a variable wind. */
+  private static boolean isAngle(double degrees) {
+    return degrees >= 0 && degrees <= CIRCLE;
+  }
+
+  private void apply(byte[] states, long[] unscaled, int row) {
+    if (rotates && !isAngle(Decimal.toDouble(unscaled[row], states[row]))) {
+      return;
+    }
+    int own = CellState.scale(states[row]);
+    int scale = Math.max(own + gain.scale(), offset.scale());
+    long digits = scale > CellState.SCALE_MAX ? DIGITS_END : digits(unscaled[row], own, scale);
+    if (digits <= -DIGITS_END || digits >= DIGITS_END) {
+      applyRounded(states, unscaled, row);
+      return;
+    }
+    for (; scale > own && digits % 10 == 0; scale--) {
+      digits /= 10;
+    }
+    unscaled[row] = digits;
+    states[row] = (byte) scale;
+  }
+
+  /** The digits of the result at a scale; {@link #DIGITS_END} if a long cannot hold them. */
+  private long digits(long value, int own, int scale) {
+    try {
+      long sum =
+          Math.addExact(
+              Math.multiplyExact(
+                  Math.multiplyExact(value, gainDigits), Decimal.pow10(scale - own - gain.scale())),
+              Math.multiplyExact(offsetDigits, Decimal.pow10(scale - offset.scale())));
+      return rotates ? Math.floorMod(sum, Math.multiplyExact(CIRCLE, Decimal.pow10(scale))) : sum;
+    } catch (ArithmeticException overflow) {
+      return DIGITS_END;
+    }
+  }
+
+  /** For a result with more digits than a cell has. It is missing if its whole part has. */
+  private void applyRounded(byte[] states, long[] unscaled, int row) {
+    BigDecimal exact =
+        BigDecimal.valueOf(unscaled[row], CellState.scale(states[row])).multiply(gain).add(offset);
+    if (rotates) {
+      var circle = BigDecimal.valueOf(CIRCLE);
+      exact = exact.remainder(circle).add(circle).remainder(circle);
+    }
+    int whole = Math.max(0, exact.precision() - exact.scale());
+    int scale = Math.min(exact.scale(), CellState.SCALE_MAX - whole);
+    states[row] = scale < 0 ? CellState.MISSING : (byte) scale;
+    // Rounding up could add a digit.
+    unscaled[row] =
+        scale < 0 ? 0 : exact.setScale(scale, RoundingMode.DOWN).unscaledValue().longValueExact();
+  }
+}

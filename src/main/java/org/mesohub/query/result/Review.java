@@ -1,0 +1,69 @@
+package org.mesohub.query.result;
+
+import java.util.Collection;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Column;
+import org.mesohub.quality.Coverage;
+import org.mesohub.quality.Rules;
+import org.mesohub.query.Quality;
+import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
+
+/**
+ * What a query does to stored values before it tests or returns them: first the adjustments, then
+ * the checks and flags.
+ *
+ * @param rules only those that can change the result
+ * @param withoutBad see {@link RuleMode#WITHOUT_BAD}
+ */
+public record Review(Quality quality, Rules rules, boolean withoutBad) {
+  public static final Review NONE = new Review(Quality.KEEP, Rules.NONE, false);
+
+  public static Review of(CatalogueState at, Query query) {
+    long commit = query.asOfCommit() == 0 ? at.commit() : query.asOfCommit();
+    return of(query, at.edits().isEmpty() ? Rules.NONE : at.edits().rulesAsOf(commit));
+  }
+
+  /**
+   * @param all the rules of the snapshot
+   */
+  public static Review of(Query query, Rules all) {
+    Rules rules = query.history() || query.rules() == RuleMode.RAW ? Rules.NONE : all;
+    boolean withoutBad = query.rules() == RuleMode.WITHOUT_BAD;
+    rules =
+        rules.select(
+            query.selection().range(), query.selection().stations(), query.selection().networks());
+    return new Review(
+        query.quality(),
+        query.quality() == Quality.KEEP && !withoutBad ? rules.adjustments() : rules,
+        withoutBad);
+  }
+
+  /** Without the rules of other columns. */
+  public Review covering(Collection<Column> columns) {
+    return rules.isEmpty() ? this : new Review(quality, rules.covering(columns), withoutBad);
+  }
+
+  /** Whether every value is returned as it is stored. */
+  public boolean isIdentity() {
+    return quality != Quality.REMOVE && rules.isEmpty();
+  }
+
+  public Coverage cover(ColumnarRows cells, int rows) {
+    if (rules.isEmpty()) {
+      return Coverage.NONE;
+    }
+    long[] times = cells.timeMicros();
+    return rules.cover(rows, cells::stationAt, row -> times[row]);
+  }
+
+  /** For the cells at {@link Hits#picks}. */
+  Coverage coverPicked(Hits hits) {
+    int[] picks = hits.picks();
+    if (rules.isEmpty() || picks == null) {
+      return cover(hits, hits.count());
+    }
+    long[] times = hits.timeMicros();
+    return rules.cover(picks.length, row -> hits.stationAt(picks[row]), row -> times[picks[row]]);
+  }
+}

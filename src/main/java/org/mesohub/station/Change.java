@@ -1,0 +1,136 @@
+package org.mesohub.station;
+
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.mesohub.Internal;
+import org.mesohub.station.Description.Field;
+
+/** What an {@link Edit} does. */
+@Internal(shared = true)
+public sealed interface Change {
+  /** The name of its kind in messages and requests: {@code describe}, {@code flag}. */
+  default String kind() {
+    return getClass().getSimpleName().toLowerCase(Locale.ROOT);
+  }
+
+  /** A change of a station's {@link History}. */
+  @Internal(shared = true)
+  sealed interface Entry extends Change {}
+
+  /** A change of the values that reads return. */
+  @Internal(shared = true)
+  sealed interface Rule extends Change {
+    /** The columns that it covers, as {@code quality.Target} writes them. */
+    String variable();
+  }
+
+  /**
+   * Sets or clears fields; the others stay.
+   *
+   * @param identifiers by scheme; an empty text clears one, as in {@code attributes}
+   * @param keepsHistory whether a field that varies over time is only filled in where it is
+   *     unknown, so that a station list without dates cannot undo a move
+   */
+  @Internal(shared = true)
+  record Describe(
+      Description values,
+      Set<Field> cleared,
+      Map<String, String> identifiers,
+      Map<String, String> attributes,
+      boolean keepsHistory)
+      implements Entry {
+    public Describe {
+      cleared = Set.copyOf(cleared);
+      identifiers = Map.copyOf(identifiers);
+      attributes = Map.copyOf(attributes);
+    }
+
+    /** An undated line of a station list. */
+    public static Describe listed(Description values) {
+      return new Describe(values, Set.of(), Map.of(), Map.of(), true);
+    }
+  }
+
+  /**
+   * Installs a sensor. With only a variable, it removes those of the variable.
+   *
+   * @param height metres above ground as decimal text; empty if unknown
+   */
+  @Internal(shared = true)
+  record Sensor(String variable, String height, String model, String serial) implements Entry {
+    boolean isRemoval() {
+      return height.isEmpty() && model.isEmpty() && serial.isEmpty();
+    }
+
+    /** Sensors of one variable coexist only at different heights, and if they are two devices. */
+    boolean replaces(Sensor other) {
+      return variable.equals(other.variable)
+          && (height.isEmpty()
+              || other.height.isEmpty()
+              || new BigDecimal(height).compareTo(new BigDecimal(other.height)) == 0
+              || (!serial.isEmpty() && serial.equals(other.serial)));
+    }
+  }
+
+  @Internal(shared = true)
+  record Note(String text) implements Entry {}
+
+  /** Discards the fields, sensors and notes so far. */
+  @Internal(shared = true)
+  record Remove() implements Entry {}
+
+  /** Gives a station another id in its network, see {@link Renames}. */
+  @Internal(shared = true)
+  record Rename(String id) implements Change {}
+
+  /** A person's verdict on values. */
+  @Internal(shared = true)
+  enum Grade {
+    GOOD,
+    SUSPECT,
+    BAD;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  @Internal(shared = true)
+  record Flag(String variable, Grade grade) implements Rule {}
+
+  @Internal(shared = true)
+  enum Operation {
+    OFFSET,
+    GAIN,
+    ROTATE;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * Corrects values.
+   *
+   * @param unit of an offset; empty for the other operations, and for columns without a unit
+   */
+  @Internal(shared = true)
+  record Adjust(String variable, Operation operation, BigDecimal amount, String unit)
+      implements Rule {
+    public Adjust {
+      amount = amount.stripTrailingZeros();
+    }
+  }
+
+  /**
+   * Undoes edits of its network, which may be withdrawals.
+   *
+   * @param target see {@link Edit#isNamedBy}
+   */
+  @Internal(shared = true)
+  record Withdraw(String target) implements Change {}
+}

@@ -1,0 +1,60 @@
+package org.mesohub.station;
+
+import java.util.Comparator;
+import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+
+/**
+ * One change to a station's records, or one rule for its values. Edits are never altered: a later
+ * one overrides or withdraws them.
+ *
+ * @param station with an empty id in a withdrawal, which concerns its whole network
+ * @param period within {@link TimeRange#ALL}, whose bounds stand for open ends
+ * @param index position in its batch, from 1; 0 for the only edit
+ */
+@Internal(shared = true)
+public record Edit(
+    StationKey station, TimeRange period, Change change, String reason, Stamp stamp, int index) {
+  /** The order in which edits apply, which is the same in every cluster. */
+  public static final Comparator<Edit> ORDER =
+      Comparator.<Edit>comparingLong(edit -> edit.stamp.timeMicros())
+          .thenComparing(edit -> edit.stamp.batch())
+          .thenComparingInt(Edit::index);
+
+  /** An edit that is not committed. */
+  public Edit(StationKey station, TimeRange period, Change change, String reason) {
+    this(station, period, change, reason, Stamp.NONE, 0);
+  }
+
+  /** Withdraws the edits of a network that have an id, or belong to a batch. */
+  public static Edit withdrawal(String network, String target, String reason) {
+    return new Edit(
+        new StationKey(network, ""), TimeRange.ALL, new Change.Withdraw(target), reason);
+  }
+
+  public String id() {
+    return index == 0 ? stamp.batch() : stamp.batch() + "." + index;
+  }
+
+  /** Whether a text is its id or that of its batch. */
+  public boolean isNamedBy(String target) {
+    return target.equals(stamp.batch()) || target.equals(id());
+  }
+
+  public boolean overlaps(TimeRange range) {
+    return !period.intersect(range).isEmpty();
+  }
+
+  public Edit stamped(Stamp other, int position) {
+    return new Edit(station, period, change, reason, other, position);
+  }
+
+  public Edit of(StationKey other) {
+    return new Edit(other, period, change, reason, stamp, index);
+  }
+
+  public Edit with(Change other) {
+    return new Edit(station, period, other, reason, stamp, index);
+  }
+}

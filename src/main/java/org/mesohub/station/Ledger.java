@@ -1,0 +1,90 @@
+package org.mesohub.station;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
+
+/**
+ * A set of edits, with their withdrawals resolved. It depends on the set alone, so clusters that
+ * have received the same edits in any order agree. Immutable.
+ */
+@Internal(shared = true)
+public final class Ledger {
+  public static final Ledger EMPTY = new Ledger(List.of());
+
+  private final List<Edit> all;
+  private final List<Edit> inForce;
+  private final Renames renames;
+
+  /** The withdrawals in force, by network and target. */
+  private final Map<StationKey, Edit> withdrawals = new HashMap<>();
+
+  /**
+   * @param edits in any order; of those with one id, the first counts
+   */
+  public Ledger(Collection<Edit> edits) {
+    var sorted = new ArrayList<>(edits);
+    sorted.sort(Edit.ORDER);
+    var distinct = new ArrayList<Edit>(sorted.size());
+    for (Edit edit : sorted) {
+      if (distinct.isEmpty()
+          || edit.stamp().batch().isEmpty()
+          || Edit.ORDER.compare(distinct.get(distinct.size() - 1), edit) != 0) {
+        distinct.add(edit);
+      }
+    }
+    // A withdrawal follows what it undoes, so the newest edit is always in force.
+    var active = new ArrayList<Edit>();
+    for (int i = distinct.size() - 1; i >= 0; i--) {
+      Edit edit = distinct.get(i);
+      if (withdrawalOf(edit) != null) {
+        continue;
+      }
+      if (edit.change() instanceof Change.Withdraw withdraw) {
+        withdrawals.put(new StationKey(edit.station().network(), withdraw.target()), edit);
+      } else {
+        active.add(edit);
+      }
+    }
+    Collections.reverse(active);
+    this.all = Collections.unmodifiableList(distinct);
+    this.inForce = Collections.unmodifiableList(active);
+    this.renames = new Renames(active);
+  }
+
+  /** In {@link Edit#ORDER}. */
+  public List<Edit> all() {
+    return all;
+  }
+
+  /** Without withdrawals and what they undo, in {@link Edit#ORDER}. */
+  public List<Edit> inForce() {
+    return inForce;
+  }
+
+  public Renames renames() {
+    return renames;
+  }
+
+  /** The withdrawal that undoes an edit; null while the edit is in force. */
+  public @Nullable Edit withdrawalOf(Edit edit) {
+    if (withdrawals.isEmpty()) {
+      return null;
+    }
+    String network = edit.station().network();
+    Edit ofBatch = withdrawals.get(new StationKey(network, edit.stamp().batch()));
+    return ofBatch != null ? ofBatch : withdrawals.get(new StationKey(network, edit.id()));
+  }
+
+  /** The edits that this cluster had after a commit. */
+  public Ledger asOf(long commit) {
+    List<Edit> earlier = all.stream().filter(edit -> edit.stamp().commit() <= commit).toList();
+    return earlier.size() == all.size() ? this : new Ledger(earlier);
+  }
+}

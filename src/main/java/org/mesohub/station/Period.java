@@ -1,0 +1,74 @@
+package org.mesohub.station;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.mesohub.Internal;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Change.Describe;
+import org.mesohub.station.Change.Sensor;
+
+/** What is known of a station during a period in which nothing about it changed. */
+@Internal(shared = true)
+public record Period(
+    TimeRange range,
+    Description description,
+    Map<String, String> identifiers,
+    Map<String, String> attributes,
+    List<Sensor> sensors)
+    implements Located {
+  /** All times, with nothing but a description. */
+  public static Period always(Description description) {
+    return new Period(TimeRange.ALL, description, Map.of(), Map.of(), List.of());
+  }
+
+  /** Whether nothing is known. */
+  public boolean isBlank() {
+    return hasFactsOf(always(Description.NONE));
+  }
+
+  boolean hasFactsOf(Period other) {
+    return equals(other.during(range));
+  }
+
+  Period during(TimeRange other) {
+    return new Period(other, description, identifiers, attributes, sensors);
+  }
+
+  Period with(Describe change) {
+    Description updated = description.updatedBy(change.values());
+    return new Period(
+        range,
+        change.cleared().isEmpty()
+            ? updated
+            : Description.from(field -> change.cleared().contains(field) ? "" : updated.get(field)),
+        updated(identifiers, change.identifiers()),
+        updated(attributes, change.attributes()),
+        sensors);
+  }
+
+  Period with(Sensor sensor) {
+    if (sensors.contains(sensor)) {
+      return this;
+    }
+    var installed = new ArrayList<>(sensors);
+    installed.removeIf(sensor::replaces);
+    if (!sensor.isRemoval()) {
+      installed.add(sensor);
+    }
+    installed.sort(Comparator.comparing(Sensor::variable).thenComparing(Sensor::height));
+    return new Period(range, description, identifiers, attributes, List.copyOf(installed));
+  }
+
+  private static Map<String, String> updated(Map<String, String> old, Map<String, String> update) {
+    if (update.isEmpty()) {
+      return old;
+    }
+    var all = new HashMap<>(old);
+    all.putAll(update);
+    all.values().removeIf(String::isEmpty);
+    return all.equals(update) ? update : Map.copyOf(all);
+  }
+}
