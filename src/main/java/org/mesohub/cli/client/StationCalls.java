@@ -1,0 +1,71 @@
+package org.mesohub.cli.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.proto.v1.EditRequest;
+import org.mesohub.proto.v1.EditResponse;
+import org.mesohub.proto.v1.ListEditsRequest;
+import org.mesohub.proto.v1.ListEditsResponse;
+import org.mesohub.proto.v1.ShowRequest;
+import org.mesohub.proto.v1.ShowResponse;
+import org.mesohub.proto.v1.StationEdit;
+import org.mesohub.proto.v1.StationServiceGrpcClient;
+
+/**
+ * Blocking calls of {@code mesohub.v1.StationService}. They throw {@link CallException}, or {@link
+ * CliException} if the node's release lacks the service.
+ */
+public final class StationCalls {
+  /** Edits that the node accepts in one request. */
+  public static final int EDITS_MAX = 2_000;
+
+  private StationCalls() {}
+
+  /** Commits edits atomically. Every failure is a {@link CliException}. */
+  public static EditResponse edit(NodeClient client, EditRequest request) {
+    try {
+      return supported(client, () -> client.call(StationServiceGrpcClient.Edit, request));
+    } catch (CallException e) {
+      throw request.getDryRun()
+          ? new CliException(e.exitCodeOfRead(), String.valueOf(e.getMessage()))
+          : e.ofChange();
+    }
+  }
+
+  /** The matching edits, oldest first. */
+  public static List<StationEdit> list(NodeClient client, ListEditsRequest request) {
+    return supported(
+        client,
+        () -> {
+          var edits = new ArrayList<StationEdit>();
+          try (var pages =
+              ResponseReader.open(client, StationServiceGrpcClient.ListEdits, request)) {
+            for (ListEditsResponse page = pages.next(); page != null; page = pages.next()) {
+              edits.addAll(page.getEditsList());
+            }
+          }
+          return edits;
+        });
+  }
+
+  public static ShowResponse show(NodeClient client, ShowRequest request) {
+    return supported(client, () -> client.call(StationServiceGrpcClient.Show, request));
+  }
+
+  private static <T> T supported(NodeClient client, Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (CallException e) {
+      if (!e.status().equals("UNIMPLEMENTED")) {
+        throw e;
+      }
+      throw new CliException(
+          ExitCode.REFUSED,
+          "the release of the node at %s has no station records, flags or adjustments; upgrade the node"
+              .formatted(client.node()));
+    }
+  }
+}
