@@ -1,6 +1,7 @@
 package org.mesohub.query;
 
 import java.util.Set;
+import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -15,8 +16,18 @@ public interface ListedStations {
   /** The stations that the lists of a catalogue version have inside a box; may block on storage. */
   Set<StationKey> inside(CatalogueState at, BoundingBox box);
 
-  /** The same, with each key also in the spellings that the rows of a range give its network. */
+  /** The stations inside throughout a range, also in the spellings that its rows give networks. */
   default Set<StationKey> inside(CatalogueState at, BoundingBox box, TimeRange range) {
     return inside(at, box);
+  }
+
+  /**
+   * When the stations were inside a box, by the records after a commit. The range only selects the
+   * spellings of networks.
+   */
+  @Internal(shared = true)
+  default InsideStations periodsInside(
+      CatalogueState at, long commit, BoundingBox box, TimeRange range) {
+    return InsideStations.of(inside(at, box, range));
   }
 }

@@ -22,6 +22,7 @@ import org.mesohub.catalog.StationPages;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
+import org.mesohub.query.InsideStations;
 import org.mesohub.query.ListedStations;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.station.Change;
@@ -58,6 +59,8 @@ public final class StationRegister implements ListedStations {
   private final Set<String> restricted;
   private final Cache<Key, DescribedStations> read = lastRead();
   private final Cache<List<ChunkId>, Pages> decoded = lastRead();
+  private final Cache<Key, PositionIndex> positions = lastRead();
+  private final Cache<Map.Entry<Key, Long>, PositionIndex> earlierPositions = lastRead();
 
   private static <K, V> Cache<K, V> lastRead() {
     return Caffeine.newBuilder().maximumSize(1).expireAfterAccess(IDLE_MAX).build();
@@ -104,33 +107,29 @@ public final class StationRegister implements ListedStations {
 
   @Override
   public Set<StationKey> inside(CatalogueState at, BoundingBox box, TimeRange range) {
-    DescribedStations described = described(at);
-    if (described.keys().isEmpty()) {
-      return Set.of();
+    return periodsInside(at, at.commit(), box, range).throughout(range);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public InsideStations periodsInside(
+      CatalogueState at, long commit, BoundingBox box, TimeRange range) {
+    DescribedStations latest = described(at);
+    if (latest == NONE_DESCRIBED) {
+      return InsideStations.NONE;
     }
+    var key = new Key(at.stationPages(), at.edits());
+    PositionIndex index =
+        commit < at.edits().commit()
+            ? earlierPositions.get(
+                Map.entry(key, commit), absent -> new PositionIndex(latest.asOf(commit)))
+            : positions.get(key, absent -> new PositionIndex(latest));
     var networks = new HashSet<String>();
     if (!range.isEmpty()) {
       at.daysBetween(range.firstDay(), range.lastDay())
           .forEach(day -> networks.addAll(day.getValue().networks()));
     }
-    var rows = new NetworkSpellings(networks);
-    var inside = new HashSet<StationKey>();
-    String network = null;
-    var spellings = new HashSet<String>();
-    for (StationKey listed : described.keys()) {
-      if (!listed.network().equals(network)) {
-        network = listed.network();
-        spellings = new HashSet<>(described.matches(network, rows));
-        spellings.add(network);
-      }
-      for (String spelling : spellings) {
-        var key = new StationKey(spelling, listed.station());
-        if (isInside(described.describe(key, now(at)), box)) {
-          inside.add(key);
-        }
-      }
-    }
-    return Collections.unmodifiableSet(inside);
+    return index.inside(box, new NetworkSpellings(networks));
   }
 
   static boolean isInside(Located station, BoundingBox box) {

@@ -9,16 +9,17 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.BoundingBox;
+import org.mesohub.query.InsideStations;
 import org.mesohub.query.result.ColumnarRows;
 
 /**
  * Tests whether a row lies inside a bounding box: by its own coordinates (the first of several
- * columns that has a value), else by those of a station list. Rows without any are outside, unless
- * {@link #keepsUnplaced}.
+ * columns that has a value), else by its station's record of its time. Rows without any are
+ * outside, unless {@link #keepsUnplaced}.
  *
  * @param latitudes columns of the latitude in degrees
  * @param longitudes columns of the longitude in degrees
- * @param listed stations that lists have inside
+ * @param inside decides for rows without coordinates
  * @param keepsUnplaced whether all rows without a position pass, as another cluster may list their
  *     stations
  */
@@ -26,19 +27,24 @@ public record BoundingBoxPredicate(
     BoundingBox box,
     List<Column> latitudes,
     List<Column> longitudes,
-    Set<StationKey> listed,
+    InsideStations inside,
     boolean keepsUnplaced) {
   public static final String LATITUDE = "latitude";
   public static final String LONGITUDE = "longitude";
 
   /** The test over those columns of a plan that hold positions. */
-  static BoundingBoxPredicate of(BoundingBox box, List<Column> columns, Set<StationKey> listed) {
+  static BoundingBoxPredicate of(BoundingBox box, List<Column> columns, InsideStations inside) {
     return new BoundingBoxPredicate(
-        box, degrees(LATITUDE, columns), degrees(LONGITUDE, columns), listed, false);
+        box, degrees(LATITUDE, columns), degrees(LONGITUDE, columns), inside, false);
+  }
+
+  /** The stations that are inside at all times. */
+  public Set<StationKey> listed() {
+    return inside.always();
   }
 
   BoundingBoxPredicate keepingUnplaced() {
-    return new BoundingBoxPredicate(box, latitudes, longitudes, listed, true);
+    return new BoundingBoxPredicate(box, latitudes, longitudes, inside, true);
   }
 
   private static List<Column> degrees(String variable, List<Column> columns) {
@@ -49,7 +55,7 @@ public record BoundingBoxPredicate(
 
   boolean mayMatch(ZoneMap stats) {
     boolean placed =
-        (listed.isEmpty() && !keepsUnplaced)
+        (inside.isEmpty() && !keepsUnplaced)
             || (latitudes.stream().anyMatch(stats::isFull)
                 && longitudes.stream().anyMatch(stats::isFull));
     return !placed || mayBeInside(stats);
@@ -80,9 +86,17 @@ public record BoundingBoxPredicate(
 
   private boolean isInside(ColumnarRows cells, int row, double longitude, double latitude) {
     if (Double.isNaN(longitude) || Double.isNaN(latitude)) {
-      return keepsUnplaced || (!listed.isEmpty() && listed.contains(cells.stationAt(row)));
+      return keepsUnplaced || (!inside.isEmpty() && isRecordedInside(cells, row));
     }
     return box.contains(longitude, latitude);
+  }
+
+  /** Decodes times only if some station has moved. */
+  private boolean isRecordedInside(ColumnarRows cells, int row) {
+    StationKey station = cells.stationAt(row);
+    return inside.moved().isEmpty()
+        ? inside.contains(station)
+        : inside.contains(station, cells.timeMicros()[row]);
   }
 
   private static double[] values(List<Column> columns, ColumnarRows cells, int rows) {

@@ -19,6 +19,7 @@ import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.Condition;
+import org.mesohub.query.InsideStations;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
 
@@ -35,20 +36,30 @@ import org.mesohub.query.Selection;
 public final class PredicateCompiler {
   private PredicateCompiler() {}
 
+  /** As the other form, for stations that never moved. */
+  public static RowPredicate compile(
+      Selection selection, List<Column> columns, Function<BoundingBox, Set<StationKey>> listed) {
+    BoundingBox box = selection.bbox();
+    return compile(
+        selection,
+        columns,
+        box == null ? InsideStations.NONE : InsideStations.of(listed.apply(box)));
+  }
+
   /**
    * The predicate of a selection over the columns of a plan. Throws {@link InvalidQueryException}.
    *
-   * @param listed asked only when there is a box
+   * @param inside of the selection's box
    */
   public static RowPredicate compile(
-      Selection selection, List<Column> columns, Function<BoundingBox, Set<StationKey>> listed) {
+      Selection selection, List<Column> columns, InsideStations inside) {
     var clauses = new ArrayList<List<ColumnPredicate>>();
     for (Condition condition : selection.where()) {
       clauses.add(compile(condition, columns));
     }
     BoundingBox box = selection.bbox();
     return new RowPredicate(
-        clauses, box == null ? null : BoundingBoxPredicate.of(box, columns, listed.apply(box)));
+        clauses, box == null ? null : BoundingBoxPredicate.of(box, columns, inside));
   }
 
   private static List<ColumnPredicate> compile(Condition condition, List<Column> columns) {
