@@ -50,7 +50,7 @@ public final class FilterOptions {
       names = "--qc",
       paramLabel = "WAY",
       description =
-          "Values that fail a check (out of range, or flagged by their source): keep (the"
+          "Values that fail a check (out of range, or flagged by their source or as bad): keep (the"
               + " default), mark in a separate column, or remove (the default of stats).")
   @Nullable Way qc;
 
@@ -60,6 +60,11 @@ public final class FilterOptions {
           "Compute dew point, humidity, wet bulb, heat index, wind chill, pressures and wind"
               + " components where they were not observed: those in --var, or all.")
   public boolean derive;
+
+  @Option(
+      names = "--raw",
+      description = "Use the values as they were put, without flags and adjustments.")
+  public boolean raw;
 
   @Option(
       names = "--as-of",

@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
 public final class GetCommand implements Callable<Integer> {
   /** Options that apply only to stored rows. */
   private static final String ROW_OPTIONS =
-      "--zone --headings --as-of --units --qc --derive --history --count";
+      "--zone --headings --as-of --units --qc --derive --raw --history --count";
 
   private static final String OBJECT_REFUSES =
       "--station --network --from --to --bbox --where --var --format --limit --rejects";

@@ -58,6 +58,7 @@ public final class LatestCommand implements Callable<Integer> {
             .setUnits(query.getUnits())
             .setQuality(query.getQuality())
             .setDerive(query.getDerive())
+            .setRaw(query.getRaw())
             .setMaxStalenessMs(query.getMaxStalenessMs())
             .setAsOfCommit(query.getAsOfCommit())
             .setScope(query.getScope())

@@ -60,6 +60,7 @@ public final class ReadOptions {
         .setUnits(filter.units("source"))
         .setQuality(filter.quality())
         .setDerive(filter.derive)
+        .setRaw(filter.raw)
         .setAsOfCommit(filter.asOf())
         .setMaxStalenessMs(stale.millis())
         .setScope(scope.value());
