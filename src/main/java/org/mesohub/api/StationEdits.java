@@ -1,13 +1,16 @@
 package org.mesohub.api;
 
 import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.UUID;
 import java.util.function.Predicate;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.station.Edit;
 import org.mesohub.station.History;
@@ -15,7 +18,7 @@ import org.mesohub.station.History;
 /** The station records and rules of this cluster. Failures are {@link ApiException}s. */
 @Internal(shared = true)
 public interface StationEdits {
-  /** Fails every operation as INVALID. */
+  /** Has no edits, and fails every other operation as INVALID. */
   StationEdits NONE =
       new StationEdits() {
         @Override
@@ -33,6 +36,11 @@ public interface StationEdits {
           return unsupported();
         }
 
+        @Override
+        public Future<String> digest(TimeRange range, long asOfCommit, Predicate<String> networks) {
+          return Future.succeededFuture("");
+        }
+
         private <T> Future<T> unsupported() {
           return Future.failedFuture(
               new ApiException(Reason.INVALID, "this node has no station records"));
@@ -44,6 +52,28 @@ public interface StationEdits {
 
   /** Lists edits in the order in which they apply. */
   Future<List<Entry>> list(Filter filter);
+
+  /**
+   * A hash of the flags, adjustments and renames that decide how the rows of a range are read;
+   * empty without any. Unlike the other methods it is open to every reader.
+   *
+   * @param asOfCommit 0 for the latest
+   */
+  default Future<String> digest(TimeRange range, long asOfCommit, Predicate<String> networks) {
+    var rows = new Selection(range, List.of(), Set.of(), null, List.of());
+    return list(new Filter(rows, Set.of("flag", "adjust", "rename"), false, asOfCommit, networks))
+        .map(
+            all ->
+                all.isEmpty()
+                    ? ""
+                    : UUID.nameUUIDFromBytes(
+                            all.stream()
+                                .map(one -> one.edit().id())
+                                .toList()
+                                .toString()
+                                .getBytes(StandardCharsets.UTF_8))
+                        .toString());
+  }
 
   /** The histories of the selected stations, by current id. Ignores kinds and times. */
   Future<SortedMap<StationKey, History>> histories(Filter filter);

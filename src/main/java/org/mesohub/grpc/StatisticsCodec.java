@@ -33,6 +33,7 @@ public final class StatisticsCodec {
         request.getQualityValue() == 0
             ? Quality.REMOVE
             : RequestCodec.quality(request.getQuality());
+    options.raw = request.getRaw();
     options.derive = request.getDerive();
     options.minCoverage = request.getMinCoverage();
     options.cadence = request.getCadence();

@@ -13,10 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Spliterator;
+import java.util.Spliterators;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
@@ -42,6 +45,7 @@ public final class Aggregation {
   private final SummaryStore store;
   private final List<SeriesInput> inputs;
   private final RemovedValues removed;
+  private final AdjustedPeriods adjusted;
   private final Map<StationKey, StationFacts> facts = new HashMap<>();
   private final Map<StationKey, @Nullable Series[]> stations = new HashMap<>();
   private final Map<ZoneId, Periods> calendars = new HashMap<>();
@@ -74,7 +78,9 @@ public final class Aggregation {
             columns,
             column ->
                 request.subjects().stream().anyMatch(one -> one.reads(column))
-                    || inputs.stream().anyMatch(one -> one.readsExtreme(column)));
+                    || inputs.stream().anyMatch(one -> one.readsExtreme(column)),
+            !request.removesValues());
+    this.adjusted = new AdjustedPeriods(columns, inputs);
     listed.forEach(station -> facts.put(station.key(), station));
   }
 
@@ -91,9 +97,15 @@ public final class Aggregation {
       if (removed.isPossible()) {
         removed.add(from, to, periods(batch.stationAt(from)).range());
       }
+      if (adjusted.isPossible()) {
+        adjusted.add(batch, from, to, periods(batch.stationAt(from)));
+      }
     }
     workspace.hold(
-        stateBytes + store.bytes() + stations.size() * (STATION_BYTES + 4L * inputs.size()));
+        stateBytes
+            + store.bytes()
+            + adjusted.bytes()
+            + stations.size() * (STATION_BYTES + 4L * inputs.size()));
   }
 
   private void add(StationKey station, int from, int to) {
@@ -179,7 +191,9 @@ public final class Aggregation {
       SeriesInput input = inputs.get(i);
       if (series != null && !(series.hasOnlyExtremes() && hasValues(all, input.subject()))) {
         found.add(input.subject().variable());
-        pending.add(() -> rows(station, input.name(), series.unit(), series.finish()));
+        int index = i;
+        pending.add(
+            () -> rows(station, input.name(), series.unit(), results(station, index, series)));
       }
     }
     for (Subject subject : request.subjects()) {
@@ -187,6 +201,24 @@ public final class Aggregation {
         pending.add(() -> rows(station, subject.label(), "", Collections.emptyIterator()));
       }
     }
+  }
+
+  private Iterator<PeriodResult> results(StationKey station, int input, Series series) {
+    Iterator<PeriodResult> results = series.finish();
+    return !adjusted.isPossible()
+        ? results
+        : StreamSupport.stream(
+                Spliterators.spliteratorUnknownSize(results, Spliterator.ORDERED), false)
+            .map(
+                one ->
+                    adjusted.has(station, input, one.period())
+                        ? new PeriodResult(
+                            one.period(),
+                            one.values(),
+                            one.coverage(),
+                            AdjustedPeriods.marked(one.basis()))
+                        : one)
+            .iterator();
   }
 
   /** Whether some series of a station has values of the subject itself. */

@@ -33,6 +33,7 @@ final class Normals {
   private final double[] sums;
   private final int[] counts;
   private final Set<String> bases = new TreeSet<>();
+  private boolean adjusted;
   private double min = Double.NaN;
   private double minTime = Double.NaN;
   private double max = Double.NaN;
@@ -99,7 +100,9 @@ final class Normals {
     } else {
       return;
     }
-    bases.add(row.basis());
+    String basis = AdjustedPeriods.unmarked(row.basis());
+    bases.add(basis);
+    adjusted |= !basis.equals(row.basis());
     if (complete) {
       years++;
       coverage += row.coverage();
@@ -133,6 +136,7 @@ final class Normals {
                 IntStream.range(0, width).mapToDouble(i -> Digits.round(sums[i] / counts[i])),
                 DoubleStream.of(min, minTime, max, maxTime, years))
             .toArray();
+    String basis = String.join(" ", bases).strip();
     return new StatisticsRow(
         first.station(),
         label,
@@ -142,6 +146,6 @@ final class Normals {
         first.unit(),
         values,
         Digits.share(coverage / periods),
-        String.join(" ", bases).strip());
+        adjusted ? AdjustedPeriods.marked(basis) : basis);
   }
 }

@@ -1,7 +1,10 @@
 package org.mesohub.statistics;
 
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -9,32 +12,41 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Quality;
+import org.mesohub.query.ValueMark;
 
-/** Counts the values of the requested variables that {@link Quality#FAILED_CHECKS} lists. */
+/** Counts the removed values of the requested variables, from {@link Quality#FAILED_CHECKS}. */
 final class RemovedValues {
   private final int position;
 
-  /** What precedes the failed checks of each requested column in a cell. */
-  private final List<String> labels;
+  private final Set<String> labels;
+  private final boolean onlyBad;
+
+  /** By code of the marks; -1 until it is needed. */
+  private int[] counts = {};
 
   private ColumnVector.@Nullable Texts marks;
   private long[] times = {};
   private long count;
 
-  RemovedValues(List<Column> header, Predicate<Column> requested) {
+  /**
+   * @param onlyBad whether the values that fail an automatic check are kept
+   */
+  RemovedValues(List<Column> header, Predicate<Column> requested, boolean onlyBad) {
+    this.onlyBad = onlyBad;
     this.position = header.indexOf(Quality.FAILED_CHECKS);
     this.labels =
         header.stream()
             .filter(requested)
-            .map(column -> " " + VariableDictionary.label(column) + ":")
-            .distinct()
-            .toList();
+            .map(VariableDictionary::label)
+            .collect(Collectors.toSet());
   }
 
   void read(ObservationBatch batch) {
     var cells = position < 0 ? null : (ColumnVector.Texts) batch.columns().get(position);
     marks = cells == null || cells.dictionary().length == 0 ? null : cells;
     times = batch.timeMicros();
+    counts = new int[cells == null ? 0 : cells.dictionary().length];
+    Arrays.fill(counts, -1);
   }
 
   /** Whether the current batch may have any. */
@@ -46,10 +58,21 @@ final class RemovedValues {
     ColumnVector.Texts cells = marks;
     for (int row = from; cells != null && row < to; row++) {
       if (cells.isPresent(row) && range.contains(times[row])) {
-        String failed = " " + cells.dictionary()[cells.codes()[row]];
-        count += labels.stream().filter(failed::contains).count();
+        int code = cells.codes()[row];
+        counts[code] = counts[code] < 0 ? removed(cells.dictionary()[code]) : counts[code];
+        count += counts[code];
       }
     }
+  }
+
+  private int removed(String cell) {
+    return (int)
+        ValueMark.parse(cell).stream()
+            .filter(mark -> onlyBad ? mark.has(ValueMark.BAD) : mark.isFailed())
+            .map(ValueMark::label)
+            .filter(labels::contains)
+            .distinct()
+            .count();
   }
 
   long count() {

@@ -48,4 +48,8 @@ public final class StatisticsOptions {
   /** 0 for the latest. */
   @Internal(shared = true)
   public long asOfCommit;
+
+  /** Whether flags and adjustments are ignored. */
+  @Internal(shared = true)
+  public boolean raw;
 }

@@ -17,6 +17,7 @@ import org.mesohub.query.Conditions;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.query.UnitChoice;
@@ -47,6 +48,7 @@ public final class StatisticsRequest {
   private final List<Statistic> computed;
   private final UnitChoice units;
   private final Quality quality;
+  private final RuleMode rules;
   private final boolean derive;
   private final double minCoverage;
   private final long cadence;
@@ -83,6 +85,7 @@ public final class StatisticsRequest {
     units = UnitChoice.parse(options.units.isEmpty() ? "source" : options.units);
     selection = Conditions.inUnits(options.selection, units);
     quality = options.quality;
+    rules = options.raw ? RuleMode.RAW : RuleMode.WITHOUT_BAD;
     derive = options.derive;
     minCoverage =
         OptionParser.minCoverage(
@@ -232,6 +235,7 @@ public final class StatisticsRequest {
         .asOfCommit(asOfCommit)
         .variables(List.copyOf(variables))
         .quality(quality)
+        .rules(rules)
         .hint(ScanHint.BY_STATION)
         .build();
   }

@@ -12,7 +12,8 @@ import org.mesohub.observation.TimeRange;
  * @param unit UCUM code
  * @param values in the order of {@link StatisticsRequest#columns}; NaN where there is none
  * @param coverage the share of the period that has data, from 0 to 1
- * @param basis the variable that a total is made of, {@code derived}, or empty
+ * @param basis the variable that a total is made of, {@code derived}, or empty; then {@code
+ *     adjusted} if some of its values are
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record StatisticsRow(

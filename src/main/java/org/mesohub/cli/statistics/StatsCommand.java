@@ -150,7 +150,9 @@ public final class StatsCommand implements Callable<Integer>, RefusesOptions {
     messages.next(); // the status; closing before it would cancel the call
     if (header.getRemovedValues() > 0 && !read.output.quiet) {
       console.message(
-          "quality checks removed %d %s; --qc keep leaves all values in"
+          (read.filter.summaryQuality(Quality.QUALITY_REMOVE) == Quality.QUALITY_KEEP
+                  ? "flags removed %d bad %s; --raw ignores flags and adjustments"
+                  : "quality checks removed %d %s; --qc keep leaves all values in, except those flagged as bad")
               .formatted(
                   header.getRemovedValues(), header.getRemovedValues() == 1 ? "value" : "values"));
     }

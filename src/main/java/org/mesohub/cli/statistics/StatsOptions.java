@@ -92,6 +92,7 @@ final class StatsOptions {
         .setUnits(rows.getUnits())
         .setQuality(rows.getQuality())
         .setDerive(rows.getDerive())
+        .setRaw(rows.getRaw())
         .setMaxStalenessMs(rows.getMaxStalenessMs())
         .setAsOfCommit(rows.getAsOfCommit())
         .setScope(rows.getScope())

@@ -52,6 +52,7 @@ final class FollowCall {
             .variables(RequestCodec.variables(request.getVariablesList()))
             .units(RequestCodec.units(request.getUnits()))
             .quality(RequestCodec.quality(request.getQuality()))
+            .rules(RequestCodec.rules(request.getRaw()))
             .build();
     NodeApi reader = node.calledBy(call.caller());
     reader.checkAccess(query.selection());

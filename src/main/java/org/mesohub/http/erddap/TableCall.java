@@ -134,7 +134,9 @@ final class TableCall {
 
   private Future<Schema> minimal(Dataset dataset) {
     var standard = new Schema(dataset, List.of(), null);
-    return TableRequest.namesColumns(query) && suffices(standard)
+    return TableRequest.namesColumns(query)
+            && !TableRequest.namesAdjusted(query)
+            && suffices(standard)
         ? Future.succeededFuture(standard)
         : columns
             .cached(dataset.networks(), scope)

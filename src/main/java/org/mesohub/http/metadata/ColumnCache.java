@@ -17,6 +17,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
 import org.mesohub.web.erddap.Dataset;
@@ -117,7 +118,9 @@ public final class ColumnCache {
 
   private static Future<Header> plan(NodeApi from, Set<String> networks, TimeRange range) {
     var selection = new Selection(range, List.of(), networks, null, List.of());
-    return from.query(Query.builder(selection).limit(1).build()).map(ColumnCache::header);
+    // Raw: the cached columns are the stored ones, which no rule changes.
+    return from.query(Query.builder(selection).limit(1).rules(RuleMode.RAW).build())
+        .map(ColumnCache::header);
   }
 
   private static Future<Header> bisect(

@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueRange;
+import org.mesohub.query.GaugeRules;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
@@ -23,6 +25,8 @@ final class AmountInput implements SeriesInput {
   final Reports reports;
   private final Subject subject;
   final TableDates dates;
+  private final int rulesPosition;
+  private ColumnVector.@Nullable Texts rules;
   private long removed;
 
   AmountInput(StatisticsRequest request, Subject subject, List<Column> header) {
@@ -30,6 +34,7 @@ final class AmountInput implements SeriesInput {
     this.subject = subject;
     this.reports = new Reports(header, subject::matches, subject.amountUnit());
     this.dates = new TableDates(header);
+    this.rulesPosition = header.indexOf(GaugeRules.COLUMN);
   }
 
   @Override
@@ -51,6 +56,13 @@ final class AmountInput implements SeriesInput {
   public void read(ObservationBatch batch) {
     reports.read(batch);
     dates.read(batch);
+    rules = rulesPosition < 0 ? null : (ColumnVector.Texts) batch.columns().get(rulesPosition);
+  }
+
+  /** A cell of {@link GaugeRules#COLUMN} in the current batch; empty for none. */
+  String rules(int row) {
+    ColumnVector.Texts cells = rules;
+    return cells == null || !cells.isPresent(row) ? "" : cells.dictionary()[cells.codes()[row]];
   }
 
   /** The times of the reports of a kind in the current batch. */

@@ -16,8 +16,8 @@ import org.mesohub.query.VariableNames;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
+import org.mesohub.statistics.precipitation.Gauge;
 import org.mesohub.statistics.precipitation.Reconciliation;
-import org.mesohub.statistics.precipitation.ReportDecoder;
 import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.statistics.series.ReportMaxima.Maximum;
 import org.mesohub.statistics.time.Micros;
@@ -47,7 +47,7 @@ final class AmountSeries implements Series {
   private final class Channel implements Amounts {
     final int kind;
     final long interval;
-    final ReportDecoder decoder;
+    final Gauge gauge;
     final @Nullable AmountLog[] logs = new AmountLog[Reconciliation.LENGTH_CLASSES];
     int logCount;
     final @Nullable ReportMaxima maxima;
@@ -59,16 +59,16 @@ final class AmountSeries implements Series {
     Channel(int kind) {
       this.kind = kind;
       this.interval = kinds.get(kind).intervalSeconds() * Micros.SECOND;
-      this.decoder = ReportDecoder.of(kinds.get(kind), periods, this);
+      this.gauge = new Gauge(kinds.get(kind), periods, this);
       this.maxima =
           input.needsReportMaxima() ? new ReportMaxima(interval, periods, store.new Log()) : null;
     }
 
-    void report(long time, double millimetres) {
-      if (time > lastTime) {
+    void report(int row, long time, double millimetres) {
+      if (time > lastTime
+          && gauge.add(input.reports.times()[row], time, millimetres, input.rules(row))) {
         repeats += time - lastTime < interval / 6 ? 1 : -1;
         lastTime = time;
-        decoder.add(time, millimetres);
         if (maxima != null) {
           maxima.add(time, millimetres);
         }
@@ -77,7 +77,8 @@ final class AmountSeries implements Series {
 
     @Override
     public void add(long start, long end, double millimetres) {
-      if (input.removes(kinds.get(kind), start, end, millimetres, periods.range())) {
+      if (!gauge.isGood(end)
+          && input.removes(kinds.get(kind), start, end, millimetres, periods.range())) {
         return;
       }
       if (direct != null) {
@@ -115,7 +116,7 @@ final class AmountSeries implements Series {
       for (int row = from; row < to; row++) {
         if (!Double.isNaN(values[row])) {
           long end = moves ? input.dates.summaryTime(row, time[row], periods) : time[row];
-          channel(kind).report(end, values[row]);
+          channel(kind).report(row, end, values[row]);
         }
       }
     }
@@ -137,7 +138,7 @@ final class AmountSeries implements Series {
       bytes +=
           channel == null
               ? 4
-              : BYTES + channel.decoder.bytes() + (long) channel.logCount * AmountLog.BYTES;
+              : BYTES + channel.gauge.bytes() + (long) channel.logCount * AmountLog.BYTES;
     }
     return bytes;
   }
@@ -156,7 +157,7 @@ final class AmountSeries implements Series {
   public void end() {
     for (Channel channel : channels) {
       if (channel != null) {
-        channel.decoder.finish();
+        channel.gauge.finish();
       }
     }
   }

@@ -3,7 +3,6 @@ package org.mesohub.web.erddap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.web.table.TableColumn;
@@ -16,14 +15,7 @@ final class DerivedColumns {
   private DerivedColumns() {}
 
   static boolean isRequested(List<String> parts) {
-    String value = DapText.option(parts, ".derive");
-    return switch (value) {
-      case "true", "on", "1" -> true;
-      case "false", "off", "0" -> false;
-      case "" -> parts.contains(".derive");
-      default ->
-          throw new InvalidQueryException(".derive: '" + value + "' is neither true nor false");
-    };
+    return OptionNames.isOn(parts, ".derive");
   }
 
   static List<TableColumn> with(List<TableColumn> stored) {

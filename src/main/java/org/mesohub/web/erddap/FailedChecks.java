@@ -19,6 +19,22 @@ final class FailedChecks {
     return Quality.FAILED_CHECKS.equals(column.quantity());
   }
 
+  /** Whether a column lists values by their labels: this one, or that of the adjusted values. */
+  static boolean hasLabels(TableColumn column) {
+    return is(column) || Quality.ADJUSTED.equals(column.quantity());
+  }
+
+  /** The columns with {@link Quality#ADJUSTED} last, if they have it or a query names it. */
+  static List<TableColumn> withAdjusted(List<TableColumn> columns, boolean named) {
+    var adjusted = TableColumns.of(Quality.ADJUSTED, false);
+    var all = new ArrayList<>(columns);
+    if (all.remove(adjusted)
+        || (named && all.stream().noneMatch(one -> one.name().equals(adjusted.name())))) {
+      all.add(adjusted);
+    }
+    return all;
+  }
+
   /** Columns with this one behind them. */
   static List<TableColumn> with(List<TableColumn> columns) {
     var all = new ArrayList<>(columns);
@@ -33,12 +49,12 @@ final class FailedChecks {
     return marks.map(FailedChecks::named);
   }
 
-  private static String named(String marks) {
+  static String named(String marks) {
     var named = new ArrayList<String>();
     for (String mark : marks.split(" ", -1)) {
-      int colon = mark.lastIndexOf(':');
+      int colon = mark.indexOf(':') < 0 ? mark.length() : mark.lastIndexOf(':');
       named.add(
-          VariableDictionary.byLabel(mark.substring(0, Math.max(0, colon)))
+          VariableDictionary.byLabel(mark.substring(0, colon))
               .map(column -> TableColumns.name(column) + mark.substring(colon))
               .orElse(mark));
     }

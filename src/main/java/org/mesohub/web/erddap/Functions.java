@@ -52,6 +52,16 @@ final class Functions {
       return RowFunctions.after(name, columns, arguments);
     }
 
+    /** Whether it is a statistic of values. The first or last row in time is none. */
+    boolean isStatistic() {
+      return switch (name) {
+        case "orderByMean", "orderBySum", "orderByCount" -> true;
+        case "orderByMax", "orderByMin", "orderByMinMax" ->
+            arguments.isEmpty() || !arguments.get(arguments.size() - 1).equals("time");
+        default -> false;
+      };
+    }
+
     /** Whether some rows may contribute nothing to its result. */
     boolean dropsRows() {
       return SELECTING.contains(name);

@@ -65,7 +65,7 @@ final class Matching {
   private Rows named(Rows rows) {
     var cells = new ArrayList<>(rows.cells());
     for (int i = 0; i < cells.size(); i++) {
-      if (FailedChecks.is(needed.get(i)) && cells.get(i) instanceof Cells.Texts marks) {
+      if (FailedChecks.hasLabels(needed.get(i)) && cells.get(i) instanceof Cells.Texts marks) {
         cells.set(i, FailedChecks.named(marks));
       }
     }

@@ -16,7 +16,7 @@ import org.mesohub.web.Percent;
 @Internal(shared = true)
 public final class OptionNames {
   private static final List<String> OF_TABLES =
-      List.of("qc", "derive", "units", "scope", "partial", "formulaGuard", "since");
+      List.of("qc", "derive", "raw", "units", "scope", "partial", "formulaGuard", "since");
 
   private static final List<String> OF_LISTS =
       Stream.concat(
@@ -32,6 +32,18 @@ public final class OptionNames {
 
   private OptionNames() {}
 
+  /** Whether a switch such as {@code .raw} is on. Throws {@link InvalidQueryException}. */
+  static boolean isOn(List<String> parts, String name) {
+    String value = DapText.option(parts, name);
+    return switch (value) {
+      case "true", "on", "1" -> true;
+      case "false", "off", "0" -> false;
+      case "" -> parts.contains(name);
+      default ->
+          throw new InvalidQueryException(name + ": '" + value + "' is neither true nor false");
+    };
+  }
+
   /** Checks the parts of a table's query. Throws {@link InvalidQueryException}. */
   static void checkTable(List<String> parts) {
     for (String part : parts) {
@@ -40,7 +52,7 @@ public final class OptionNames {
       }
       String name = part.substring(1).split("[=(:<>!]", 2)[0];
       if (OF_TABLES.contains(name) || name.equalsIgnoreCase("partial")) {
-        if (!part.startsWith("." + name + "=") && !part.equals(".derive")) {
+        if (!part.startsWith("." + name + "=") && !part.equals(".derive") && !part.equals(".raw")) {
           throw new InvalidQueryException(
               "%s: the option has no value; write &.%s=VALUE".formatted(part, name));
         }

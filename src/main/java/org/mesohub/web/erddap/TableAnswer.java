@@ -2,15 +2,21 @@ package org.mesohub.web.erddap;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.query.Quality;
 import org.mesohub.web.table.RowFunction;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.SpillSpace;
@@ -28,6 +34,14 @@ public final class TableAnswer {
   private final Deque<SpillingFunction> functions = new ArrayDeque<>();
   private final TableCredits credits;
 
+  private final Set<String> names;
+
+  /** Position of {@link Quality#ADJUSTED} in the result; -1 without it. */
+  private int marks = -1;
+
+  /** The columns that it has listed. */
+  private final Set<String> adjusted = new TreeSet<>();
+
   private long written;
 
   /** A table whose functions keep their rows in memory. */
@@ -42,6 +56,7 @@ public final class TableAnswer {
   public TableAnswer(
       TableRequest request, TableWriter writer, @Nullable SpillSpace space, long cellsMax) {
     this.writer = writer;
+    this.names = request.names();
     this.matching = new Matching(request);
     int count = request.functionsLeft().size();
     // At most two functions hold rows at a time. One more part is for merging and for the writer.
@@ -60,6 +75,7 @@ public final class TableAnswer {
    */
   public void begin(List<Column> columns) {
     matching.begin(columns);
+    marks = columns.indexOf(Quality.ADJUSTED);
   }
 
   /** Takes rows, and writes them unless functions hold them back. */
@@ -69,6 +85,13 @@ public final class TableAnswer {
 
   /** The same, and keeps track of their {@link #sources}. */
   public void add(AnswerBatch batch, ByteBuilder out) {
+    if (marks >= 0) {
+      for (String cell : ((ColumnVector.Texts) batch.rows().columns().get(marks)).dictionary()) {
+        Stream.of(FailedChecks.named(cell).split(" ", -1))
+            .filter(names::contains)
+            .forEach(adjusted::add);
+      }
+    }
     add(matching.of(batch.rows(), null, credits.of(batch)), out);
   }
 
@@ -115,7 +138,11 @@ public final class TableAnswer {
       return false;
     }
     if (written > 0) {
-      writer.tail(out, notes.get());
+      var all = new LinkedHashMap<>(notes.get());
+      if (!adjusted.isEmpty()) {
+        all.put("mesohub_adjusted", String.join(" ", adjusted));
+      }
+      writer.tail(out, all);
     }
     return true;
   }

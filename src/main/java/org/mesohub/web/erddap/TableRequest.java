@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Horizon;
@@ -15,6 +16,7 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.query.derived.Derived;
@@ -33,6 +35,7 @@ import org.mesohub.web.table.TableWriter;
  * @param quality what becomes of values that fail a check
  * @param places for rows that do not tell theirs
  * @param derives whether variables are derived where they were not observed
+ * @param raw whether flags and adjustments are ignored
  */
 public record TableRequest(
     Dataset dataset,
@@ -41,7 +44,23 @@ public record TableRequest(
     List<Call> calls,
     Quality quality,
     Places places,
-    boolean derives) {
+    boolean derives,
+    @Internal boolean raw) {
+  @Internal
+  public TableRequest {}
+
+  /** With flags and adjustments applied. */
+  public TableRequest(
+      Dataset dataset,
+      List<TableColumn> columns,
+      List<Constraint> constraints,
+      List<Call> calls,
+      Quality quality,
+      Places places,
+      boolean derives) {
+    this(dataset, columns, constraints, calls, quality, places, derives, false);
+  }
+
   /** One that derives nothing. */
   public TableRequest(
       Dataset dataset,
@@ -78,7 +97,9 @@ public record TableRequest(
     Quality quality = quality(DapText.option(parts, QUALITY));
     boolean derives = DerivedColumns.isRequested(parts);
     List<TableColumn> offered =
-        UnitOption.apply(parts, derives ? DerivedColumns.with(known) : known);
+        FailedChecks.withAdjusted(
+            UnitOption.apply(parts, derives ? DerivedColumns.with(known) : known),
+            namesAdjusted(query));
     List<TableColumn> all = quality == Quality.MARK ? FailedChecks.with(offered) : offered;
     var wanted = new LinkedHashSet<TableColumn>();
     for (String name : parts.get(0).split(",", -1)) {
@@ -133,7 +154,8 @@ public record TableRequest(
             List.copyOf(calls),
             quality,
             Places.NONE,
-            derives);
+            derives,
+            OptionNames.isOn(parts, ".raw"));
     request.functions(); // what is wrong with them is told now
     return request;
   }
@@ -143,6 +165,17 @@ public record TableRequest(
     List<String> parts = DapText.parts(query);
     return !parts.get(0).replace(",", "").isBlank()
         && parts.stream().noneMatch(part -> part.startsWith("addVariablesWhere("));
+  }
+
+  /**
+   * Whether a query names the column of adjusted values, which every dataset has on request unless
+   * it stores a variable of that name.
+   */
+  @Internal(shared = true)
+  public static boolean namesAdjusted(@Nullable String query) {
+    List<String> parts = DapText.parts(query);
+    return Stream.concat(Stream.of(parts.get(0).split(",", -1)), parts.stream().skip(1))
+        .anyMatch(part -> part.strip().split("[=!<>]", 2)[0].equals(Quality.ADJUSTED.variable()));
   }
 
   /** Whether station lists may change the rows. */
@@ -166,7 +199,7 @@ public record TableRequest(
   /** The same, with what is known of places where positions are asked for. */
   public TableRequest at(Places known) {
     return needsPlaces()
-        ? new TableRequest(dataset, columns, constraints, calls, quality, known, derives)
+        ? new TableRequest(dataset, columns, constraints, calls, quality, known, derives, raw)
         : this;
   }
 
@@ -242,6 +275,7 @@ public record TableRequest(
     return Query.builder(selection)
         .variables(asked(variables))
         .quality(quality)
+        .rules(rules())
         .hint(ScanHints.of(this))
         .build();
   }
@@ -272,7 +306,14 @@ public record TableRequest(
 
   /** The same rows with whatever variables they have. */
   public Query queryOfAllVariables() {
-    return Query.of(new Restriction(this).selection()).with(quality);
+    return Query.builder(new Restriction(this).selection()).quality(quality).rules(rules()).build();
+  }
+
+  private RuleMode rules() {
+    if (raw) {
+      return RuleMode.RAW;
+    }
+    return calls.stream().anyMatch(Call::isStatistic) ? RuleMode.WITHOUT_BAD : RuleMode.APPLY;
   }
 
   /**

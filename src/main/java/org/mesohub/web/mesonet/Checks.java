@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
+import org.mesohub.query.ValueMark;
 import org.mesohub.web.Params;
 
 /**
@@ -18,7 +19,23 @@ public record Checks(Set<Check> applied, Failed failed, boolean told) {
   /** Checks that there are. */
   enum Check {
     RANGE(1, "1", "sl_range_check", "SynopticLabs Range Check", "1", "SynopticLabs"),
-    SOURCE(2, "1001", "source_check", "Checks by the source of the data", "1001", "Source");
+    SOURCE(2, "1001", "source_check", "Checks by the source of the data", "1001", "Source"),
+    BAD(4, "1002", "flagged_bad", "Flagged as bad", "1002", "Mesohub"),
+    /** Only marks a value. */
+    SUSPECT(8, "1003", "flagged_suspect", "Flagged as suspect", "1002", "Mesohub");
+
+    /** The flags of people, which apply with any other check. */
+    static final Set<Check> MANUAL = Set.of(BAD, SUSPECT);
+
+    /** Whether some bits have a check that fails a value. */
+    static boolean fails(int bits) {
+      return (bits & ~SUSPECT.bit) != 0;
+    }
+
+    /** Its word in a {@link ValueMark}. */
+    String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
 
     /** Its place among the bits that say what a value failed. */
     final int bit;
@@ -55,7 +72,7 @@ public record Checks(Set<Check> applied, Failed failed, boolean told) {
           default -> Failed.MISSING;
         };
     boolean told = params.isOn(params.has("qc_flags") ? "qc_flags" : "qc");
-    var applied = EnumSet.noneOf(Check.class);
+    var applied = EnumSet.copyOf(Check.MANUAL);
     for (String name : params.has("qc_checks") ? params.list("qc_checks") : List.of("synoptic")) {
       applied.addAll(named(name.toLowerCase(Locale.ROOT)));
     }
@@ -69,6 +86,7 @@ public record Checks(Set<Check> applied, Failed failed, boolean told) {
       case "all" -> EnumSet.allOf(Check.class);
       case "sl_range_check", "synopticlabs", "synoptic" -> Set.of(Check.RANGE);
       case "source_check", "madis" -> Set.of(Check.SOURCE);
+      case "flagged_bad", "flagged_suspect" -> Check.MANUAL;
       default ->
           throw new InvalidQueryException(
               "qc_checks: unsupported check '"
@@ -80,12 +98,19 @@ public record Checks(Set<Check> applied, Failed failed, boolean told) {
 
   /** The bits of the checks whose failures are left out of computations. */
   int removedBits() {
-    return failed == Failed.VALUE ? 0 : applied.stream().mapToInt(check -> check.bit).sum();
+    return failed == Failed.VALUE
+        ? 0
+        : applied.stream().mapToInt(check -> check.bit).filter(Check::fails).sum();
   }
 
   /** Whether values that cannot be are left out. */
   boolean removeImpossible() {
     return failed == Failed.MISSING && applied.contains(Check.RANGE);
+  }
+
+  /** Whether values that are flagged as bad are left out. */
+  boolean removeBad() {
+    return failed == Failed.MISSING && applied.contains(Check.BAD);
   }
 
   /** Whether values that their source rejects are left out. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -11,6 +12,7 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Channels;
 import org.mesohub.query.Quality;
+import org.mesohub.query.ValueMark;
 import org.mesohub.web.mesonet.Checks.Check;
 
 /**
@@ -37,6 +39,7 @@ final class FailedValues {
 
   private final Map<String, List<Mark>> known = new HashMap<>();
   private int column = -1;
+  private final int adjustedColumn;
 
   /**
    * @param answer columns of its header
@@ -45,9 +48,10 @@ final class FailedValues {
   FailedValues(List<Column> answer, List<Sensor> sensors, Channels channels, Checks checks) {
     this.channels = channels;
     this.checks = checks;
+    this.adjustedColumn = answer.indexOf(Quality.ADJUSTED);
     for (int i = 0; i < answer.size(); i++) {
       Column marked = answer.get(i);
-      if (marked.equals(Quality.FAILED_CHECKS)) {
+      if (marked.equals(Quality.FAILED_CHECKS) && checks.quality() == Quality.MARK) {
         column = i;
       }
       Column plain = PlainNames.plain(marked);
@@ -62,41 +66,56 @@ final class FailedValues {
     }
   }
 
-  /** Tells a series what the values of its last row failed. */
+  /** Marks the values of the last row of a series that failed a check or were adjusted. */
   void mark(Series series, ObservationBatch batch, int row) {
-    if (column < 0
-        || !(batch.columns().get(column) instanceof ColumnVector.Texts marks)
+    mark(series, batch, row, column);
+    mark(series, batch, row, adjustedColumn);
+  }
+
+  private void mark(Series series, ObservationBatch batch, int row, int position) {
+    if (position < 0
+        || !(batch.columns().get(position) instanceof ColumnVector.Texts marks)
         || !marks.isPresent(row)) {
       return;
     }
     if (known.size() > KNOWN_MAX) {
       known.clear();
     }
-    for (Mark mark : known.computeIfAbsent(marks.dictionary()[marks.codes()[row]], this::parse)) {
+    String cell = marks.dictionary()[marks.codes()[row]];
+    for (Mark mark :
+        known.computeIfAbsent(cell, position == column ? this::parse : this::parseAdjusted)) {
       if (!channels.isMixed(mark.sensor)
           || channels.source(mark.sensor, batch, row) == mark.source) {
-        series.fail(mark.sensor, mark.checks, checks.failed() == Checks.Failed.MISSING);
+        series.fail(
+            mark.sensor,
+            mark.checks,
+            checks.failed() == Checks.Failed.MISSING
+                && Check.fails(mark.checks & ~Series.ADJUSTED));
       }
     }
   }
 
   private List<Mark> parse(String text) {
     var marks = new ArrayList<Mark>();
-    for (String mark : text.split(" ", -1)) {
-      int colon = mark.lastIndexOf(':');
-      String label = mark.substring(0, Math.max(0, colon));
-      int failed = 0;
-      for (Check check : checks.applied()) {
-        if (mark.indexOf(check == Check.RANGE ? "range" : "source", colon + 1) > 0) {
-          failed |= check.bit;
-        }
-      }
+    for (ValueMark mark : ValueMark.parse(text)) {
+      int failed =
+          checks.applied().stream()
+              .filter(check -> mark.has(check.word()))
+              .mapToInt(check -> check.bit)
+              .sum();
       if (failed != 0) {
-        for (Mark supplied : sensors.getOrDefault(label, List.of())) {
-          marks.add(new Mark(supplied.sensor, supplied.source, failed));
-        }
+        marks(mark.label(), failed).forEach(marks::add);
       }
     }
     return marks;
+  }
+
+  private List<Mark> parseAdjusted(String text) {
+    return Stream.of(text.split(" ", -1)).flatMap(label -> marks(label, Series.ADJUSTED)).toList();
+  }
+
+  private Stream<Mark> marks(String label, int bits) {
+    return sensors.getOrDefault(label, List.of()).stream()
+        .map(supplied -> new Mark(supplied.sensor, supplied.source, bits));
   }
 }

@@ -17,6 +17,7 @@ import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.GaugeRules;
 import org.mesohub.segment.Origin;
 import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.precipitation.Amounts;
@@ -53,9 +54,11 @@ final class Inputs {
   private final boolean dated;
 
   private final @Nullable Reports reports;
+  private final int rulesPosition;
 
   Inputs(MesonetRequest request, List<Column> header, List<Sensor> requested) {
     kind = request.product().inputs();
+    rulesPosition = kind == Kind.PRECIPITATION ? header.indexOf(GaugeRules.COLUMN) : -1;
     reports =
         kind == Kind.PRECIPITATION
             ? new Reports(header, column -> Reports.VARIABLES.contains(column.variable()))
@@ -196,6 +199,14 @@ final class Inputs {
         rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns);
   }
 
+  /** Gives the last row of a series the rules of its gauge. */
+  void addRules(Series series, ObservationBatch read, int row) {
+    if (rulesPosition >= 0) {
+      var cells = (ColumnVector.Texts) read.columns().get(rulesPosition);
+      series.setGaugeRules(cells.isPresent(row) ? cells.dictionary()[cells.codes()[row]] : "");
+    }
+  }
+
   /** The requested and derived sensors of a complete series, with the product's inputs attached. */
   Series resolve(MesonetRequest request, Site site, Series all) {
     if (sensors.isEmpty()) {
@@ -204,6 +215,7 @@ final class Inputs {
     int end = all.sensors.size();
     int first = end - sensors.size();
     Series own = all.slice(first, first + productCount);
+    own.gaugeRules = all.gaugeRules;
     if (dated) {
       own.dates = all.textsByTime(--end);
     }

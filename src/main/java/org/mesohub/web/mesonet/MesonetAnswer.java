@@ -193,6 +193,7 @@ public final class MesonetAnswer {
         series.evidence.add(HighFrequencyReports.evidence(batch, row));
       }
       failures.mark(series, batch, row);
+      extra.addRules(series, batch, row);
       for (int i = 0; (readsExtremes || periods > 0) && i < requested; i++) {
         int source = wanted.source(i, batch, row);
         if (source >= 0) {

@@ -149,7 +149,7 @@ public final class MesonetPlan {
           var days =
               new Selection(
                   minMax.range(), group.selectors(site -> true), Set.of(), null, List.of());
-          steps.add(new Step(request.query(days), false, null, true));
+          steps.add(new Step(request.withoutBad(request.query(days)), false, null, true));
         }
         Step last = own.remove(own.size() - 1);
         steps.addAll(own);
@@ -225,6 +225,7 @@ public final class MesonetPlan {
         required.stream().flatMap(one -> one.present(checks.removeImpossible()).stream()).toList();
     Query query =
         request.query(new Selection(request.range(), stations, Set.of(), null, present), variable);
+    query = checks.removeBad() ? request.withoutBad(query) : query;
     return new Step(checks.removeRejected() ? query.with(Quality.REMOVE) : query, true, null);
   }
 

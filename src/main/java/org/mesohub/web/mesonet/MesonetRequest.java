@@ -12,6 +12,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
@@ -81,6 +82,7 @@ public record MesonetRequest(
           "qc_remove_data",
           "qc_flags",
           "qc_checks",
+          "raw",
           "county",
           "nwszone",
           "nwsfirezone",
@@ -347,7 +349,8 @@ public record MesonetRequest(
 
   /** Whether a value is told as false, since it failed a check. */
   boolean isMarked(Series series, int sensor, int row) {
-    return checks.failed() == Checks.Failed.FALSE && series.failures(sensor, row) != 0;
+    return checks.failed() == Checks.Failed.FALSE
+        && Checks.Check.fails(series.failures(sensor, row));
   }
 
   /** Whether the latest row of each station is wanted, however old it is. */
@@ -390,7 +393,19 @@ public record MesonetRequest(
     if (product().inputs() == Inputs.Kind.ARRIVAL) {
       return Query.builder(selection).variables(Query.KEYS_ONLY).history(true).build();
     }
-    return Query.builder(selection).variables(variables(some)).quality(checks.quality()).build();
+    Query query =
+        Query.builder(selection)
+            .variables(variables(some))
+            .quality(checks.quality())
+            .rules(options.raw() ? RuleMode.RAW : RuleMode.APPLY)
+            .build();
+    // Only statistics and totals have inputs of their own.
+    return product().inputs() == Inputs.Kind.NONE ? query : withoutBad(query);
+  }
+
+  /** A query of this request in which the values that are flagged as bad are missing. */
+  Query withoutBad(Query query) {
+    return options.raw() ? query : query.toBuilder().rules(RuleMode.WITHOUT_BAD).build();
   }
 
   static TimeRange series(Params params, long nowMicros) {

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -18,8 +17,8 @@ import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
+import org.mesohub.statistics.precipitation.Gauge;
 import org.mesohub.statistics.precipitation.Reconciliation;
-import org.mesohub.statistics.precipitation.ReportDecoder;
 import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.web.Site;
 
@@ -120,22 +119,32 @@ record PrecipitationSeries(TimeRange range) implements Product {
       int kind,
       Map<Amount, Integer> ownRows) {
     var amounts = new ArrayList<Amount>();
-    ReportDecoder decoder =
-        ReportDecoder.of(
+    boolean increments =
+        reports.column().intervalSeconds() == 0 && !Reports.isCounter(reports.column());
+    var lastRow = new int[1]; // an increment is emitted when the next report is added
+    var gauge =
+        new Gauge(
             reports.column(),
             Times.zone(site),
-            (start, end, depth) -> amounts.add(new Amount(start, end, depth, kind, null)));
+            (start, end, depth) -> {
+              var amount = new Amount(start, end, depth, kind, null);
+              amounts.add(amount);
+              if (increments) {
+                ownRows.put(amount, lastRow[0]);
+              }
+            });
+    Series inputs = series.inputs();
     for (int row = 0; row < series.rows; row++) {
       if (reports.isPresent(row)) {
         double depth = Decimal.toDouble(reports.unscaled()[row], reports.states()[row]);
-        decoder.add(series.time[row], Trace.is(reports.column(), depth) ? Amounts.TRACE : depth);
+        long time = series.time[row];
+        depth = Trace.is(reports.column(), depth) ? Amounts.TRACE : depth;
+        if (gauge.add(time, time, depth, inputs.gaugeRulesAt(time))) {
+          lastRow[0] = row;
+        }
       }
     }
-    decoder.finish();
-    if (reports.column().intervalSeconds() == 0 && !Reports.isCounter(reports.column())) {
-      var rows = IntStream.range(0, series.rows).filter(reports::isPresent).iterator();
-      amounts.forEach(amount -> ownRows.put(amount, rows.nextInt()));
-    }
+    gauge.finish();
     var byClass = new HashMap<Integer, ArrayDeque<Amount>>();
     amounts.forEach(
         one ->

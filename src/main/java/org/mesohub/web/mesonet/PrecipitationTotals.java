@@ -145,11 +145,16 @@ record PrecipitationTotals(
         for (var total :
             window.totals(site, series.datedBatch(site, choice), request.units(), nowMicros)) {
           found++;
-          if (mode.isEmpty()) {
-            put(flat, "_" + found, request.times(), site, total, choice);
-          } else {
-            JsonMembers json = entry(window, total.row().range().fromMicros());
-            put(json, "", request.times(), site, total, choice);
+          JsonMembers json =
+              mode.isEmpty() ? flat : entry(window, total.row().range().fromMicros());
+          String suffix = mode.isEmpty() ? "_" + found : "";
+          put(json, suffix, request.times(), site, total, choice);
+          var times =
+              new TimeRange((long) total.get("first_time") + 1, (long) total.get("last_time") + 1);
+          if (series.inputs().isAdjusted(kinds.indexOf(basis(total, choice)), times)) {
+            json.json("adjusted" + suffix, true);
+          }
+          if (!mode.isEmpty()) {
             list.add(json.toString());
           }
         }

@@ -28,7 +28,9 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
     RANGE(Check.RANGE),
     PERSISTENCE("3", "sl_pers_check", "Temporal Persistence Check", "Mesohub"),
     RATE("81", "sl_rate_check", "Rate of Change Check", "Mesohub"),
-    SOURCE(Check.SOURCE);
+    SOURCE(Check.SOURCE),
+    BAD(Check.BAD),
+    SUSPECT(Check.SUSPECT);
 
     final String id;
     final String shortName;
@@ -61,7 +63,9 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
 
   private static Set<Flag> named(String name) {
     return switch (name) {
-      case "all" -> EnumSet.allOf(Flag.class);
+      case "all" -> EnumSet.range(Flag.RANGE, Flag.SOURCE);
+      case "flagged_bad" -> Set.of(Flag.BAD);
+      case "flagged_suspect" -> Set.of(Flag.SUSPECT);
       case "synoptic", "synopticlabs" -> EnumSet.range(Flag.RANGE, Flag.RATE);
       case "sl_range_check" -> Set.of(Flag.RANGE);
       case "sl_pers_check" -> Set.of(Flag.PERSISTENCE);
@@ -69,7 +73,7 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
       case "source_check", "madis" -> Set.of(Flag.SOURCE);
       default ->
           throw new InvalidQueryException(
-              "qc_checks: '%s' is not one of sl_range_check, sl_pers_check, sl_rate_check, source_check, synopticlabs, all"
+              "qc_checks: '%s' is not one of sl_range_check, sl_pers_check, sl_rate_check, source_check, synopticlabs, all, flagged_bad, flagged_suspect"
                   .formatted(name));
     };
   }
@@ -109,6 +113,8 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
     var segments = new ArrayList<Segment>();
     addRuns(series, sensor, Check.RANGE, Flag.RANGE, segments);
     addRuns(series, sensor, Check.SOURCE, Flag.SOURCE, segments);
+    addRuns(series, sensor, Check.BAD, Flag.BAD, segments);
+    addRuns(series, sensor, Check.SUSPECT, Flag.SUSPECT, segments);
     Column column = series.sensors.get(sensor).column();
     if (VariableDictionary.variable(column.variable())
         .filter(one -> Units.convertible(column.unit(), one.unit()))

@@ -43,6 +43,7 @@ final class QualitySummary {
         "\"QC_SUMMARY\":{\"QC_CHECKS_APPLIED\":[%s],\"TOTAL_OBSERVATIONS_FLAGGED\":%d,"
                 .formatted(
                     checks.applied().stream()
+                        .filter(check -> !Check.MANUAL.contains(check) || failed.contains(check))
                         .sorted()
                         .map(check -> JsonText.quote(check.shortName))
                         .collect(Collectors.joining(",")),

@@ -21,6 +21,7 @@ import org.mesohub.web.mesonet.StationFilter.Found;
  * @param highFrequency whether the five-minute reports of airports are included
  * @param order of stations; null when none is requested
  * @param minMax null when no daily extremes are requested
+ * @param raw whether flags and adjustments are ignored
  */
 record ResponseOptions(
     Set<String> fields,
@@ -30,7 +31,8 @@ record ResponseOptions(
     @Nullable Comparator<Found> order,
     FormulaGuard formulaGuard,
     Product product,
-    @Nullable MinMax minMax) {
+    @Nullable MinMax minMax,
+    boolean raw) {
   static final ResponseOptions DEFAULT =
       parse(Params.parse(null), Output.JSON, new Product.Plain(TimeRange.ALL), 0);
 
@@ -43,7 +45,8 @@ record ResponseOptions(
         StationOrder.parse(params),
         FormulaGuardParam.parse(params.get("formulaguard")),
         product,
-        MinMax.parse(params, output, nowMicros));
+        MinMax.parse(params, output, nowMicros),
+        params.isSet("raw"));
   }
 
   private static Set<String> fields(Params params, Output output) {

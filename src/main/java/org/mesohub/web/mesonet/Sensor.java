@@ -20,6 +20,7 @@ import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Channels;
 import org.mesohub.query.Condition;
+import org.mesohub.query.GaugeRules;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Suggestions;
@@ -51,6 +52,9 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
       Comparator.comparing(Column::sensor).thenComparing(Column::level);
 
   static final Set<String> POSITION = Set.of("latitude", "longitude", "surface_altitude");
+
+  private static final Set<Column> MARKS =
+      Set.of(Quality.FAILED_CHECKS, Quality.ADJUSTED, GaugeRules.COLUMN);
 
   /** By variable its names with the interval that each stands for. */
   private static final Map<String, Map<Integer, String>> NAMES = new HashMap<>();
@@ -125,7 +129,7 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
       String name = name(quantity);
       if (!POSITION.contains(quantity.variable())
           && !quantity.variable().endsWith("_qc")
-          && !quantity.equals(Quality.FAILED_CHECKS)
+          && !MARKS.contains(quantity)
           && Provenance.COLUMNS.stream().noneMatch(c -> c.variable().equals(quantity.variable()))
           && wanted.has(name, quantity.variable())) {
         Column own = Channels.inUnit(quantity, stored.getValue(), units::of);

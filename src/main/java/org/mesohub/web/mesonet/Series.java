@@ -6,6 +6,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,12 +20,17 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerSources.Source;
+import org.mesohub.query.GaugeRules;
 import org.mesohub.web.Site;
 import org.mesohub.web.table.RowFunction;
 
 /** The rows of one station, column by column. */
 final class Series {
+  /** Beside the bits of the checks: the value was adjusted. */
+  static final int ADJUSTED = 64;
+
   private static final int ROWS_FIRST = 2;
 
   /** Decimal places of computed values, as in statistics. */
@@ -49,6 +57,9 @@ final class Series {
 
   /** Of {@link #inputs()}: the {@link Day#TABLE_DATE} of the times that have one. */
   Map<Long, String> dates = Map.of();
+
+  /** Of {@link #inputs()}: the cells of {@link GaugeRules#COLUMN}, each from a time on. */
+  NavigableMap<Long, String> gaugeRules = Collections.emptyNavigableMap();
 
   private @Nullable Series inputs;
 
@@ -153,20 +164,44 @@ final class Series {
     return new ObservationBatch(rows, List.of(site.key()), new int[rows], time, columns);
   }
 
-  /** Some columns, followed by the dates of a daily table's rows if there are any. */
+  /**
+   * Some columns, followed by the dates of a daily table and the gauge's rules if there are any.
+   */
   ObservationBatch datedBatch(Site site, List<ColumnVector> columns) {
-    Map<Long, String> byTime = inputs().dates;
-    if (byTime.isEmpty()) {
-      return batch(site, columns);
+    Series own = inputs();
+    var all = new ArrayList<>(columns);
+    if (!own.dates.isEmpty()) {
+      all.add(texts(Day.TABLE_DATE, micros -> own.dates.getOrDefault(micros, "")));
     }
-    var cells = new ColumnBuilder(Day.TABLE_DATE, rows);
+    if (!own.gaugeRules.isEmpty()) {
+      all.add(texts(GaugeRules.COLUMN, own::gaugeRulesAt));
+    }
+    return batch(site, all);
+  }
+
+  private ColumnVector texts(Column column, LongFunction<String> byTime) {
+    var cells = new ColumnBuilder(column, rows);
     for (int row = 0; row < rows; row++) {
-      String date = byTime.get(time[row]);
-      if (date != null) {
-        cells.text(row, date);
+      String text = byTime.apply(time[row]);
+      if (!text.isEmpty()) {
+        cells.text(row, text);
       }
     }
-    return batch(site, Stream.concat(columns.stream(), Stream.of(cells.vector(rows))).toList());
+    return cells.vector(rows);
+  }
+
+  /** Empty for none. */
+  String gaugeRulesAt(long micros) {
+    Map.Entry<Long, String> found = gaugeRules.floorEntry(micros);
+    return found == null ? "" : found.getValue();
+  }
+
+  /** Sets those of the last row. */
+  void setGaugeRules(String cell) {
+    if (!cell.equals(gaugeRulesAt(time[rows - 1]))) {
+      gaugeRules = gaugeRules.isEmpty() ? new TreeMap<>() : gaugeRules;
+      gaugeRules.put(time[rows - 1], cell);
+    }
   }
 
   Map<Long, String> textsByTime(int sensor) {
@@ -232,7 +267,7 @@ final class Series {
       }
       byte[] failed = failures[i];
       if (failed != null && to < failed.length) {
-        failed[to] = (byte) failures(i, from);
+        failed[to] = (byte) marks(i, from);
       }
       int[] seconds = intervals[i];
       if (seconds != null && to < seconds.length) {
@@ -292,14 +327,14 @@ final class Series {
     return held;
   }
 
-  /** A value of the last row failed checks; it may be missing from now on. */
+  /** A value of the last row failed checks or was adjusted; it may be missing from now on. */
   void fail(int sensor, int checks, boolean isMissing) {
     byte[] own = failures[sensor];
     if (own == null || own.length < rows) {
       own = own == null ? new byte[time.length] : Arrays.copyOf(own, time.length);
       failures[sensor] = own;
     }
-    own[rows - 1] = (byte) checks;
+    own[rows - 1] |= (byte) checks;
     if (isMissing) {
       states[sensor][rows - 1] = CellState.MISSING;
     }
@@ -331,12 +366,28 @@ final class Series {
         states[sensor][row],
         unscaled[sensor][row],
         own == null ? null : own[row],
-        (byte) failures(sensor, row),
+        (byte) marks(sensor, row),
         sources.get(row));
   }
 
   /** Which checks a value failed, as bits; 0 for none. */
   int failures(int sensor, int row) {
+    return marks(sensor, row) & ~ADJUSTED;
+  }
+
+  /** Whether some value of a sensor in a range of times was adjusted. */
+  boolean isAdjusted(int sensor, TimeRange range) {
+    int found =
+        failures[sensor] == null ? rows : Arrays.binarySearch(time, 0, rows, range.fromMicros());
+    for (int row = found < 0 ? -found - 1 : found; row < rows && range.contains(time[row]); row++) {
+      if ((marks(sensor, row) & ADJUSTED) != 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private int marks(int sensor, int row) {
     byte[] own = failures[sensor];
     return own == null || row >= own.length ? 0 : own[row];
   }

@@ -16,6 +16,7 @@ import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.DecimalText;
 import org.mesohub.format.JsonText;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.MesonetRequest.Kind;
 import org.mesohub.web.mesonet.StationFilter.Found;
@@ -226,6 +227,9 @@ final class StationJson {
       }
       out.append(name(sensor));
       out.append(":{\"position\":\"" + sensor.column().level() + "\"");
+      if (series.isAdjusted(i, TimeRange.ALL)) {
+        out.append(",\"adjusted\":true");
+      }
       if (!sensor.derivedFrom().isEmpty()) {
         out.append(",\"derived_from\":");
         list(
@@ -327,7 +331,8 @@ final class StationJson {
     if (failures == 0) {
       out.append("\"passed\"}");
     } else {
-      out.append("\"failed\",\"qc_flags\":");
+      out.append(Checks.Check.fails(failures) ? "\"failed\"" : "\"passed\"");
+      out.append(",\"qc_flags\":");
       flags(failures, out);
       out.append('}');
     }

@@ -1,46 +1,49 @@
 package org.mesohub.web.pages;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Channels;
+import org.mesohub.query.ValueMark;
 
 /**
- * Which values of a row failed a check, out of the text by which answers mark them: {@code
- * TMPF:range air_temperature[K]:source}. Columns are as in {@link Channels#quantities}.
+ * The marked values of a row.
  *
- * @param impossible columns whose value is out of the range of what there is
- * @param refused columns whose value the source itself doubts
+ * @param byWord for each word of a {@link ValueMark}, and for {@link #ADJUSTED}, its columns as in
+ *     {@link Channels#quantities}
  */
-record Doubts(Set<Column> impossible, Set<Column> refused) {
-  static Doubts parse(String text) {
-    var impossible = new HashSet<Column>();
-    var refused = new HashSet<Column>();
-    for (String mark : text.split(" ", -1)) {
-      int colon = mark.lastIndexOf(':');
-      if (colon > 0) {
-        String label = mark.substring(0, colon);
-        Column column =
-            VariableDictionary.byLabel(label).orElseGet(() -> Column.decimal(label, 0, ""));
-        (mark.indexOf("range", colon) > 0 ? impossible : refused).add(quantity(column));
-      }
+record Doubts(Map<String, Set<Column>> byWord) {
+  static final Doubts NONE = new Doubts(Map.of());
+  static final String ADJUSTED = "adjusted";
+
+  /** From a row's cells of the failed checks and of the adjusted values; empty for none. */
+  static Doubts parse(String failed, String adjusted) {
+    var doubts = new Doubts(new HashMap<>());
+    for (ValueMark mark : ValueMark.parse(failed)) {
+      mark.words().forEach(word -> doubts.add(word, mark.label()));
     }
-    return new Doubts(impossible, refused);
+    for (String label : adjusted.isEmpty() ? new String[0] : adjusted.split(" ", -1)) {
+      doubts.add(ADJUSTED, label);
+    }
+    return doubts;
+  }
+
+  private void add(String word, String label) {
+    Column column = VariableDictionary.byLabel(label).orElseGet(() -> Column.decimal(label, 0, ""));
+    byWord.computeIfAbsent(word, absent -> new HashSet<>()).add(quantity(column));
   }
 
   private static Column quantity(Column column) {
     return Channels.quantities(List.of(column)).get(0);
   }
 
-  /** Whether the value of a quantity, in whatever unit, is out of range. */
-  boolean isImpossible(Column column) {
-    return !impossible.isEmpty() && impossible.contains(quantity(column));
-  }
-
-  /** Whether the source doubts it. */
-  boolean isRefused(Column column) {
-    return !refused.isEmpty() && refused.contains(quantity(column));
+  /** Whether the value of a quantity, in whatever unit, has a mark. */
+  boolean has(String word, Column column) {
+    Set<Column> marked = byWord.get(word);
+    return marked != null && marked.contains(quantity(column));
   }
 }

@@ -14,6 +14,7 @@ import org.mesohub.observation.UnitSystem;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.statistics.RequestZone;
 import org.mesohub.web.Params;
@@ -25,6 +26,7 @@ import org.mesohub.web.Params;
  * @param variables empty for all
  * @param asOfCommit 0 for the latest
  * @param quality {@link Quality#MARK} or {@link Quality#REMOVE}
+ * @param raw whether flags and adjustments are ignored
  */
 public record SeriesRequest(
     StationKey station,
@@ -33,14 +35,15 @@ public record SeriesRequest(
     @Internal ZoneId zone,
     @Internal List<String> variables,
     @Internal long asOfCommit,
-    @Internal Quality quality) {
+    @Internal Quality quality,
+    @Internal boolean raw) {
   private static final long HOUR = 3_600_000_000L;
   private static final int HOURS_DEFAULT = 24;
   private static final int HOURS_MAX = 24 * 366;
 
   /** Named as the options of the commands that read rows. */
   private static final String NAMES =
-      "station network from to hours zone var units qc as-of scope partial token";
+      "station network from to hours zone var units qc raw as-of scope partial token";
 
   /** Options of those commands that cannot apply, each with its reason. */
   private static final Map<String, String> REFUSED =
@@ -55,7 +58,7 @@ public record SeriesRequest(
 
   /** All variables at the latest commit, in UTC. */
   public SeriesRequest(StationKey station, TimeRange range, UnitSystem units) {
-    this(station, range, units, ZoneOffset.UTC, List.of(), 0, Quality.MARK);
+    this(station, range, units, ZoneOffset.UTC, List.of(), 0, Quality.MARK, false);
   }
 
   /**
@@ -94,7 +97,8 @@ public record SeriesRequest(
         zone,
         PlotVariables.of(params.list("var")),
         params.commit("as-of"),
-        params.choice("qc", "mark", "remove").equals("mark") ? Quality.MARK : Quality.REMOVE);
+        params.choice("qc", "mark", "remove").equals("mark") ? Quality.MARK : Quality.REMOVE,
+        params.isSet("raw"));
   }
 
   /**
@@ -153,6 +157,7 @@ public record SeriesRequest(
             .variables(variables)
             .asOfCommit(asOfCommit)
             .history(history)
+            .rules(raw ? RuleMode.RAW : RuleMode.APPLY)
             .build();
     return history ? query : query.with(quality);
   }

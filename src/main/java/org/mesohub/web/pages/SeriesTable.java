@@ -1,10 +1,10 @@
 package org.mesohub.web.pages;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,14 +21,17 @@ import org.mesohub.observation.UnitSystem;
 import org.mesohub.query.Channels;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
+import org.mesohub.query.ValueMark;
 
 /**
- * The rows of one station with their quantities side by side, without impossible values and the
- * directions of calms. Of very many rows those stay that a picture of the whole time needs. Used by
- * one thread at a time.
+ * The rows of one station with their quantities side by side, without impossible and bad values and
+ * the directions of calms. Of very many rows those stay that a picture of the whole time needs.
+ * Used by one thread at a time.
  */
 public final class SeriesTable {
-  private static final Doubts NONE = new Doubts(Set.of(), Set.of());
+  /** The marks that are listed only for a column that has any. */
+  private static final List<String> OF_RULES =
+      List.of(ValueMark.BAD, ValueMark.SUSPECT, Doubts.ADJUSTED);
 
   /** Rows held at once: 40 days by the minute. */
   private static final int HELD_MAX = 60_000;
@@ -48,6 +51,7 @@ public final class SeriesTable {
   private List<Column> targets = List.of();
   private @Nullable Channels channels;
   private long seen;
+  private final Map<String, Doubts> parsed = new HashMap<>();
   private long intervalMicros;
 
   /**
@@ -62,7 +66,9 @@ public final class SeriesTable {
   public void begin(List<Column> columns) {
     targets = Quantities.of(columns, units);
     channels = new Channels(columns, targets);
-    targets.forEach(target -> cells.put(target, new ArrayList<>()));
+    targets.stream()
+        .filter(target -> !target.equals(Quality.ADJUSTED))
+        .forEach(target -> cells.put(target, new ArrayList<>()));
   }
 
   /** Takes rows of the answer, ascending in time. */
@@ -81,9 +87,9 @@ public final class SeriesTable {
         List<@Nullable Object> values = cells.get(target);
         if (values != null) {
           Object value = cell(vectors.get(i), row);
-          boolean shown = value == null || !failed.isImpossible(target);
-          values.add(shown ? value : null);
-          if (!shown) {
+          boolean outOfRange = value != null && failed.has(ValueMark.RANGE, target);
+          values.add(outOfRange || failed.has(ValueMark.BAD, target) ? null : value);
+          if (outOfRange) {
             impossible.merge(target.variable(), 1, Integer::sum);
           }
         }
@@ -91,6 +97,7 @@ public final class SeriesTable {
     }
     targets.forEach(target -> clearCalms(target, times.size() - batch.rows()));
     seen += batch.rows();
+    parsed.clear();
     if (seen > ROWS_MAX) {
       throw InvalidQueryException.tooLarge(
           "hours: the station has more than %,d rows in this period; request fewer hours"
@@ -143,18 +150,22 @@ public final class SeriesTable {
   }
 
   private Doubts doubts(List<ColumnVector> vectors, int row) {
-    for (int i = 0; i < targets.size(); i++) {
-      if (targets.get(i).equals(Quality.FAILED_CHECKS)
-          && cell(vectors.get(i), row) instanceof String marks) {
-        return Doubts.parse(marks);
-      }
-    }
-    return NONE;
+    String failed = text(vectors, Quality.FAILED_CHECKS, row);
+    String adjusted = text(vectors, Quality.ADJUSTED, row);
+    return failed.isEmpty() && adjusted.isEmpty()
+        ? Doubts.NONE
+        : parsed.computeIfAbsent(
+            failed + "\n" + adjusted, absent -> Doubts.parse(failed, adjusted));
+  }
+
+  private String text(List<ColumnVector> vectors, Column column, int row) {
+    int position = targets.indexOf(column);
+    return position >= 0 && cell(vectors.get(position), row) instanceof String text ? text : "";
   }
 
   /** Whether the source itself doubts a value. */
   public boolean isRefused(int row, Column column) {
-    return doubts.get(row).isRefused(column);
+    return doubts.get(row).has(ValueMark.SOURCE, column);
   }
 
   static @Nullable Object cell(ColumnVector vector, int row) {
@@ -197,7 +208,8 @@ public final class SeriesTable {
 
   /**
    * Appends {@code "spacing":seconds,"impossible":{"variable":values left out...},
-   * "time":[seconds...],"columns":[{...,"values":[...],"refused":[rows...]}...]}.
+   * "time":[seconds...],"columns":[{...,"values":[...],"refused":[rows...]}...]}. A column with
+   * such values also has the rows {@code bad}, {@code suspect} and {@code adjusted}.
    */
   public void append(ByteBuilder out) {
     out.append("\"spacing\":" + spacingSeconds() + ",");
@@ -215,15 +227,25 @@ public final class SeriesTable {
       out.append(",\"values\":");
       array(out, values(column), SeriesTable::json);
       out.append(",\"refused\":");
-      array(out, refused(column), row -> Integer.toString(row));
+      array(out, marked(ValueMark.SOURCE, column), String::valueOf);
+      for (String word : OF_RULES) {
+        List<Integer> rows = marked(word, column);
+        if (!rows.isEmpty()) {
+          out.append(",\"" + word + "\":");
+          array(out, rows, String::valueOf);
+        }
+      }
       out.append('}');
       separator = ",\n";
     }
     out.append(']');
   }
 
-  private List<Integer> refused(Column column) {
-    return IntStream.range(0, size()).filter(row -> isRefused(row, column)).boxed().toList();
+  private List<Integer> marked(String word, Column column) {
+    return IntStream.range(0, size())
+        .filter(row -> doubts.get(row).has(word, column))
+        .boxed()
+        .toList();
   }
 
   private static void describe(Column column, ByteBuilder out) {

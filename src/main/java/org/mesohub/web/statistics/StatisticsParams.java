@@ -20,7 +20,7 @@ public final class StatisticsParams {
       Set.of(
           ("station network bbox where from to var stat every zone day-starts from-start units qc"
                   + " derive min-coverage cadence empty normals base cap sectors speeds"
-                  + " as-of scope partial token formulaguard")
+                  + " raw as-of scope partial token formulaguard")
               .split(" ", -1));
 
   /** A comma between conditions, as opposed to one in a list of values. */
@@ -51,6 +51,7 @@ public final class StatisticsParams {
     options.units = params.get("units");
     options.quality =
         params.choice("qc", "remove", "keep").equals("keep") ? Quality.KEEP : Quality.REMOVE;
+    options.raw = params.isSet("raw");
     options.derive = params.isSet("derive");
     options.minCoverage = params.get("min-coverage");
     options.cadence = params.get("cadence");

@@ -13,6 +13,7 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Channels;
+import org.mesohub.query.GaugeRules;
 import org.mesohub.query.Quality;
 import org.mesohub.query.VariableNames;
 import org.mesohub.web.table.TableColumn.Source;
@@ -95,6 +96,7 @@ public final class TableColumns {
     var all = new TreeSet<>(some);
     all.addAll(others);
     all.remove(Quality.FAILED_CHECKS);
+    all.remove(GaugeRules.COLUMN);
     return Stream.concat(VariableDictionary.mesowest().stream().filter(all::contains), all.stream())
         .distinct()
         .toList();

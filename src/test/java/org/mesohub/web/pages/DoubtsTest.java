@@ -3,7 +3,6 @@ package org.mesohub.web.pages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -22,17 +21,17 @@ class DoubtsTest {
   @Test
   void marksNameQuantitiesWhateverTheirColumnsAreCalled() {
     Doubts doubts =
-        Doubts.parse("TMPF:range relative_humidity[%]:source air_pressure:range,source");
-    assertThat(doubts.isImpossible(LOW)).isTrue();
-    assertThat(doubts.isImpossible(HIGH)).isFalse();
-    assertThat(doubts.isImpossible(Column.decimal("air_pressure", 0, "hPa"))).isTrue();
-    assertThat(doubts.isRefused(Column.decimal("relative_humidity", 0, "%"))).isTrue();
-    assertThat(doubts.isRefused(LOW)).isFalse();
+        Doubts.parse("TMPF:range relative_humidity[%]:source air_pressure:range,source", "");
+    assertThat(doubts.has("range", LOW)).isTrue();
+    assertThat(doubts.has("range", HIGH)).isFalse();
+    assertThat(doubts.has("range", Column.decimal("air_pressure", 0, "hPa"))).isTrue();
+    assertThat(doubts.has("source", Column.decimal("relative_humidity", 0, "%"))).isTrue();
+    assertThat(doubts.has("source", LOW)).isFalse();
   }
 
   @Test
   void aTextWithoutMarksDoubtsNothing() {
-    assertThat(Doubts.parse("")).isEqualTo(new Doubts(Set.of(), Set.of()));
+    assertThat(Doubts.parse("", "")).isEqualTo(Doubts.NONE);
   }
 
   @Test

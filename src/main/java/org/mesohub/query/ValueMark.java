@@ -1,0 +1,39 @@
+package org.mesohub.query;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.mesohub.Internal;
+
+/**
+ * One entry of a cell of {@link Quality#FAILED_CHECKS}, such as {@code TMPF:range,bad}.
+ *
+ * @param label of the value's column
+ */
+@Internal(shared = true)
+public record ValueMark(String label, List<String> words) {
+  public static final String RANGE = "range";
+  public static final String SOURCE = "source";
+  public static final String BAD = "bad";
+  public static final String SUSPECT = "suspect";
+
+  public static List<ValueMark> parse(String cell) {
+    var marks = new ArrayList<ValueMark>();
+    for (String mark : cell.split(" ", -1)) {
+      int colon = mark.lastIndexOf(':');
+      if (colon > 0) {
+        List<String> words = List.of(mark.substring(colon + 1).split(",", -1));
+        marks.add(new ValueMark(mark.substring(0, colon), words));
+      }
+    }
+    return marks;
+  }
+
+  public boolean has(String word) {
+    return words.contains(word);
+  }
+
+  /** A suspect value is marked, but has not failed. */
+  public boolean isFailed() {
+    return !words.equals(List.of(SUSPECT));
+  }
+}

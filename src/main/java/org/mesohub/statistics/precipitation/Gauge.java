@@ -1,0 +1,154 @@
+package org.mesohub.statistics.precipitation;
+
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.GaugeRules;
+import org.mesohub.station.Change.Grade;
+import org.mesohub.statistics.time.Every;
+import org.mesohub.statistics.time.Micros;
+import org.mesohub.statistics.time.Periods;
+
+/**
+ * Decodes one kind of report under its {@link GaugeRules}. No amount includes rain of a period that
+ * is flagged as bad: a report that reaches into one is dropped, and a counter starts again after
+ * it. A counter is decoded as it was read, and its increments take the gain.
+ */
+@Internal(shared = true)
+public final class Gauge {
+  /** The overlap with a bad period that does not count: a summary ends a minute before its day. */
+  private static final long SLACK = Micros.MINUTE;
+
+  /** Steps per millimetre in which a counter's reading is recovered from its adjusted value. */
+  private static final double STEPS = 1e5;
+
+  private static final long NEVER = Long.MIN_VALUE;
+
+  private final Column kind;
+  private final boolean counts;
+  private final long interval;
+  private final Periods periods;
+  private final Amounts out;
+  private ReportDecoder decoder;
+
+  /** The cell of the current row. */
+  private String cell = "";
+
+  /** Those of the latest row that had any: rows of another cluster may lack them. */
+  private GaugeRules rules = GaugeRules.NONE;
+
+  /** The gain of a counter's readings, from a time on. */
+  private final NavigableMap<Long, Double> gains = new TreeMap<>();
+
+  private double gain = 1;
+
+  /** The time of the last accepted report: in its row, and as the decoder has it. */
+  private long lastRow = NEVER;
+
+  private long lastTime = NEVER;
+
+  /** The time of a counter's first reading. */
+  private long first = NEVER;
+
+  /** Aligned with the days of a zone. */
+  public Gauge(Column kind, ZoneId zone, Amounts out) {
+    this(kind, new Periods(Every.DAY, zone, LocalTime.MIDNIGHT, TimeRange.ALL, false), out);
+  }
+
+  public Gauge(Column kind, Periods periods, Amounts out) {
+    this.kind = kind;
+    this.counts = Reports.isCounter(kind);
+    this.interval = kind.intervalSeconds() * Micros.SECOND;
+    this.periods = periods;
+    this.out = out;
+    this.decoder = ReportDecoder.of(kind, periods, this::emit);
+  }
+
+  /**
+   * Takes a report; false if it is dropped. Times must ascend.
+   *
+   * @param time {@code rowTime}, or its place in the requested zone for a row of a daily table
+   * @param rowRules the row's cell of {@link GaugeRules#COLUMN}; empty for none
+   */
+  public boolean add(long rowTime, long time, double millimetres, String rowRules) {
+    if (!rowRules.equals(cell)) {
+      cell = rowRules;
+      rules = cell.isEmpty() ? rules : new GaugeRules(cell, kind);
+    }
+    if (!rules.isEmpty()
+        && (rules.grade(rowTime) == Grade.BAD
+            || (!counts && interval > 0 && includesBad(rowTime - interval, rowTime)))) {
+      return false;
+    }
+    decoder.add(time, counts ? reading(time, millimetres) : millimetres);
+    lastRow = rowTime;
+    lastTime = time;
+    return true;
+  }
+
+  /** The value of a counter without its gain. Replaces the decoder after a bad period. */
+  private double reading(long time, double millimetres) {
+    if (lastRow == NEVER) {
+      first = time;
+    } else if (!rules.isEmpty() && rules.hasBad(lastRow, time)) {
+      decoder.finish();
+      decoder = ReportDecoder.of(kind, periods, this::emit);
+      first = time;
+    }
+    double current = cell.isEmpty() ? 1 : rules.gain(time);
+    if (current != gain) {
+      gain = current;
+      gains.put(time, gain);
+    }
+    return rules.isEmpty() || millimetres == Amounts.TRACE
+        ? millimetres
+        : Math.rint(millimetres / gain * STEPS) / STEPS;
+  }
+
+  private void emit(long start, long end, double millimetres) {
+    if (rules.isEmpty() && gains.isEmpty()) {
+      out.add(start, end, millimetres);
+    } else if (counts) {
+      // A daily counter's first reading has the rain since a reset whose time is not certain.
+      if (end != first || !rules.hasBad(end - Micros.DAY + SLACK, end)) {
+        Map.Entry<Long, Double> scale = millimetres > Amounts.TRACE ? gains.floorEntry(end) : null;
+        out.add(start, end, scale == null ? millimetres : millimetres * scale.getValue());
+      }
+    } else if (interval > 0 || !isBadIncrement(start, end)) {
+      out.add(start, end, millimetres);
+    }
+  }
+
+  /** For the last accepted report. That of a daily table is of the day that begins at its row. */
+  private boolean isBadIncrement(long start, long end) {
+    return end == lastTime
+        ? includesBad(start, end)
+        : rules.hasBad(lastRow, lastRow + Micros.DAY - Micros.LAG);
+  }
+
+  /** A flag's end is exclusive, so a report of up to an hour at that very time is a good one. */
+  private boolean includesBad(long start, long end) {
+    return (end - start > Micros.HOUR || rules.grade(end - 1) != Grade.BAD)
+        && rules.hasBad(Math.min(start + SLACK, end), end);
+  }
+
+  /** Whether a flag exempts the report that ends an amount from the range check. */
+  public boolean isGood(long end) {
+    return !rules.isEmpty() && rules.grade(counts ? end : lastRow) == Grade.GOOD;
+  }
+
+  /** After the last report. */
+  public void finish() {
+    decoder.finish();
+  }
+
+  /** Heap in use, an estimate. */
+  public long bytes() {
+    return decoder.bytes() + 4L * cell.length();
+  }
+}
