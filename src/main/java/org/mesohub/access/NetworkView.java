@@ -25,6 +25,9 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Ticket;
+import org.mesohub.station.Edit;
+import org.mesohub.station.History;
+import org.mesohub.station.Stamp;
 
 /**
  * A caller's scope with the sharing policies of one moment. Callers with equal views get equal
@@ -105,11 +108,48 @@ public record NetworkView(NetworkScope scope, SortedSet<String> restricted) {
     return networks.stream().filter(this::shows).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** The visible stations; the same list if all are. */
+  /** The visible stations, each with its {@link #history}; the same list if nothing is hidden. */
   public List<StationInfo> stations(List<StationInfo> all) {
     List<StationInfo> visible =
         showsAll() ? all : all.stream().filter(station -> shows(station.key().network())).toList();
+    if (scope.publicOnly() && visible.stream().anyMatch(one -> !one.history().notes().isEmpty())) {
+      return visible.stream().map(this::station).toList();
+    }
     return visible.size() == all.size() ? all : visible;
+  }
+
+  private StationInfo station(StationInfo one) {
+    return one.history().notes().isEmpty()
+        ? one
+        : new StationInfo(
+            one.key(),
+            one.description(),
+            one.firstMicros(),
+            one.lastMicros(),
+            one.rows(),
+            one.source(),
+            one.variables(),
+            one.places(),
+            one.listed(),
+            history(one.history()));
+  }
+
+  /** Anonymous readers do not learn the authors of notes, who are principals. */
+  History history(History history) {
+    return scope.publicOnly()
+        ? new History(
+            history.periods(),
+            history.notes().stream().map(NetworkView::withoutAuthor).toList(),
+            history.formerIds())
+        : history;
+  }
+
+  private static Edit withoutAuthor(Edit note) {
+    Stamp stamp = note.stamp();
+    return note.stamped(
+        new Stamp(
+            stamp.batch(), stamp.cluster(), stamp.commit(), stamp.timeMicros(), "", stamp.source()),
+        note.index());
   }
 
   /** A day without its hidden networks. If it has any, its rows are unknown and given as 0. */

@@ -10,17 +10,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
-import org.mesohub.api.Listed;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
-import org.mesohub.query.Selection;
 import org.mesohub.query.derived.Derivation;
 
 /**
@@ -36,17 +32,6 @@ record DependentRead(
     List<PeerOutcome> listPeers,
     @Nullable Function<List<Column>, Derivation> derivation)
     implements PreparedRead {
-
-  /** The stations of a selection, at any time. */
-  static Future<Listed<NodeApi.StationInfo>> stations(NodeApi node, Selection selection) {
-    return node.listStations(
-        new Selection(
-            TimeRange.ALL,
-            selection.stations(),
-            selection.networks(),
-            selection.bbox(),
-            List.of()));
-  }
 
   static String hash(Stream<?> parts) {
     MessageDigest digest = Sha256.newDigest();

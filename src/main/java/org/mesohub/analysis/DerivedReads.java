@@ -3,7 +3,6 @@ package org.mesohub.analysis;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,14 +13,12 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
-import org.mesohub.observation.Column;
-import org.mesohub.observation.StationKey;
-import org.mesohub.observation.ValueRange;
-import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Condition;
 import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.query.derived.Elevations;
 
 /** Reads with derived variables. These are computed after the rows of all clusters are merged. */
 public final class DerivedReads {
@@ -58,7 +55,9 @@ public final class DerivedReads {
             .flatMap(condition -> Derived.testedBy(condition).stream())
             .distinct()
             .toList();
-    if (tested.isEmpty()) {
+    // A count applies the default rules, which matter only to conditions.
+    if (tested.isEmpty()
+        && (query.rules() == RuleMode.APPLY || query.selection().where().isEmpty())) {
       return StoredNames.resolveConditions(node, query, tested)
           .compose(known -> node.count(known.selection(), query.asOfCommit(), query.quality()));
     }
@@ -86,13 +85,13 @@ public final class DerivedReads {
   private static Future<PreparedRead> derive(
       NodeApi node, Query query, boolean latest, List<Derived> derived, List<?> applied) {
     Query input = Derivation.inputQuery(query, derived);
-    Future<Listed<NodeApi.StationInfo>> listed =
+    Future<Listed<SelectedStations.Entry>> listed =
         derived.stream().anyMatch(Derived::needsElevation)
-            ? DependentRead.stations(node, query.selection())
+            ? SelectedStations.of(node, query.selection(), query.asOfCommit())
             : Future.succeededFuture(Listed.own(List.of()));
     return listed.compose(
         stations -> {
-          Map<StationKey, Double> elevations = elevations(stations.items());
+          Elevations elevations = elevations(stations.items());
           String variant =
               DependentRead.hash(Stream.of(query.variables(), derived, elevations, applied));
           return node.prepare(input, latest)
@@ -106,15 +105,11 @@ public final class DerivedReads {
         });
   }
 
-  private static Map<StationKey, Double> elevations(List<NodeApi.StationInfo> stations) {
-    ValueRange possible =
-        VariableDictionary.range(Column.decimal("surface_altitude", 0, "m")).orElseThrow();
-    var elevations = new LinkedHashMap<StationKey, Double>();
-    for (NodeApi.StationInfo station : stations) {
-      String metres = station.elevationMetres();
-      if (!metres.isEmpty() && possible.contains(Double.parseDouble(metres))) {
-        elevations.put(station.key(), Double.valueOf(metres));
-      }
+  /** By all ids, as a read as of an earlier commit may return a former one. */
+  private static Elevations elevations(List<SelectedStations.Entry> stations) {
+    var elevations = new Elevations(Map.of());
+    for (SelectedStations.Entry station : stations) {
+      SelectedStations.ids(station.info()).forEach(id -> elevations.add(id, station.timeline()));
     }
     return elevations;
   }

@@ -8,8 +8,10 @@ import org.mesohub.Internal;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
 import org.mesohub.statistics.StationFacts;
+import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 
@@ -54,27 +56,23 @@ public record StatisticsPlan(
     if (!request.needsStations()) {
       return Future.succeededFuture(new StatisticsPlan(node, request, Listed.own(List.of())));
     }
-    return DependentRead.stations(node, request.selection())
+    return SelectedStations.of(node, request.selection(), request.query().asOfCommit())
         .map(
             listed -> {
               List<StationFacts> facts =
                   listed.items().stream()
-                      .filter(one -> one.rows() > 0)
-                      .map(StatisticsPlan::facts)
+                      .filter(one -> one.info().rows() > 0)
+                      .map(one -> facts(request, one))
                       .toList();
               request.checkSize(facts);
               return new StatisticsPlan(node, request, new Listed<>(facts, listed.peers()));
             });
   }
 
-  private static StationFacts facts(NodeApi.StationInfo station) {
-    return new StationFacts(
-        station.key(),
-        station.timeZone(),
-        station.longitude().isEmpty() ? Double.NaN : Double.parseDouble(station.longitude()),
-        station.firstMicros(),
-        station.lastMicros(),
-        station.variables());
+  private static StationFacts facts(StatisticsRequest request, SelectedStations.Entry entry) {
+    NodeApi.StationInfo station = entry.info();
+    var rows = new TimeRange(station.firstMicros(), station.lastMicros() + 1);
+    return StationZones.facts(request, station.key(), entry.timeline(), rows, station.variables());
   }
 
   /** The read of the rows to aggregate. Its name is that of the statistics. */

@@ -3,6 +3,7 @@ package org.mesohub.api;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.query.StationTimeline;
 import org.mesohub.query.VariableNames;
 import org.mesohub.station.Located;
 
@@ -13,7 +14,7 @@ import org.mesohub.station.Located;
  * @param near null for anywhere
  * @param states states or provinces
  * @param countries country codes
- * @param name part of the station's or the network's name
+ * @param name part of the station's or the network's name, of a former id, or of another identifier
  * @param variables dictionary ids or common names; a station must have values of all
  * @param unplaced only stations that have rows but no position
  */
@@ -64,7 +65,10 @@ public record StationSearch(
                         || VariableNames.common(name).stream()
                             .anyMatch(station.variables()::contains))
         && (!unplaced || (station.rows() > 0 && !station.hasPosition()))
-        && (name.isEmpty() || containsName(station.name()) || containsName(station.networkName()))
+        && (name.isEmpty()
+            || containsName(station.name())
+            || containsName(station.networkName())
+            || StationTimeline.otherIds(station.history()).anyMatch(this::containsName))
         && isNear(station);
   }
 

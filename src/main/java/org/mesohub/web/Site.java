@@ -1,8 +1,10 @@
 package org.mesohub.web;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.StationTimeline;
 import org.mesohub.station.Description;
 import org.mesohub.station.Located;
 
@@ -13,6 +15,7 @@ import org.mesohub.station.Located;
  * @param lastMicros time of the latest row, 0 without rows
  * @param rows approximate number of rows
  * @param variables dictionary ids of the variables that it has values of
+ * @param timeline {@link StationTimeline#NONE} if its records say no more than the description
  */
 public record Site(
     StationKey key,
@@ -20,12 +23,24 @@ public record Site(
     long firstMicros,
     long lastMicros,
     long rows,
-    List<String> variables)
+    List<String> variables,
+    @Internal(shared = true) StationTimeline timeline)
     implements Located {
   private static final double EARTH_RADIUS_METRES = 6_371_009;
 
   @Internal(shared = true)
   public Site {}
+
+  @Internal(shared = true)
+  public Site(
+      StationKey key,
+      Description description,
+      long firstMicros,
+      long lastMicros,
+      long rows,
+      List<String> variables) {
+    this(key, description, firstMicros, lastMicros, rows, variables, StationTimeline.NONE);
+  }
 
   public Site(
       StationKey key,
@@ -60,7 +75,43 @@ public record Site(
   /** Fills the coordinates that are unknown. */
   public Site at(String latitude, String longitude, String elevation) {
     Description filled = description.orElse(Description.of(latitude, longitude, elevation));
-    return new Site(key, filled, firstMicros, lastMicros, rows, variables);
+    return with(filled, timeline);
+  }
+
+  @Internal(shared = true)
+  public Site with(Description other, StationTimeline records) {
+    return new Site(key, other, firstMicros, lastMicros, rows, variables, records);
+  }
+
+  /** The station as it was at a time. */
+  @Internal(shared = true)
+  public Located asAt(long timeMicros) {
+    return timeline.varies() ? timeline.at(timeMicros) : this;
+  }
+
+  /** The station in each of its periods. */
+  @Internal(shared = true)
+  public List<? extends Located> periods() {
+    return timeline.varies() ? timeline.selected() : List.of(this);
+  }
+
+  @Internal(shared = true)
+  public List<String> formerIds() {
+    return timeline.history().formerIds();
+  }
+
+  /** Its current key, then those that it had before. */
+  @Internal(shared = true)
+  public Stream<StationKey> keys() {
+    return Stream.concat(
+        Stream.of(key), formerIds().stream().map(id -> new StationKey(key.network(), id)));
+  }
+
+  /** For cache keys; short for the many stations without a timeline. */
+  @Override
+  public String toString() {
+    List<?> parts = List.of(key, description, firstMicros, lastMicros, rows, variables);
+    return timeline.equals(StationTimeline.NONE) ? parts.toString() : parts + " " + timeline;
   }
 
   /** The status; {@code ACTIVE} if it is unknown. */

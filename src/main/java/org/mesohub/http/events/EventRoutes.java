@@ -59,7 +59,7 @@ public record EventRoutes(MetadataCaches caches) {
         });
   }
 
-  private static BodySource open(Exchange exchange, NewRows rows, long since) {
+  private BodySource open(Exchange exchange, NewRows rows, long since) {
     Shares listeners = exchange.guard().listeners();
     String caller = exchange.caller().name();
     if (!listeners.tryTake(caller, 1)) {
@@ -68,7 +68,8 @@ public record EventRoutes(MetadataCaches caches) {
           "%d event streams are open; the limit is %d, lower for a single client; try again later"
               .formatted(listeners.taken(), WebGuard.LISTENERS_MAX));
     }
-    return new EventStreamBody(exchange, rows, since, () -> listeners.give(caller, 1));
+    return new EventStreamBody(
+        exchange, rows, since, caches.stations(exchange), () -> listeners.give(caller, 1));
   }
 
   /** The commit after which rows are new, by the header or else {@code .since}; -1 for neither. */

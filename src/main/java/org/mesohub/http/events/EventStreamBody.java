@@ -8,6 +8,7 @@ import org.mesohub.api.NewRounds.Round;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.http.metadata.StationCache;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.web.erddap.NewRows;
 
@@ -20,6 +21,7 @@ final class EventStreamBody implements BodySource {
 
   private final NewRounds rounds;
   private final NewRows rows;
+  private final StationCache stations;
   private final Runnable onClose;
   private final ByteBuilder text = new ByteBuilder(16 * 1024);
   private long sentNanos = System.nanoTime();
@@ -30,10 +32,12 @@ final class EventStreamBody implements BodySource {
   /**
    * @param since the commit after which rows are new; negative for the current one
    */
-  EventStreamBody(Exchange exchange, NewRows rows, long since, Runnable onClose) {
+  EventStreamBody(
+      Exchange exchange, NewRows rows, long since, StationCache stations, Runnable onClose) {
     this.rounds =
         new NewRounds(exchange.vertx(), exchange.local(), rows.query(), since, exchange.caller());
     this.rows = rows;
+    this.stations = stations;
     this.onClose = onClose;
   }
 
@@ -45,8 +49,23 @@ final class EventStreamBody implements BodySource {
     }
     Round current = round;
     return current == null
-        ? rounds.next().map(this::begin)
+        ? rounds.next().compose(this::withCurrentPlaces).map(this::begin)
         : current.rows().next(this::encode).map(bytes -> bytes == null ? endRound() : sent(bytes));
+  }
+
+  /** A station may have moved since the stream began. */
+  private Future<@Nullable Round> withCurrentPlaces(@Nullable Round found) {
+    if (found == null || !rows.needsPlaces()) {
+      return Future.succeededFuture(found);
+    }
+    return stations
+        .places()
+        .onFailure(e -> found.rows().close())
+        .map(
+            places -> {
+              rows.update(places);
+              return found;
+            });
   }
 
   private Buffer begin(@Nullable Round found) {

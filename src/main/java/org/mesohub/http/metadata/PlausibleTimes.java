@@ -104,14 +104,15 @@ final class PlausibleTimes {
       name.append(' ').append(sites.size()).append('=').append(time);
       sites.add(
           time == null
-              ? new Site(site.key(), site.description(), 0, 0, 0, site.variables())
+              ? new Site(site.key(), site.description(), 0, 0, 0, site.variables(), site.timeline())
               : new Site(
                   site.key(),
                   site.description(),
                   site.firstMicros(),
                   time,
                   site.rows(),
-                  site.variables()));
+                  site.variables(),
+                  site.timeline()));
     }
     return new Known(
         AnswerName.lasting(TextHash.of(Stream.of(name.toString()))),

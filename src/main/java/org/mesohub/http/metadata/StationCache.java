@@ -21,7 +21,11 @@ import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.observation.Day;
 import org.mesohub.query.Selection;
+import org.mesohub.query.StationTimeline;
 import org.mesohub.routing.Scope;
+import org.mesohub.station.Description;
+import org.mesohub.station.History;
+import org.mesohub.station.Located;
 import org.mesohub.web.Site;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.Places;
@@ -220,7 +224,11 @@ public final class StationCache {
   private static Known snapshot(ReadableStations readable, Listed<StationInfo> stations) {
     List<StationInfo> list = stations.items();
     List<Site> sites = list.stream().map(StationCache::site).toList();
-    List<Site> listed = list.stream().map(StationCache::listed).filter(Site::hasPosition).toList();
+    List<Site> listed =
+        list.stream()
+            .map(StationCache::listed)
+            .filter(one -> one.periods().stream().anyMatch(Located::hasPosition))
+            .toList();
     AnswerName name = AnswerName.lasting("stations " + UUID.randomUUID());
     List<Dataset> datasets = datasets(sites, readable);
     return new Known(
@@ -248,8 +256,13 @@ public final class StationCache {
         + " 'mesohub status' lists the damage, 'mesohub repair' repairs it.";
   }
 
-  /** A station at its station list position, regardless of its rows. */
+  /** A station at its recorded positions, regardless of its rows. */
   private static Site listed(StationInfo info) {
+    History history = info.history();
+    if (history.isDetailed()) {
+      Description first = history.periods().get(0).description();
+      return Site.of(info.key()).with(first, StationTimeline.of(history, first, List.of()));
+    }
     ListedPlace place = info.listed();
     return Site.of(info.key()).at(place.latitude(), place.longitude(), place.elevationMetres());
   }
@@ -261,6 +274,9 @@ public final class StationCache {
         info.firstMicros(),
         info.lastMicros(),
         info.rows(),
-        info.variables());
+        info.variables(),
+        info.history().isDetailed()
+            ? StationTimeline.of(info.history(), info.description(), info.places())
+            : StationTimeline.NONE);
   }
 }

@@ -19,7 +19,6 @@ import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerSources.Source;
@@ -80,7 +79,10 @@ public final class PlotRoute {
 
   private static StationSelector inItsNetwork(StationSelector named, List<Site> sites) {
     List<String> networks =
-        sites.stream().map(Site::key).filter(named::matches).map(StationKey::network).toList();
+        sites.stream()
+            .filter(site -> site.keys().anyMatch(named::matches))
+            .map(site -> site.key().network())
+            .toList();
     if (networks.size() != 1) {
       throw new InvalidQueryException(
           "station: '%s' is %s; write NETWORK/STATION such as 1/KSLC"
@@ -113,7 +115,9 @@ public final class PlotRoute {
     exchange.then(
         PageRoutes.sites(exchange, known),
         sites -> {
-          Optional<String> name = site(exchange, sites, request).map(Site::name);
+          Optional<String> name =
+              site(exchange, sites, request)
+                  .map(site -> site.asAt(request.range().toMicros() - 1).name());
           SeriesRows.Renderer png =
               (body, rows, encoder) ->
                   inSlot(
@@ -175,7 +179,9 @@ public final class PlotRoute {
   private static Optional<Site> site(Exchange exchange, List<Site> sites, SeriesRequest request) {
     Selection canonical = exchange.local().canonical(request.query(false).selection());
     return sites.stream()
-        .filter(site -> canonical.stations().stream().anyMatch(one -> one.matches(site.key())))
+        .filter(
+            site ->
+                canonical.stations().stream().anyMatch(one -> site.keys().anyMatch(one::matches)))
         .findFirst();
   }
 

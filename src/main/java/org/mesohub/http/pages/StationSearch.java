@@ -6,12 +6,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.StationKey;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.station.Period;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.erddap.Dataset;
 
-/** Finds stations, with or without a position, by key, id or name: {@code /pages/stations?q=}. */
+/**
+ * Finds stations, with or without a position, by key, id, former id, other identifier or name:
+ * {@code /pages/stations?q=}.
+ */
 final class StationSearch {
   private static final int RESULTS_MAX = 20;
 
@@ -55,7 +62,7 @@ final class StationSearch {
       return Match.KEY;
     }
     String id = fold(site.key().station());
-    if (id.equals(folded) || key.equalsIgnoreCase(folded)) {
+    if (id.equals(folded) || key.equalsIgnoreCase(folded) || hasOtherId(site)) {
       return Match.ID;
     }
     if (id.startsWith(folded) || (folded.contains("/") && fold(key).startsWith(folded))) {
@@ -64,22 +71,49 @@ final class StationSearch {
     return fold(site.name()).contains(folded) ? Match.NAME : Match.NONE;
   }
 
+  private boolean hasOtherId(Site site) {
+    return !site.timeline().equals(StationTimeline.NONE)
+        && Stream.concat(
+                site.keys().map(StationKey::toString),
+                StationTimeline.otherIds(site.timeline().history()))
+            .anyMatch(folded::equalsIgnoreCase);
+  }
+
   private static JsonObject describe(Site site) {
     boolean reported = site.rows() > 0;
+    JsonObject json =
+        new JsonObject()
+            .put("key", key(site))
+            .put("network", site.key().network())
+            .put("id", site.key().station())
+            .put("name", site.name())
+            .put("networkName", site.networkName())
+            .put("dataset", dataset(site))
+            .put("latitude", number(site.latitude()))
+            .put("longitude", number(site.longitude()))
+            .put("elevation", number(site.elevation()))
+            .put("zone", site.timeZone())
+            .put("first", reported ? Math.floorDiv(site.firstMicros(), 1_000_000) : null)
+            .put("last", reported ? Math.floorDiv(site.lastMicros() + 999_999, 1_000_000) : null)
+            .put("variables", new JsonArray(site.variables()));
+    if (!site.formerIds().isEmpty()) {
+      json.put("formerIds", new JsonArray(site.formerIds()));
+    }
+    List<Period> sitings = site.timeline().sitings();
+    if (sitings.size() > 1) {
+      json.put("sitings", new JsonArray(sitings.stream().map(StationSearch::describe).toList()));
+    }
+    return json;
+  }
+
+  private static JsonObject describe(Period siting) {
     return new JsonObject()
-        .put("key", key(site))
-        .put("network", site.key().network())
-        .put("id", site.key().station())
-        .put("name", site.name())
-        .put("networkName", site.networkName())
-        .put("dataset", dataset(site))
-        .put("latitude", number(site.latitude()))
-        .put("longitude", number(site.longitude()))
-        .put("elevation", number(site.elevation()))
-        .put("zone", site.timeZone())
-        .put("first", reported ? Math.floorDiv(site.firstMicros(), 1_000_000) : null)
-        .put("last", reported ? Math.floorDiv(site.lastMicros() + 999_999, 1_000_000) : null)
-        .put("variables", new JsonArray(site.variables()));
+        .put("from", Math.floorDiv(siting.range().fromMicros(), 1_000_000))
+        .put("to", Math.floorDiv(siting.range().toMicros(), 1_000_000))
+        .put("latitude", number(siting.latitude()))
+        .put("longitude", number(siting.longitude()))
+        .put("elevation", number(siting.elevation()))
+        .put("zone", siting.timeZone());
   }
 
   /** The smallest ERDDAP dataset that contains a station. */

@@ -49,7 +49,7 @@ public final class Derivation {
   public static final Column MARKS = new Column("derived", "", 0, 0, "", ValueKind.TEXT);
 
   private final List<Derived> derived;
-  private final Map<StationKey, Double> elevations;
+  private final Elevations elevations;
   private final List<Input> inputs;
   private final Channels inputCells;
   private final Channels observedCells;
@@ -65,9 +65,17 @@ public final class Derivation {
    */
   public Derivation(
       Query query, List<Derived> derived, List<Column> header, Map<StationKey, Double> elevations) {
+    this(query, derived, header, new Elevations(elevations));
+  }
+
+  /** With elevations that may change over time. */
+  @Internal(shared = true)
+  public Derivation(
+      Query query, List<Derived> derived, List<Column> header, Elevations elevations) {
     query.variables().stream()
         .filter(name -> Derived.named(name).isEmpty() && readsAll(derived))
         .filter(name -> !name.equals(Quality.FAILED_CHECKS.variable()))
+        .filter(name -> !name.equals(Quality.ADJUSTED.variable()))
         .filter(name -> header.stream().noneMatch(column -> column.variable().equals(name)))
         .forEach(VariableResolver::resolve);
     this.derived = derived;
@@ -93,6 +101,10 @@ public final class Derivation {
     if (query.quality() == Quality.MARK) {
       shown.remove(Quality.FAILED_CHECKS);
       shown.add(Quality.FAILED_CHECKS);
+    }
+    if (header.contains(Quality.ADJUSTED)) {
+      shown.remove(Quality.ADJUSTED);
+      shown.add(Quality.ADJUSTED);
     }
     shown.remove(MARKS);
     this.positions = shown.stream().mapToInt(available::lastIndexOf).toArray();
@@ -138,6 +150,7 @@ public final class Derivation {
         .asOfCommit(query.asOfCommit())
         .limit(later.isEmpty() ? query.limit() : 0)
         .quality(query.quality())
+        .rules(query.rules())
         .hint(query.hint() instanceof ScanHint.Order ? query.hint() : ScanHint.BY_STATION)
         .build();
   }
@@ -262,7 +275,7 @@ public final class Derivation {
         air.set(
             input,
             input == Input.ELEVATION
-                ? elevations.getOrDefault(batch.stationAt(row), Double.NaN)
+                ? elevations.metres(batch.stationAt(row), batch.timeMicros()[row])
                 : Double.NaN);
       }
     }

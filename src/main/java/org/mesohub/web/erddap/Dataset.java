@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.Suggestions;
+import org.mesohub.station.Located;
 import org.mesohub.web.Site;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumns;
@@ -27,7 +28,8 @@ import org.mesohub.web.table.UnknownColumn;
  * @param stations how many there are
  * @param firstMicros time of the earliest row, 0 without rows
  * @param lastMicros time of the latest row, 0 without rows
- * @param extent west, south, east, north of its stations; empty when none has a position
+ * @param extent west, south, east, north of its stations, at any time; empty when none has a
+ *     position
  * @param variables dictionary ids of what its stations have values of
  * @param warning why this description may be incomplete; empty when it is complete
  */
@@ -102,9 +104,12 @@ public record Dataset(
         first = Math.min(first, site.firstMicros());
         last = Math.max(last, site.lastMicros());
       }
-      if (site.hasPosition()) {
-        double longitude = Double.parseDouble(site.longitude());
-        double latitude = Double.parseDouble(site.latitude());
+      for (Located place : site.periods()) {
+        if (!place.hasPosition()) {
+          continue;
+        }
+        double longitude = Double.parseDouble(place.longitude());
+        double latitude = Double.parseDouble(place.latitude());
         west = Math.min(west, longitude);
         east = Math.max(east, longitude);
         south = Math.min(south, latitude);

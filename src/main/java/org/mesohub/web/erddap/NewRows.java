@@ -1,6 +1,7 @@
 package org.mesohub.web.erddap;
 
 import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.query.AnswerBatch;
@@ -16,7 +17,8 @@ import org.mesohub.web.table.Rows;
  */
 public final class NewRows {
   private final TableRequest request;
-  private final Matching matching;
+  private volatile Matching matching;
+  private Places places;
   private final JsonLinesWriter writer;
   private final ByteBuilder lines = new ByteBuilder(16 * 1024);
 
@@ -27,12 +29,28 @@ public final class NewRows {
     }
     this.request = request;
     this.matching = new Matching(request);
+    this.places = request.places();
     this.writer = new JsonLinesWriter(request.columns(), true, false);
   }
 
   /** Which rows may be among them. */
   public Query query() {
     return request.query();
+  }
+
+  /** Whether rows take coordinates from station records. */
+  @Internal(shared = true)
+  public boolean needsPlaces() {
+    return request.needsPlaces();
+  }
+
+  /** Replaces the positions of stations; call it before {@link #begin}. */
+  @Internal(shared = true)
+  public void update(Places current) {
+    if (!current.toString().equals(places.toString())) {
+      places = current;
+      matching = new Matching(request.at(current));
+    }
   }
 
   /** An answer begins, with the columns of its header. */

@@ -9,21 +9,22 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.station.Located;
+import org.mesohub.station.Period;
 import org.mesohub.web.Site;
 import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
 
 /**
- * Where station lists have stations: it counts for each row that does not say it, as it does in the
- * node's own boxes, whatever other rows of the station say. Immutable.
+ * The recorded positions of stations. A row without coordinates takes those of its time, whatever
+ * other rows of the station have, as it does in bounding boxes. Immutable.
  */
 public final class Places {
   /** No station is in a list. */
@@ -34,7 +35,10 @@ public final class Places {
   /** Index of the altitude: that of a list belongs to the place of the list. */
   private static final int ALTITUDE = 2;
 
-  private final Map<StationKey, List<@Nullable Decimal>> known = new HashMap<>();
+  /** The values of {@link #COLUMNS} up to an exclusive time. */
+  private record Stay(long toMicros, List<@Nullable Decimal> position) {}
+
+  private final Map<StationKey, List<Stay>> known = new HashMap<>();
   private final String digest;
 
   /**
@@ -43,9 +47,16 @@ public final class Places {
   public Places(Collection<Site> sites) {
     MessageDigest told = Sha256.newDigest();
     for (Site site : sites) {
-      List<String> texts = List.of(site.latitude(), site.longitude(), site.elevation());
-      known.put(site.key(), texts.stream().<@Nullable Decimal>map(Places::decimal).toList());
-      told.update((site.key() + " " + texts + "\n").getBytes(StandardCharsets.UTF_8));
+      var stays = new ArrayList<Stay>(1);
+      for (Located place : site.periods()) {
+        long to = place instanceof Period period ? period.range().toMicros() : Long.MAX_VALUE;
+        List<String> texts =
+            List.of(
+                place.latitude(), place.longitude(), place.hasPosition() ? place.elevation() : "");
+        stays.add(new Stay(to, texts.stream().<@Nullable Decimal>map(Places::decimal).toList()));
+        told.update((site.key() + " " + to + " " + texts + "\n").getBytes(StandardCharsets.UTF_8));
+      }
+      known.put(site.key(), stays);
     }
     this.digest = sites.isEmpty() ? "" : HexFormat.of().formatHex(told.digest());
   }
@@ -106,24 +117,27 @@ public final class Places {
     if (isFull(said, batch.rows())) {
       return said;
     }
-    var places = new ArrayList<@Nullable Decimal>();
-    for (StationKey station : batch.stations()) {
-      List<@Nullable Decimal> place = known.get(station);
-      places.add(place == null ? null : place.get(part));
-    }
-    if (places.stream().allMatch(Objects::isNull)) {
-      return said;
-    }
+    List<List<Stay>> stays =
+        batch.stations().stream().map(key -> known.getOrDefault(key, List.of())).toList();
     byte[] states = said.states().clone();
     long[] unscaled = said.unscaled().clone();
     for (int row = 0; row < batch.rows(); row++) {
-      Decimal place = places.get(batch.station()[row]);
+      Decimal place = at(stays.get(batch.station()[row]), batch.timeMicros()[row], part);
       if (states[row] < 0 && place != null && (elsewhere == null || !elsewhere.has(row))) {
         states[row] = (byte) place.state();
         unscaled[row] = place.unscaled();
       }
     }
     return new Cells.Numbers(states, unscaled);
+  }
+
+  private static @Nullable Decimal at(List<Stay> stays, long timeMicros, int part) {
+    for (int i = 0; i < stays.size(); i++) {
+      if (timeMicros < stays.get(i).toMicros) {
+        return stays.get(i).position.get(part);
+      }
+    }
+    return null;
   }
 
   /** Differs when anything known here does: for names of answers. */

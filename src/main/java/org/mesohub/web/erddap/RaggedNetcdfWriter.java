@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.table.Cells;
@@ -28,6 +29,8 @@ final class RaggedNetcdfWriter implements TableWriter {
   /** Where and when a value was observed: without these named beside it, xarray has no axes. */
   private static final List<String> COORDINATES =
       List.of("time", "latitude", "longitude", "altitude");
+
+  private static final String PRECISE = "precise_";
 
   private final Dataset dataset;
   private final List<TableColumn> columns;
@@ -73,8 +76,7 @@ final class RaggedNetcdfWriter implements TableWriter {
     Rows rows = sorted.finish();
     int[] starts = starts(rows);
     int stations = starts.length - 1;
-    String coordinates =
-        COORDINATES.stream().filter(name -> index(name) >= 0).collect(Collectors.joining(" "));
+    String coordinates = coordinates(rows, starts);
     Dataset subset = new Coverage(columns).add(rows).of(dataset);
     var variables = new ArrayList<Variable>();
     for (int i = 0; i < columns.size(); i++) {
@@ -108,6 +110,41 @@ final class RaggedNetcdfWriter implements TableWriter {
     NetcdfFile.write(out, global, Map.of("timeseries", stations, "obs", rows.count()), variables);
   }
 
+  /** The nominal coordinates, then the precise ones. */
+  private String coordinates(Rows rows, int[] starts) {
+    List<String> nominal = COORDINATES.stream().filter(name -> index(name) >= 0).toList();
+    Stream<String> precise =
+        nominal.stream()
+            .filter(
+                name -> OF_STATIONS.contains(name) && moves(rows.cells().get(index(name)), starts))
+            .map(name -> PRECISE + name);
+    return Stream.concat(nominal.stream(), precise).collect(Collectors.joining(" "));
+  }
+
+  /** Whether some station has two values. */
+  private static boolean moves(Cells cells, int[] starts) {
+    int[] first = firstRows(cells, starts);
+    for (int i = 0; i < starts.length - 1; i++) {
+      for (int row = first[i]; row < starts[i + 1]; row++) {
+        if (cells.has(row) && Double.compare(cells.number(row), cells.number(first[i])) != 0) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Of each station, the first row with a value, if it has one. */
+  private static int[] firstRows(Cells cells, int[] starts) {
+    int[] first = starts.clone();
+    for (int i = 0; i < starts.length - 1; i++) {
+      while (first[i] < starts[i + 1] - 1 && !cells.has(first[i])) {
+        first[i]++;
+      }
+    }
+    return first;
+  }
+
   /** CF 9.5 demands unique ids; where networks share one, {@code timeseries_id} takes the role. */
   private List<Variable> ids(Rows stations, Map<String, Object> attributes) {
     int count = stations.count();
@@ -135,17 +172,10 @@ final class RaggedNetcdfWriter implements TableWriter {
   private static List<Variable> perStation(
       TableColumn column, Map<String, Object> attributes, Cells cells, int[] starts) {
     int stations = starts.length - 1;
-    int[] first = starts.clone();
-    boolean moves = false;
-    for (int i = 0; i < stations; i++) {
-      for (int row = starts[i]; row < starts[i + 1]; row++) {
-        first[i] = cells.has(first[i]) ? first[i] : row;
-        moves |= cells.has(row) && Double.compare(cells.number(row), cells.number(first[i])) != 0;
-      }
-    }
+    int[] first = firstRows(cells, starts);
     Variable nominal =
         Variable.of(column, attributes, "timeseries", cells.gather(first, stations), stations);
-    if (!moves) {
+    if (!moves(cells, starts)) {
       return List.of(nominal);
     }
     var precise = new LinkedHashMap<>(attributes);
@@ -153,7 +183,7 @@ final class RaggedNetcdfWriter implements TableWriter {
     return List.of(
         nominal,
         Variable.of(
-            column.withName("precise_" + column.name()), precise, "obs", cells, starts[stations]));
+            column.withName(PRECISE + column.name()), precise, "obs", cells, starts[stations]));
   }
 
   /** Where each station's rows begin, and at last their number. */

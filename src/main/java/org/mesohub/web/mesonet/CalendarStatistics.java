@@ -111,12 +111,12 @@ record CalendarStatistics(
 
   @Override
   public Series observations(MesonetRequest request, Site site, Series series) {
-    return series.retainTimes(in(Times.zone(site))::contains);
+    return series.retainTimes(in(Times.zone(site, this::in))::contains);
   }
 
   @Override
   public @Nullable String members(MesonetRequest request, Site site, Series series) {
-    ZoneId zone = Times.zone(site);
+    ZoneId zone = Times.zone(site, this::in);
     var json = new JsonMembers();
     for (int i = 0; i < series.sensors.size(); i++) {
       var options = SeriesStatistics.options(in(zone), period, zone, statistics);

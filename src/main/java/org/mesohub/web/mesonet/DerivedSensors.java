@@ -7,13 +7,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.query.StationTimeline;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.query.derived.Elevations;
 import org.mesohub.web.Site;
 
 /**
@@ -122,13 +123,9 @@ final class DerivedSensors {
         .get(0);
   }
 
-  private static Map<StationKey, Double> elevation(Site site) {
-    if (site.elevation().isEmpty()) {
-      return Map.of();
-    }
-    double metres = Double.parseDouble(site.elevation());
-    var possible =
-        VariableDictionary.range(Column.decimal("surface_altitude", 0, "m")).orElseThrow();
-    return possible.contains(metres) ? Map.of(site.key(), metres) : Map.of();
+  private static Elevations elevation(Site site) {
+    StationTimeline timeline = site.timeline();
+    return new Elevations(Map.of())
+        .add(site.key(), timeline.varies() ? timeline : StationTimeline.of(site.description()));
   }
 }

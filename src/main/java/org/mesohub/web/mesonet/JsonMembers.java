@@ -33,9 +33,7 @@ final class JsonMembers {
   }
 
   static String time(TimeText format, Site site, double micros) {
-    return Double.isNaN(micros)
-        ? "null"
-        : JsonText.quote(format.text((long) micros, site.timeZone()));
+    return Double.isNaN(micros) ? "null" : JsonText.quote(format.text((long) micros, site));
   }
 
   static String array(Stream<?> json) {

@@ -56,7 +56,7 @@ record Latency(TimeRange range, @Nullable StatisticFields statistics) implements
         "date_time",
         JsonMembers.array(
             Arrays.stream(minutes.time)
-                .mapToObj(time -> JsonText.quote(request.times().text(time, site.timeZone())))));
+                .mapToObj(time -> JsonText.quote(request.times().text(time, site)))));
     json.json(
         "values",
         JsonMembers.array(

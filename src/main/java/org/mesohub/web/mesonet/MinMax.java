@@ -48,7 +48,7 @@ record MinMax(int days, long nowMicros, String dayZone, String timeZone) {
 
   /** The JSON of each sensor that has extremes. */
   Map<Sensor, String> of(MesonetRequest request, Site site, Series series) {
-    ZoneId zone = dayZone.equals("local") ? Times.zone(site) : Times.UTC;
+    ZoneId zone = dayZone.equals("local") ? Times.zone(site, any -> range()) : Times.UTC;
     LocalDate end = Times.at(nowMicros, zone).toLocalDate().plusDays(1);
     var range = new TimeRange(Times.start(end.minusDays(days), zone), Times.start(end, zone));
     var times = new TimeText(request.times().pattern(), timeZone.equals("local"));

@@ -102,6 +102,7 @@ public final class ObservedSites {
         Math.min(span.firstMicros(), seen.firstMicros()),
         Math.max(span.lastMicros(), seen.lastMicros()),
         rows,
-        List.copyOf(variables));
+        List.copyOf(variables),
+        known.timeline());
   }
 }

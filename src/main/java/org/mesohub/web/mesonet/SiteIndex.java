@@ -5,10 +5,14 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.mesohub.web.Site;
 
-/** Finds stations by id, in any letter case, without a scan of a long station list. Immutable. */
+/**
+ * Finds stations by current or former id, in any letter case, without a scan of a long station
+ * list. Immutable.
+ */
 final class SiteIndex {
   /** Shorter lists are scanned. */
   private static final int SITES_MIN = 512;
@@ -21,9 +25,15 @@ final class SiteIndex {
   private final long[] entries;
 
   private SiteIndex(List<Site> sites) {
-    entries = new long[sites.size()];
-    Arrays.setAll(entries, position -> hash(sites.get(position).key().station()) | position);
-    Arrays.sort(entries);
+    LongStream.Builder all = LongStream.builder();
+    for (int position = 0; position < sites.size(); position++) {
+      Site site = sites.get(position);
+      all.add(hash(site.key().station()) | position);
+      for (String id : site.formerIds()) {
+        all.add(hash(id) | position);
+      }
+    }
+    entries = all.build().sorted().toArray();
   }
 
   /** At least the sites with one of some ids, in the order of the list. */

@@ -1,10 +1,13 @@
 package org.mesohub.web.mesonet;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 import org.mesohub.observation.Units;
+import org.mesohub.station.Period;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.MesonetRequest.Kind;
 import org.mesohub.web.mesonet.StationFilter.Found;
@@ -47,6 +50,11 @@ final class StationAttributes {
           "SGID",
           "WIMS_ID");
 
+  /** The attributes that {@code SITING} qualifies. */
+  private static final List<String> OF_SITINGS =
+      List.of("LATITUDE", "LONGITUDE", "ELEVATION", "TIMEZONE");
+
+  private final boolean feature;
   private final TimeText times;
   private final List<String> attributes;
   private final List<String> prefixes = new ArrayList<>();
@@ -55,7 +63,7 @@ final class StationAttributes {
   private final String unknownCoordinate;
 
   StationAttributes(MesonetRequest request) {
-    boolean feature = request.output() == Output.GEOJSON;
+    feature = request.output() == Output.GEOJSON;
     ResponseOptions options = request.options();
     times = request.times();
     unknownCoordinate = feature || request.kind() == Kind.METADATA ? "" : "NaN";
@@ -69,8 +77,7 @@ final class StationAttributes {
       attributes.addAll(EXTENDED);
     }
     for (String name : attributes) {
-      prefixes.add(
-          (prefixes.isEmpty() ? "\"" : ",\"") + (feature ? Choice.fold(name) : name) + "\":");
+      prefixes.add((prefixes.isEmpty() ? "\"" : ",\"") + spelled(name) + "\":");
     }
   }
 
@@ -80,6 +87,21 @@ final class StationAttributes {
       out.append(prefixes.get(i));
       out.append(json(attributes.get(i), found, stid));
     }
+    List<Period> sitings = Sitings.changes(found.site());
+    if (!sitings.isEmpty() && !Collections.disjoint(attributes, OF_SITINGS)) {
+      out.append("," + JsonText.quote(spelled("SITING")) + ":");
+      out.append(JsonMembers.array(sitings.stream().map(one -> json(one, found.site()))));
+    }
+  }
+
+  private String json(Period siting, Site site) {
+    return Sitings.members(siting, site, times).entrySet().stream()
+        .map(member -> JsonText.quote(spelled(member.getKey())) + ":" + text(member.getValue()))
+        .collect(Collectors.joining(",", "{", "}"));
+  }
+
+  private String spelled(String name) {
+    return feature ? Choice.fold(name) : name;
   }
 
   private String json(String attribute, Found found, String stid) {
@@ -129,7 +151,7 @@ final class StationAttributes {
   }
 
   private String time(long micros, Site site) {
-    return site.rows() == 0 ? "null" : JsonText.quote(times.text(micros, site.timeZone()));
+    return site.rows() == 0 ? "null" : JsonText.quote(times.text(micros, site));
   }
 
   private String coordinate(String value) {

@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.InvalidQueryException;
@@ -138,34 +139,57 @@ public record StationFilter(
    *
    * @param told what else must hold of a station
    */
-  List<Found> apply(List<Site> all, Predicate<Site> told) {
-    List<Found> found = matching(all, told).collect(Collectors.toCollection(ArrayList::new));
+  List<Found> apply(MesonetRequest request, List<Site> all, Predicate<Site> told) {
+    List<Found> found =
+        matching(request, all, told).collect(Collectors.toCollection(ArrayList::new));
     if (radius != null) {
       found.sort(Comparator.comparingDouble(Found::miles));
     }
     return found;
   }
 
-  /** The same, lazily and in the order of the list. */
+  List<Found> apply(List<Site> all, Predicate<Site> told) {
+    return apply(null, all, told);
+  }
+
   Stream<Found> matching(List<Site> all, Predicate<Site> told) {
-    Radius around = centre(all);
-    Predicate<StationKey> named =
-        stations.hasSlash()
-            ? key -> stations.has(StationIds.names(key))
-            : key -> stations.hasName(key.station());
+    return matching(null, all, told);
+  }
+
+  @Nullable Radius centre(List<Site> all) {
+    return centre(null, all);
+  }
+
+  /** The same, lazily and in the order of the list. */
+  Stream<Found> matching(MesonetRequest request, List<Site> all, Predicate<Site> told) {
+    Radius around = centre(request, all);
+    boolean qualified = stations.hasSlash();
+    Predicate<Site> named =
+        site ->
+            qualified || !site.formerIds().isEmpty()
+                ? stations.has(StationIds.names(site))
+                : stations.hasName(site.key().station());
+    Function<Site, @Nullable Found> test =
+        site -> {
+          if (!matches(site) || !told.test(site)) {
+            return null;
+          }
+          double miles = around == null ? Double.NaN : miles(site, around);
+          return around == null || miles <= around.miles ? new Found(site, miles) : null;
+        };
     Stream<Site> candidates =
         namesStations() && !stations.hasSlash()
             ? SiteIndex.candidates(all, stations.spelled())
             : all.stream();
     return candidates
-        .filter(site -> named.test(site.key()) && matches(site) && told.test(site))
-        .map(site -> new Found(site, around == null ? Double.NaN : miles(site, around)))
-        .filter(one -> around == null || one.miles <= around.miles);
+        .filter(named)
+        .<@Nullable Found>map(site -> Sitings.select(request, site, test))
+        .filter(Objects::nonNull);
   }
 
   /** The circle, if any, around a point. Throws if its station is unknown. */
-  @Nullable Radius centre(List<Site> all) {
-    return radius == null ? null : centred(radius, all);
+  @Nullable Radius centre(MesonetRequest request, List<Site> all) {
+    return radius == null ? null : centred(radius, request, all);
   }
 
   /** Whether it selects stations by id. */
@@ -205,13 +229,14 @@ public record StationFilter(
   }
 
   private static Stream<String> foldedNames(Site site) {
-    return Stream.of(StationIds.names(site.key())).map(Choice::fold);
+    return Stream.of(StationIds.names(site)).map(Choice::fold);
   }
 
   private static boolean isNamed(Site site, String name) {
     return name.contains("/")
         ? foldedNames(site).anyMatch(Choice.fold(name)::equals)
-        : site.key().station().equalsIgnoreCase(name);
+        : site.key().station().equalsIgnoreCase(name)
+            || site.formerIds().stream().anyMatch(name::equalsIgnoreCase);
   }
 
   /** As many of them as are wanted. */
@@ -241,12 +266,18 @@ public record StationFilter(
         : Double.POSITIVE_INFINITY;
   }
 
-  private static Radius centred(Radius radius, List<Site> all) {
+  private static Radius centred(Radius radius, MesonetRequest request, List<Site> all) {
     if (radius.station.isEmpty()) {
       return radius;
     }
     return all.stream()
-        .filter(site -> isNamed(site, radius.station) && site.hasPosition())
+        .filter(site -> isNamed(site, radius.station))
+        .<@Nullable Found>map(
+            site ->
+                Sitings.select(
+                    request, site, then -> then.hasPosition() ? new Found(then, 0) : null))
+        .filter(Objects::nonNull)
+        .map(Found::site)
         .findFirst()
         .map(
             site ->

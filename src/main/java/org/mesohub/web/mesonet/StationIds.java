@@ -4,7 +4,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.mesohub.observation.StationKey;
+import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
 
 /**
@@ -30,25 +32,37 @@ final class StationIds {
     }
   }
 
-  /** Every name that selects a station: its id, and that qualified by network id and number. */
-  static String[] names(StationKey key) {
+  /** Every name that selects a station: each of its ids, also with its network's id and number. */
+  static String[] names(Site site) {
+    return site.formerIds().isEmpty()
+        ? names(site.key())
+        : site.keys().flatMap(key -> Stream.of(names(key))).toArray(String[]::new);
+  }
+
+  private static String[] names(StationKey key) {
     return new String[] {key.station(), key.toString(), byNumber(key)};
   }
 
-  /** Call once per station. The result is unique even for a station that was not foreseen. */
   String assign(StationKey key) {
-    if (!needsNetwork(key) && assigned.add(key.station())) {
+    return assign(Site.of(key));
+  }
+
+  /** Call once per station. The result is unique even for a station that was not foreseen. */
+  String assign(Site site) {
+    StationKey key = site.key();
+    if (!needsNetwork(site) && assigned.add(key.station())) {
       return key.station();
     }
     return PLAIN.matcher(key.network()).matches() ? key.toString() : byNumber(key);
   }
 
   /** An id with a slash could be mistaken for a qualified one. */
-  private boolean needsNetwork(StationKey key) {
+  private boolean needsNetwork(Site site) {
+    StationKey key = site.key();
     return shared.contains(key.station())
         || key.station().contains("/")
         || (!requested.wanted().isEmpty()
-            && !requested.wanted().contains(Choice.fold(key.station())));
+            && site.keys().noneMatch(id -> requested.wanted().contains(Choice.fold(id.station()))));
   }
 
   private static String byNumber(StationKey key) {

@@ -8,6 +8,7 @@ import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.DecimalText;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.station.Period;
 import org.mesohub.web.Site;
 
 /** Writes the series of one station as {@code output=csv}: notes, names, units, a line per time. */
@@ -41,6 +42,14 @@ final class StationTable {
     note(out, "LONGITUDE", site.longitude());
     note(out, "ELEVATION [ft]", StationAttributes.feet(site.elevation()));
     note(out, "STATE", site.state());
+    for (Period siting : Sitings.changes(site)) {
+      note(
+          out,
+          "SITING",
+          Sitings.members(siting, site, request.times()).entrySet().stream()
+              .map(member -> member.getKey() + "=" + member.getValue())
+              .collect(Collectors.joining(" ")));
+    }
     out.append("Station_ID,Date_Time");
     told.forEach(sensor -> out.append("," + quoted(series.sensors.get(sensor).series())));
     out.append("\n,");
@@ -50,7 +59,7 @@ final class StationTable {
     for (int row = 0; row < series.rows; row++) {
       out.append(station);
       out.append(',');
-      out.append(quoted(request.times().text(series.time[row], site.timeZone())));
+      out.append(quoted(request.times().text(series.time[row], site)));
       for (int sensor : told) {
         out.append(',');
         value(series, sensor, row, out);

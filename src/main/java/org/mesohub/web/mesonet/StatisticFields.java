@@ -58,17 +58,12 @@ record StatisticFields(Set<String> wanted) {
         }
       }
       json.text(
-          "start",
-          request
-              .times()
-              .text(series.time[series.nearest(sensor, series.time[0])], site.timeZone()));
+          "start", request.times().text(series.time[series.nearest(sensor, series.time[0])], site));
       json.text(
           "end",
           request
               .times()
-              .text(
-                  series.time[series.nearest(sensor, series.time[series.rows - 1])],
-                  site.timeZone()));
+              .text(series.time[series.nearest(sensor, series.time[series.rows - 1])], site));
     }
     return json;
   }

@@ -12,6 +12,7 @@ import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.web.Site;
 
 /**
  * How instants are written: as {@code 2015-01-03T00:05:00Z}, or by a pattern of strftime.
@@ -62,6 +63,10 @@ record TimeText(String pattern, boolean local) {
   }
 
   /** Appends an instant in quotes. */
+  void append(ByteBuilder out, long micros, Site site) {
+    append(out, micros, site.asAt(micros).timeZone());
+  }
+
   void append(ByteBuilder out, long micros, String zone) {
     if (isIso(zone)) {
       out.append('"');
@@ -78,6 +83,11 @@ record TimeText(String pattern, boolean local) {
 
   private static void appendIso(ByteBuilder out, long micros) {
     out.advance(Timestamps.writeIso(out.reserve(Timestamps.BYTES_MAX), out.size(), micros));
+  }
+
+  /** Local times are in the zone that the station had then. */
+  String text(long micros, Site site) {
+    return text(micros, site.asAt(micros).timeZone());
   }
 
   String text(long micros, String zone) {

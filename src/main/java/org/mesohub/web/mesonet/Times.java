@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.util.function.Function;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Described;
 import org.mesohub.web.Site;
 
 /** Microseconds since 1970, and the time zones of stations. */
@@ -14,11 +16,30 @@ final class Times {
   static final long HOUR = 60 * MINUTE;
   static final long DAY = 24 * HOUR;
   static final ZoneId UTC = ZoneId.of("UTC");
+  private static final String LOCAL_COUNTER = "precipitation_since_local_midnight";
 
   private Times() {}
 
-  /** UTC unless a station list has a valid zone. */
+  /**
+   * The zone in which a station's daily counters reset. Throws as the other form if it has such a
+   * counter.
+   */
   static ZoneId zone(Site site) {
+    return site.variables().contains(LOCAL_COUNTER)
+        ? zone(site, any -> TimeRange.ALL)
+        : recorded(site);
+  }
+
+  /** Throws InvalidQueryException if the zone changed in a range, which depends on the zone. */
+  static ZoneId zone(Site site, Function<ZoneId, TimeRange> range) {
+    return recorded(
+        site.timeline().varies()
+            ? site.timeline().inOneZone(site.key(), Times::recorded, range)
+            : site);
+  }
+
+  /** UTC unless it has a valid zone. */
+  private static ZoneId recorded(Described site) {
     try {
       return site.timeZone().isEmpty() ? UTC : ZoneId.of(site.timeZone());
     } catch (DateTimeException e) {

@@ -18,6 +18,7 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.query.Channels;
+import org.mesohub.station.Located;
 import org.mesohub.web.Site;
 import org.mesohub.web.table.TableColumns;
 
@@ -42,7 +43,11 @@ public final class Field {
       double number,
       double direction,
       double latitude,
-      double longitude) {}
+      double longitude) {
+    boolean hasPosition() {
+      return !Double.isNaN(latitude) && !Double.isNaN(longitude);
+    }
+  }
 
   /** A dot of the map. */
   private record Dot(
@@ -116,12 +121,13 @@ public final class Field {
                     site.latitude(),
                     site.longitude(),
                     site.name(),
-                    site.networkName()));
+                    site.networkName(),
+                    site.timeline().varies() ? site.timeline().toString() : ""));
   }
 
   /**
-   * The field as columns of JSON: each station of the list that has a position, and those that only
-   * rows know.
+   * The field as columns of JSON: each station of the list that had a position then, and those that
+   * only rows know.
    *
    * @param notes further members: name → JSON
    */
@@ -180,23 +186,33 @@ public final class Field {
         : Math.floorDiv(request.timeMicros() - value.timeMicros(), MINUTE);
   }
 
-  private static List<Dot> dots(List<Site> sites, Map<StationKey, Value> values) {
+  private List<Dot> dots(List<Site> sites, Map<StationKey, Value> values) {
     Map<StationKey, Value> left = new TreeMap<>(values);
     var dots = new ArrayList<Dot>(sites.size());
     for (Site site : sites) {
-      if (site.hasPosition()) {
+      Value value = values.get(site.key());
+      Located then = site.asAt(value == null ? request.timeMicros() : value.timeMicros());
+      if (site.timeline().varies() && value != null && value.hasPosition()) {
         dots.add(
             new Dot(
                 site.key(),
-                Double.parseDouble(site.latitude()),
-                Double.parseDouble(site.longitude()),
-                site.name(),
+                value.latitude(),
+                value.longitude(),
+                then.name(),
+                left.remove(site.key())));
+      } else if (then.hasPosition()) {
+        dots.add(
+            new Dot(
+                site.key(),
+                Double.parseDouble(then.latitude()),
+                Double.parseDouble(then.longitude()),
+                then.name(),
                 left.remove(site.key())));
       }
     }
     left.forEach(
         (key, value) -> {
-          if (!Double.isNaN(value.latitude()) && !Double.isNaN(value.longitude())) {
+          if (value.hasPosition()) {
             dots.add(new Dot(key, value.latitude(), value.longitude(), "", value));
           }
         });

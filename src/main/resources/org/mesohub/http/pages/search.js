@@ -20,7 +20,11 @@ const DEBOUNCE_MS = 120;
  * @property {number | null} first time of its first report
  * @property {number | null} last
  * @property {string[]} variables
+ * @property {string[]} [formerIds]
+ * @property {Siting[]} [sitings] in time order; absent if its position and zone never changed
  */
+
+/** @typedef {Pick<Station, "latitude" | "longitude" | "elevation" | "zone"> & {from: number, to: number}} Siting */
 
 /** @type {(text: string, signal?: AbortSignal) => Promise<{stations: Station[], incomplete: boolean}>} */
 async function search(text, signal) {
@@ -29,14 +33,22 @@ async function search(text, signal) {
 }
 
 /**
- * The station with a key; one without data if the node does not list it, as those of legacy peers.
+ * The station that has or had a key; one without data if the node does not list it, as those of legacy peers.
  * @type {(key: string, signal?: AbortSignal) => Promise<Station>}
  */
 export async function lookUp(key, signal) {
   const [network, ...id] = key.split("/");
-  return (await search(key, signal)).stations.find((station) => station.key === key)
+  const { stations } = await search(key, signal);
+  return stations.find((station) => station.key === key)
+    ?? stations.find((station) => station.network === network && station.formerIds?.includes(id.join("/")))
     ?? { key, network, id: id.join("/"), name: "", networkName: "", dataset: "observations", latitude: null, longitude: null, elevation: null, zone: "", first: null, last: null, variables: [] };
 }
+
+/**
+ * The position and zone of a station at an instant.
+ * @type {(station: Station, instant: number) => Station}
+ */
+export const sitedAt = (station, instant) => ({ ...station, ...station.sitings?.find(({ from, to }) => from <= instant && instant < to) });
 
 /**
  * Suggests stations in an input's datalist. Enter picks the best match.

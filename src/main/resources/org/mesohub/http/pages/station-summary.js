@@ -2,6 +2,7 @@
 
 import { latestReport } from "./range.js";
 import { COMPASS, SECTOR_DEGREES } from "./rose.js";
+import { sitedAt } from "./search.js";
 import { PRECIPITATION, columnLabel, companion, mainColumn, numericRows, reports } from "./series.js";
 import { DAY, UTC, localDate, localTime, stationZone } from "./time.js";
 import { figures, note, quantity } from "./widgets.js";
@@ -16,13 +17,15 @@ const LATEST = [
 ];
 
 /** @type {(station: import("./search.js").Station, context: import("./station.js").Context) => HTMLElement} */
-export function metadata(station, { units, zone }) {
-  const { latitude, longitude, elevation, first, last } = station;
+export function metadata(station, { range, units, zone }) {
+  const { latitude, longitude, elevation, first, last } = sitedAt(station, range.to);
+  const changes = station.sitings?.slice(1).map(({ from }) => localDate(from, zone)) ?? [];
   const local = stationZone(station);
   const degrees = (/** @type {number} */ value, /** @type {string} */ sides) => `${Math.abs(value).toFixed(3)}° ${sides[Number(value < 0)]}`;
   const facts = [
     latitude === null || longitude === null ? "No position" : `${degrees(latitude, "NS")}, ${degrees(longitude, "EW")}`,
     elevation !== null && `Elevation ${units === "english" ? `${count(elevation / METRES_PER_FOOT)} ft` : `${count(elevation)} m`}`,
+    changes.length > 0 && `Site changed ${changes.join(", ")}; shown as at the end of the range`,
     first === null || last === null ? "No record known" : `Record ${localDate(first, zone)} to ${localDate(last, zone)}`,
     local === UTC ? "Time zone unknown" : `Now ${localTime(Date.now() / 1000, local).slice(11)}, ${local.label}`,
   ];

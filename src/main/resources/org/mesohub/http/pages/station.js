@@ -7,7 +7,7 @@ import { aggregation, meteogram } from "./meteogram.js";
 import { precipitation } from "./precipitation.js";
 import { periodOfRecord, requestedRange, resolution, wholeDays } from "./range.js";
 import { windRose } from "./rose.js";
-import { lookUp } from "./search.js";
+import { lookUp, sitedAt } from "./search.js";
 import { reports } from "./series.js";
 import { stationControls } from "./station-controls.js";
 import { exportSection } from "./station-export.js";
@@ -122,7 +122,7 @@ async function update(shown, state, go, signal) {
   const stations = await Promise.all([...new Set([state.station, state.compare])].filter(Boolean).map((key) => lookUp(key, signal)));
   const [station] = stations;
   const view = VIEWS.find(({ id }) => id === state.tab) ?? VIEWS[0];
-  const zone = state.zone === "UTC" ? UTC : stationZone(station);
+  const zone = state.zone === "UTC" ? UTC : stationZone(sitedAt(station, rangeOf(view, state, stations, stationZone(station)).to));
   /** @type {Context} */
   const context = { state, stations, zone, range: rangeOf(view, state, stations, zone), units: state.units, peers: [], signal, go };
   shown.subtitle.textContent = [station.name, station.networkName || `Network ${station.network}`].filter(Boolean).join(", ");

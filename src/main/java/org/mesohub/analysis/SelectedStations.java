@@ -1,0 +1,116 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.Listed;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.StationEdits;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.BoundingBox;
+import org.mesohub.query.Selection;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.station.Description;
+import org.mesohub.station.History;
+import org.mesohub.station.Located;
+
+/** Lists the stations that a read may return, with their timelines. */
+final class SelectedStations {
+  private SelectedStations() {}
+
+  /**
+   * @param timeline selects the periods in which the station was inside the box
+   */
+  record Entry(StationInfo info, StationTimeline timeline) {}
+
+  /**
+   * The stations of a selection, at any time. The box is tested here, as a listing would test only
+   * current positions.
+   *
+   * @param asOfCommit the records after this commit apply; 0 for the latest
+   */
+  static Future<Listed<Entry>> of(NodeApi node, Selection selection, long asOfCommit) {
+    var named =
+        new Selection(TimeRange.ALL, selection.stations(), selection.networks(), null, List.of());
+    return node.listStations(named)
+        .compose(
+            listed ->
+                timelines(node, named, asOfCommit, listed.items())
+                    .map(all -> new Listed<>(inside(all, selection.bbox()), listed.peers())));
+  }
+
+  private static Future<Stream<Entry>> timelines(
+      NodeApi node, Selection named, long asOfCommit, List<StationInfo> stations) {
+    if (asOfCommit == 0) {
+      return Future.succeededFuture(
+          stations.stream().map(one -> entry(one, one.history(), one.description())));
+    }
+    return node.edits()
+        .histories(new StationEdits.Filter(named, Set.of(), false, asOfCommit, network -> true))
+        .map(
+            histories -> {
+              var byKey = new HashMap<StationKey, History>();
+              histories.forEach((key, history) -> byKey.put(folded(key), history));
+              byKey.putAll(histories);
+              return stations.stream().map(one -> earlier(one, byKey));
+            });
+  }
+
+  /** Records may spell a network in another letter case than rows. */
+  private static StationKey folded(StationKey key) {
+    return new StationKey(key.network().toLowerCase(Locale.ROOT), key.station());
+  }
+
+  /** A station with its earlier records, which may be under a former id. */
+  private static Entry earlier(StationInfo now, Map<StationKey, History> histories) {
+    History history =
+        ids(now)
+            .flatMap(id -> Stream.of(id, folded(id)))
+            .filter(histories::containsKey)
+            .findFirst()
+            .map(histories::get)
+            .orElse(History.NONE);
+    Description observed =
+        Description.of(
+            now.places().isEmpty() ? "" : now.latitude(),
+            now.places().isEmpty() ? "" : now.longitude(),
+            now.elevation().equals(now.listed().elevationMetres()) ? "" : now.elevation());
+    return entry(now, history, observed.orElse(history.listedAt(now.lastMicros())));
+  }
+
+  /** The current id of a station, then its former ones. */
+  static Stream<StationKey> ids(StationInfo station) {
+    return Stream.concat(
+        Stream.of(station.key()),
+        station.history().formerIds().stream()
+            .map(id -> new StationKey(station.key().network(), id)));
+  }
+
+  private static Entry entry(StationInfo info, History history, Description listed) {
+    return new Entry(
+        info,
+        history.periods().size() == 1
+            ? StationTimeline.of(listed)
+            : StationTimeline.of(history, listed, info.places()));
+  }
+
+  private static List<Entry> inside(Stream<Entry> all, @Nullable BoundingBox box) {
+    return box == null
+        ? all.toList()
+        : all.map(one -> new Entry(one.info, one.timeline.where(period -> isInside(period, box))))
+            .filter(one -> !one.timeline.selected().isEmpty())
+            .toList();
+  }
+
+  private static boolean isInside(Located site, BoundingBox box) {
+    return site.hasPosition()
+        && box.contains(Double.parseDouble(site.longitude()), Double.parseDouble(site.latitude()));
+  }
+}

@@ -1,0 +1,57 @@
+package org.mesohub.query.derived;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.station.Period;
+
+/** The elevations of stations over time, for rows without one. Its text is a cache key. */
+@Internal(shared = true)
+public final class Elevations {
+  /** An elevation in metres, or NaN, up to an exclusive time. */
+  private record Step(long toMicros, double metres) {}
+
+  private final Map<StationKey, Double> constant;
+  private final Map<StationKey, List<Step>> varying = new LinkedHashMap<>();
+
+  /** Elevations that never changed, in metres. */
+  public Elevations(Map<StationKey, Double> constant) {
+    this.constant = new LinkedHashMap<>(constant);
+  }
+
+  /** Must not be called once it is in use. */
+  public Elevations add(StationKey station, StationTimeline timeline) {
+    var steps = new ArrayList<Step>();
+    for (Period period : timeline.history().periods()) {
+      steps.add(new Step(period.range().toMicros(), StationTimeline.metres(period)));
+    }
+    if (steps.size() > 1) {
+      varying.put(station, steps);
+    } else if (!Double.isNaN(steps.get(0).metres)) {
+      constant.put(station, steps.get(0).metres);
+    }
+    return this;
+  }
+
+  /** NaN if unknown. */
+  double metres(StationKey station, long timeMicros) {
+    List<Step> steps = varying.isEmpty() ? null : varying.get(station);
+    if (steps != null) {
+      for (Step step : steps) {
+        if (timeMicros < step.toMicros) {
+          return step.metres;
+        }
+      }
+    }
+    return constant.getOrDefault(station, Double.NaN);
+  }
+
+  @Override
+  public String toString() {
+    return varying.isEmpty() ? constant.toString() : constant + " " + varying;
+  }
+}
