@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.DeleteOutcome;
 import org.mesohub.api.PutOptions;
@@ -98,6 +99,12 @@ public final class Deletion {
     }
   }
 
+  /** What a deletion covers now: a renamed station under all its ids. */
+  @Internal(shared = true)
+  public Selection withAllIds(Selection selection) {
+    return QueryEngine.withAllIds(catalogue.state(), selection);
+  }
+
   /** Deletes beside the commits; null when they kept coming between. */
   public @Nullable DeleteOutcome beside(
       Selection selection, PutOptions.@Nullable Token token, boolean dryRun) {
@@ -123,7 +130,7 @@ public final class Deletion {
    */
   public void dropLost(Selection selection) {
     if (repairer != null) {
-      repairer.dropDeleted(selection);
+      repairer.dropDeleted(withAllIds(selection));
     }
   }
 
@@ -186,7 +193,8 @@ public final class Deletion {
   }
 
   private DeleteRows command(
-      CatalogueState state, Selection selection, PutOptions.@Nullable Token token) {
+      CatalogueState state, Selection asked, PutOptions.@Nullable Token token) {
+    Selection selection = QueryEngine.withAllIds(state, asked);
     DropPlan plan = repairer == null ? null : repairer.planDeletion(state, selection);
     Map<Day, Long> lostRows = new HashMap<>();
     if (plan != null) {
@@ -226,7 +234,7 @@ public final class Deletion {
           Token.newBuilder()
               .setClient(token.client())
               .setSequence(token.sequence())
-              .setContent(ByteString.copyFrom(content(selection).hash())));
+              .setContent(ByteString.copyFrom(content(asked).hash())));
     }
     return command.build();
   }

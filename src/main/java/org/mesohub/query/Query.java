@@ -180,7 +180,12 @@ public record Query(
             selection.networks(),
             selection.bbox(),
             selection.where());
-    return toBuilder().selection(rows).hint(hint).build();
+    return selecting(rows);
+  }
+
+  /** Returns a copy, with the same hint, of other rows. */
+  Query selecting(Selection other) {
+    return toBuilder().selection(other).hint(hint).build();
   }
 
   /** Derives a query of other rows. */

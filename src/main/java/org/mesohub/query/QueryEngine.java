@@ -1,5 +1,6 @@
 package org.mesohub.query;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,6 +39,7 @@ import org.mesohub.query.plan.OpenSlice;
 import org.mesohub.query.plan.PlanColumns;
 import org.mesohub.query.plan.Planner;
 import org.mesohub.query.plan.QueryPlan;
+import org.mesohub.query.plan.RenamedIds;
 import org.mesohub.query.plan.ResultColumns;
 import org.mesohub.query.plan.ResultFingerprint;
 import org.mesohub.query.plan.SortedKeys;
@@ -48,6 +50,7 @@ import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.Review;
 import org.mesohub.query.scan.ColumnProbe;
+import org.mesohub.query.scan.Cursor;
 import org.mesohub.query.scan.JoinedTasks;
 import org.mesohub.query.scan.PlanCursor;
 import org.mesohub.query.scan.RetainedVersionCursor;
@@ -73,6 +76,7 @@ import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionDiff;
 import org.mesohub.segment.VersionRank;
+import org.mesohub.station.Renames;
 
 /**
  * Plans and runs queries over a pinned catalogue. Thread-safe; every method may block on storage.
@@ -158,8 +162,9 @@ public final class QueryEngine {
     @Override
     public String fingerprint(CatalogueState at, TimeRange range) {
       var all = new Selection(range, List.of(), Set.of(), null, List.of());
-      return QueryEngine.this.fingerprint(
-          at, Query.builder(all).rules(RuleMode.RAW).build(), false);
+      Query raw = Query.builder(all).rules(RuleMode.RAW).build();
+      return ResultFingerprint.of(
+          at, raw, false, rank.owned(), runNames, RenamedIds.of(Renames.NONE, all));
     }
 
     @Override
@@ -175,11 +180,12 @@ public final class QueryEngine {
    * Starts an answer. Throws {@link InvalidQueryException}, and {@link HistoryExpiredException} for
    * a state that is not kept.
    */
-  public Answer open(CatalogueState at, Query query) {
-    long commit = commit(at, query.asOfCommit());
-    if (query.deletions()) {
-      return DeletedHistory.open(this, at, query, commit);
-    }
+  public Answer open(CatalogueState state, Query asked) {
+    long commit = commit(state, asked.asOfCommit());
+    DeletedHistory deleted = asked.deletions() ? DeletedHistory.of(state, asked, commit) : null;
+    CatalogueState at = deleted == null ? state : deleted.state();
+    RenamedIds renamed = RenamedIds.of(at, commit, asked.selection());
+    Query query = asked.selecting(renamed.selection());
     if (query.limit() < 0) {
       throw new InvalidQueryException("limit " + query.limit() + ": use 0 for no limit");
     }
@@ -187,7 +193,7 @@ public final class QueryEngine {
     if (series != null && series.suits(at, query, scope)) {
       List<Column> columns = planColumns.of(at, query.selection());
       if (columns.size() <= CellLimits.RESULT_COLUMNS_MAX) {
-        return openSeries(series, at, query, scope, new QueryPlan(List.of(), columns));
+        return openSeries(series, at, query, renamed, scope, new QueryPlan(List.of(), columns));
       }
     }
     QueryPlan plan = planner.plan(at, scope);
@@ -196,10 +202,11 @@ public final class QueryEngine {
         shape(
             at,
             query,
+            renamed,
             plan,
             scope,
             stated,
-            some -> emptyColumns(at, query, plan, scope, stated, some));
+            some -> emptyColumns(at, query, renamed, plan, scope, stated, some));
     RowPredicate predicate = shape.predicate;
     Projection projection = shape.projection;
     ScanContext scan =
@@ -215,28 +222,81 @@ public final class QueryEngine {
                     query.history(),
                     keeps(plan, scope, projection.stored().size()))
                 .returning(query);
-    // Rows within a limit must not wait for later chunks, or fail because one is lost.
-    List<ScanTask> tasks = query.limit() > 0 ? ScanTask.of(plan, scan) : JoinedTasks.of(plan, scan);
-    return result(query, shape.header(commit), tasks, projection);
+    var read = new RenamedRead(this, at, renamed, scan);
+    if (deleted != null) {
+      Projection marked = projection.prepending(HistoryColumns.DELETED);
+      return new ScanResultCursor(
+          new AnswerHeader(commit, marked.columns()),
+          answer(List.of(read.merged(deleted::mark)), marked),
+          query.limit());
+    }
+    PartialSums sums = PartialSums.of(query, projection);
+    return result(
+        query,
+        shape.header(commit),
+        sums,
+        renamed.isEmpty()
+            ? output(tasks(query, plan, scan), projection, sums)
+            : read.rows(query, projection));
+  }
+
+  /** Rows within a limit must not wait for later chunks, or fail because one is lost. */
+  static List<ScanTask> tasks(Query query, QueryPlan plan, ScanContext scan) {
+    return query.limit() > 0 ? ScanTask.of(plan, scan) : JoinedTasks.of(plan, scan);
+  }
+
+  QueryPlan plan(CatalogueState at, KeyScope scope) {
+    return planner.plan(at, scope);
   }
 
   /**
    * @param columns a plan without chunks, which are planned only for days without tiles
    */
   private Answer openSeries(
-      SeriesPlanner tiles, CatalogueState at, Query query, KeyScope scope, QueryPlan columns) {
+      SeriesPlanner tiles,
+      CatalogueState at,
+      Query query,
+      RenamedIds renamed,
+      KeyScope scope,
+      QueryPlan columns) {
     RowPredicate predicate = predicate(at, query, columns);
     Shape shape =
         shape(
             at,
             query,
+            renamed,
             columns,
             scope,
             predicate,
             some -> emptyInSeries(tiles, at, scope, query.selection(), columns, some));
-    List<ScanTask> tasks =
-        seriesTasks(tiles, at, query, scope, columns, predicate, shape.projection);
-    return result(query, shape.header(at.commit()), tasks, shape.projection);
+    Projection projection = shape.projection;
+    PartialSums sums = PartialSums.of(query, projection);
+    AnswerHeader header = shape.header(at.commit());
+    if (renamed.isEmpty()) {
+      List<ScanTask> tasks = seriesTasks(tiles, at, query, scope, columns, predicate, projection);
+      return result(query, header, sums, output(tasks, projection, sums));
+    }
+    BiFunction<RowPredicate, Projection, RenamedRead.Tiles> scans =
+        (tested, returned) ->
+            (part, range, hint) ->
+                seriesTasks(
+                    tiles,
+                    at,
+                    query.selecting(part.selection()).hinting(hint),
+                    part.scope().within(range),
+                    columns,
+                    tested,
+                    returned);
+    ScanContext scan =
+        scan(at, scope, columns, predicate, projection.stored(), at.commit(), false, false);
+    Cursor<AnswerBatch> rows =
+        new RenamedRead(this, at, renamed, scan)
+            .series(
+                query,
+                projection,
+                scans.apply(predicate, projection),
+                scans.apply(RowPredicate.TRUE, Projection.identity(List.of())));
+    return result(query, header, sums, rows);
   }
 
   private List<ScanTask> seriesTasks(
@@ -265,6 +325,7 @@ public final class QueryEngine {
   private Set<Column> emptyColumns(
       CatalogueState at,
       Query query,
+      RenamedIds renamed,
       QueryPlan plan,
       KeyScope scope,
       RowPredicate predicate,
@@ -281,7 +342,10 @@ public final class QueryEngine {
         query.history()
             ? history(at, scope, tested, plan, commit)
             : scan(at, scope, plan, tested, some, commit, false, keeps(plan, scope, some.size()));
-    return new ColumnProbe(some, isLimited ? query.limit() : 0).empty(plan, scan);
+    var probe = new ColumnProbe(some, isLimited ? query.limit() : 0);
+    return isLimited && !renamed.isEmpty()
+        ? probe.empty(List.of(new RenamedRead(this, at, renamed, scan).merged(same -> same)))
+        : probe.empty(plan, scan);
   }
 
   /** As {@link #emptyColumns} for a query of tiles, which plans no more days than it must. */
@@ -311,15 +375,19 @@ public final class QueryEngine {
     return empty;
   }
 
-  private Answer result(
-      Query query, AnswerHeader header, List<ScanTask> tasks, Projection projection) {
-    PartialSums sums = PartialSums.of(query, projection);
+  private static Answer result(
+      Query query, AnswerHeader header, @Nullable PartialSums sums, Cursor<AnswerBatch> rows) {
+    return new ScanResultCursor(
+        sums == null ? header : new AnswerHeader(header.commit(), sums.hint().columns()),
+        rows,
+        query.limit());
+  }
+
+  Cursor<AnswerBatch> output(
+      List<ScanTask> tasks, Projection projection, @Nullable PartialSums sums) {
     return sums == null
-        ? new ScanResultCursor(header, answer(tasks, projection), query.limit())
-        : new ScanResultCursor(
-            new AnswerHeader(header.commit(), sums.hint().columns()),
-            new ScanPipeline<>(tasks, chunks, sums::apply, workers, lookAhead),
-            0);
+        ? answer(tasks, projection)
+        : new ScanPipeline<>(tasks, chunks, sums::apply, workers, lookAhead);
   }
 
   /** Which rows and columns of a plan a query returns. */
@@ -336,6 +404,7 @@ public final class QueryEngine {
   private Shape shape(
       CatalogueState at,
       Query query,
+      RenamedIds renamed,
       QueryPlan plan,
       KeyScope scope,
       RowPredicate predicate,
@@ -353,11 +422,13 @@ public final class QueryEngine {
     columns.addAll(predicate.columns());
     columns.addAll(plan.counterparts(columns));
     BoundingBoxPredicate box = predicate.box();
+    ScanContext keys =
+        scan(at, scope, plan, RowPredicate.TRUE, Set.of(), at.commit(), false, false);
     return new Shape(
         predicate.exempting(versions),
         Projection.identity(List.copyOf(columns)),
         new VersionRead.Context(
-                VisibilityFilter.of(Long.MAX_VALUE, at.tombstones(), scope).tombstones(),
+                new RenamedRead(this, at, renamed, keys).deletions(),
                 box == null ? Set.of() : box.listed())
             .within(query.selection().networks()));
   }
@@ -369,7 +440,8 @@ public final class QueryEngine {
    * @param latest the latest row of each station instead of all rows
    */
   public String fingerprint(CatalogueState at, Query query, boolean latest) {
-    return ResultFingerprint.of(at, query, latest, rank.owned(), runNames);
+    RenamedIds renamed = RenamedIds.of(at, query.asOfCommit(), query.selection());
+    return ResultFingerprint.of(at, query, latest, rank.owned(), runNames, renamed);
   }
 
   /** Whether {@link #fingerprint} takes no more than some microseconds, as any event loop may. */
@@ -377,23 +449,48 @@ public final class QueryEngine {
     return ResultFingerprint.isQuick(at, query);
   }
 
-  /** Number of rows that match, by decoding only the columns that conditions need. */
+  /**
+   * The number of matching rows under their stored ids, as the catalogue and deletions count them:
+   * renames do not apply. Decodes only the columns that conditions need.
+   */
   public long count(CatalogueState at, Selection selection, long asOfCommit) {
-    return count(at, selection, asOfCommit, Quality.KEEP);
+    return count(at, Query.builder(selection).asOfCommit(asOfCommit).build(), Renames.NONE);
   }
 
-  /** The same where conditions may not see values that fail a check. */
+  /** The number of rows that a query with a quality returns. */
   public long count(CatalogueState at, Selection selection, long asOfCommit, Quality quality) {
-    long commit = commit(at, asOfCommit);
-    KeyScope scope = KeyScope.of(selection);
+    return count(at, Query.builder(selection).asOfCommit(asOfCommit).quality(quality).build());
+  }
+
+  /** The number of keys that a query returns, whatever its limit. */
+  @Internal(shared = true)
+  public long count(CatalogueState at, Query query) {
+    return count(at, query, RenamedIds.of(at, query.asOfCommit(), query.selection()).renames());
+  }
+
+  private long count(CatalogueState at, Query query, Renames renames) {
+    long commit = commit(at, query.asOfCommit());
+    RenamedIds renamed = RenamedIds.of(renames, query.selection());
+    KeyScope scope = KeyScope.of(renamed.selection());
     QueryPlan plan = planner.plan(at, scope);
-    RowPredicate predicate =
-        predicate(at, Query.builder(selection).asOfCommit(commit).quality(quality).build(), plan);
-    return RowCounter.count(
-        plan,
-        scan(at, scope, plan, predicate, Set.of(), commit, false, keeps(plan, scope, 0)),
-        workers,
-        lookAhead);
+    RowPredicate predicate = predicate(at, query.selecting(renamed.selection()), plan);
+    ScanContext scan =
+        scan(at, scope, plan, predicate, Set.of(), commit, false, keeps(plan, scope, 0));
+    long stored = RowCounter.count(plan, scan, workers, lookAhead);
+    if (renamed.isEmpty()) {
+      return stored;
+    }
+    // Chunks that match entirely are still counted from their manifests.
+    KeyScope ids = renamed.all().scope();
+    return stored
+        - RowCounter.count(planner.plan(at, ids), scan.withScope(ids), workers, lookAhead)
+        + new RenamedRead(this, at, renamed, scan).count();
+  }
+
+  /** A selection that names every id of the renamed stations that it names by one. */
+  @Internal(shared = true)
+  public static Selection withAllIds(CatalogueState at, Selection selection) {
+    return RenamedIds.of(at, 0, selection).selection();
   }
 
   /** The latest row of each station among those selected, in order of (network, station). */
@@ -403,10 +500,12 @@ public final class QueryEngine {
   }
 
   /** The same of a query without history; its limit does not count. */
-  public Answer latest(CatalogueState at, Query query) {
-    Selection selection = query.selection();
+  public Answer latest(CatalogueState at, Query asked) {
+    long commit = commit(at, asked.asOfCommit());
+    RenamedIds renamed = RenamedIds.of(at, commit, asked.selection());
+    Selection selection = renamed.selection();
+    Query query = asked.selecting(selection);
     KeyScope scope = KeyScope.of(selection);
-    long commit = commit(at, query.asOfCommit());
     long wanted = stationsWanted(selection);
     // Named stations are searched for backwards, so only the columns are needed of all days.
     List<Column> columns = wanted <= NAMED_MAX ? planColumns.of(at, selection) : null;
@@ -421,6 +520,7 @@ public final class QueryEngine {
           shape(
               at,
               unlimited,
+              renamed,
               plan,
               scope,
               predicate,
@@ -431,23 +531,26 @@ public final class QueryEngine {
       boolean keeps = keeps(plan, scope, shape.projection.stored().size());
       return new LatestResultCursor(
           shape.header(commit),
-          () -> latestKeys(at, commit, scope, plan, shape.predicate, wanted, backwards, keeps),
-          page -> rows(at, page, shape.projection, keeps, query));
+          () -> latestKeys(at, commit, renamed, plan, shape.predicate, backwards, keeps),
+          page -> rows(at, page, renamed, shape.projection, keeps, query));
     }
     // The latest rows decide the columns of named stations, whose older days are not read.
     NavigableMap<StationKey, Long> keys =
-        latestKeys(at, commit, scope, plan, predicate, wanted, backwards, true);
+        latestKeys(at, commit, renamed, plan, predicate, backwards, true);
     UnaryOperator<Set<Column>> empty =
         some -> {
           if (keys.isEmpty()) {
             return some;
           }
-          KeyScope found = KeyScope.of(SortedKeys.of(keys));
-          return emptyColumns(at, unlimited, planner.plan(at, found), found, predicate, some);
+          KeyScope found = storedKeys(keys, renamed);
+          return emptyColumns(
+              at, unlimited, renamed, planner.plan(at, found), found, predicate, some);
         };
-    Shape shape = shape(at, unlimited, plan, scope, predicate, empty);
+    Shape shape = shape(at, unlimited, renamed, plan, scope, predicate, empty);
     return new LatestResultCursor(
-        shape.header(commit), () -> keys, page -> rows(at, page, shape.projection, true, query));
+        shape.header(commit),
+        () -> keys,
+        page -> rows(at, page, renamed, shape.projection, true, query));
   }
 
   /**
@@ -463,16 +566,37 @@ public final class QueryEngine {
   private NavigableMap<StationKey, Long> latestKeys(
       CatalogueState at,
       long commit,
-      KeyScope scope,
+      RenamedIds renamed,
       QueryPlan plan,
       RowPredicate predicate,
-      long wanted,
       boolean backwards,
       boolean keeps) {
-    ScanContext keys = scan(at, scope, plan, predicate, Set.of(), commit, false, keeps);
-    Function<QueryPlan, NavigableMap<StationKey, Long>> search =
-        predicate.isTrue() ? new LatestKeyScan(keys)::find : new LatestScan(keys, wanted)::find;
-    return backwards ? searchBackwards(at, scope, wanted, search) : search.apply(plan);
+    ScanContext all =
+        scan(at, KeyScope.of(renamed.selection()), plan, predicate, Set.of(), commit, false, keeps);
+    NavigableMap<StationKey, Long> found = new TreeMap<>();
+    for (RenamedIds.Part others : renamed.others()) {
+      ScanContext keys = all.withScope(others.scope());
+      long wanted = stationsWanted(others.selection());
+      Function<QueryPlan, NavigableMap<StationKey, Long>> search =
+          predicate.isTrue() ? new LatestKeyScan(keys)::find : new LatestScan(keys, wanted)::find;
+      found = backwards ? searchBackwards(at, others.scope(), wanted, search) : search.apply(plan);
+    }
+    if (!renamed.isEmpty()) {
+      found.putAll(new RenamedRead(this, at, renamed, all).latestTimes());
+    }
+    return found;
+  }
+
+  /** One time for each station, under all its ids. */
+  private static KeyScope storedKeys(NavigableMap<StationKey, Long> keys, RenamedIds renamed) {
+    NavigableMap<StationKey, Long> all = renamed.isEmpty() ? keys : new TreeMap<>(keys);
+    for (StationKey station : renamed.stations()) {
+      Long time = keys.get(station);
+      if (time != null) {
+        renamed.renames().idsOf(station).forEach(id -> all.put(id, time));
+      }
+    }
+    return KeyScope.of(SortedKeys.of(all));
   }
 
   /**
@@ -494,20 +618,28 @@ public final class QueryEngine {
     return found;
   }
 
-  /** The rows of some keys that are known to match. */
+  /** The rows of some keys that are known to match, in any order. */
   private ScanPipeline<AnswerBatch> rows(
       CatalogueState at,
       NavigableMap<StationKey, Long> keys,
+      RenamedIds renamed,
       Projection projection,
       boolean keeps,
       Query query) {
-    KeyScope scope = KeyScope.of(SortedKeys.of(keys));
+    KeyScope scope = storedKeys(keys, renamed);
     QueryPlan plan = planner.plan(at, scope);
     long commit = commit(at, query.asOfCommit());
     ScanContext scan =
         scan(at, scope, plan, RowPredicate.TRUE, projection.stored(), commit, false, keeps)
             .returning(query);
-    return answer(ScanTask.of(plan, scan), projection);
+    RenamedIds found = renamed.only(keys::containsKey);
+    if (found.isEmpty()) {
+      return answer(ScanTask.of(plan, scan), projection);
+    }
+    ScanContext others = scan.withScope(scope.excluding(found.all().selection().stations()));
+    var tasks = new ArrayList<>(ScanTask.of(plan, others));
+    tasks.add(new RenamedRead(this, at, found, scan).rowsAt(keys));
+    return answer(tasks, projection);
   }
 
   /**
@@ -657,18 +789,22 @@ public final class QueryEngine {
   }
 
   private RowPredicate predicate(CatalogueState at, Query query, QueryPlan plan) {
-    return predicate(at, query.selection(), plan).checking(Review.of(at, query), plan.columns());
-  }
-
-  private RowPredicate predicate(CatalogueState at, Selection selection, QueryPlan plan) {
+    Selection selection = query.selection();
     planner.demandKnown(
         at,
         selection.where().stream().filter(Conditions::isOwn).map(Condition::variable).toList(),
         plan);
-    return PredicateCompiler.compile(
-        selection,
-        plan.columns(),
-        box -> listed.inside(at, box, selection.range().intersect(TimeRange.ALL)));
+    BoundingBox box = selection.bbox();
+    InsideStations inside =
+        box == null
+            ? InsideStations.NONE
+            : listed.periodsInside(
+                at,
+                commit(at, query.asOfCommit()),
+                box,
+                selection.range().intersect(TimeRange.ALL));
+    return PredicateCompiler.compile(selection, plan.columns(), inside)
+        .checking(Review.of(at, query), plan.columns());
   }
 
   private ScanContext scan(
@@ -707,7 +843,9 @@ public final class QueryEngine {
    * before it is asked for again.
    */
   private boolean keeps(QueryPlan plan, KeyScope scope, int columns) {
-    if (scope.stations() != StationMatcher.EVERY) {
+    StationMatcher stations =
+        scope.stations() instanceof StationMatcher.Without most ? most.all() : scope.stations();
+    if (stations != StationMatcher.EVERY) {
       return true;
     }
     long cells = 0;
@@ -719,7 +857,7 @@ public final class QueryEngine {
     return cells * PACKED_CELL_BYTES <= chunks.decodedBytesMax();
   }
 
-  private ScanPipeline<AnswerBatch> answer(List<ScanTask> tasks, Projection projection) {
+  ScanPipeline<AnswerBatch> answer(List<ScanTask> tasks, Projection projection) {
     return new ScanPipeline<>(
         tasks, chunks, hits -> ResultBatches.of(hits, projection), workers, lookAhead);
   }

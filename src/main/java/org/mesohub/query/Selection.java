@@ -8,6 +8,8 @@ import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.plan.RenamedIds;
+import org.mesohub.station.Renames;
 
 /**
  * Which rows: everything must hold; empty collections do not restrict.
@@ -43,6 +45,18 @@ public record Selection(
     Set<String> implied =
         stations.stream().map(StationSelector::network).collect(Collectors.toSet());
     return implied.contains("") ? Set.of() : implied;
+  }
+
+  /** Returns a copy with other stations. */
+  @Internal(shared = true)
+  public Selection withStations(List<StationSelector> others) {
+    return new Selection(range, others, networks, bbox, where);
+  }
+
+  /** Returns a copy that names every id of the renamed stations that it names by one. */
+  @Internal(shared = true)
+  public Selection withAllIds(Renames renames) {
+    return RenamedIds.of(renames, this).selection();
   }
 
   /** The same keys with another box and other conditions. */

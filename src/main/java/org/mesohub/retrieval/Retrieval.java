@@ -207,13 +207,9 @@ public final class Retrieval {
                 pinned(
                         state ->
                             new Counted(
-                                count(state, selection, asOfCommit, quality),
+                                engine.count(state, selection, asOfCommit, quality),
                                 asOfCommit == 0 ? state.commit() : asOfCommit))
                     .onComplete(done -> turns.leave(caller)));
-  }
-
-  private long count(CatalogueState state, Selection selection, long asOfCommit, Quality quality) {
-    return engine.count(state, selection, asOfCommit == 0 ? Long.MAX_VALUE : asOfCommit, quality);
   }
 
   /** Days with rows in a range. */
@@ -292,7 +288,7 @@ public final class Retrieval {
         pinned ->
             new PrefetchingResultStream(
                 latest ? engine.latest(pinned.state(), query) : engine.open(pinned.state(), query),
-                () -> count(pinned.state(), query.selection(), query.asOfCommit(), query.quality()),
+                () -> engine.count(pinned.state(), query),
                 workers,
                 () -> {
                   pinned.pin().close();

@@ -4,9 +4,11 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Scheduler;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +29,7 @@ import org.mesohub.query.StationSummary;
 import org.mesohub.query.StoredStations;
 import org.mesohub.station.Description;
 import org.mesohub.station.History;
+import org.mesohub.station.Renames;
 import org.mesohub.store.StoreException;
 
 /** The stations that have rows, and those that station lists describe, with rows or without. */
@@ -133,18 +136,21 @@ public final class StationDirectory {
     long now = StationRegister.now(state);
     NetworkSpellings rows = NetworkSpellings.ofRows(state);
     // Rows in any spelling decide whether a described station has rows.
+    Renames renames = state.edits().ledger().renames();
+    Selection spelled =
+        respelled(selection, name -> Stream.concat(Stream.of(name), rows.of(name).stream()));
     Map<StationKey, StationSummary> seen =
-        withRows.apply(
-            respelled(selection, name -> Stream.concat(Stream.of(name), rows.of(name).stream())));
+        byCurrentId(withRows.apply(spelled.withAllIds(renames)), renames);
     // A name without rows of its own stands for its other spellings.
     Selection meant =
         respelled(
-            selection,
-            name ->
-                rows.contains(name)
-                    ? Stream.of(name)
-                    : Stream.of(List.of(name), rows.of(name), described.networks().of(name))
-                        .flatMap(List::stream));
+                selection,
+                name ->
+                    rows.contains(name)
+                        ? Stream.of(name)
+                        : Stream.of(List.of(name), rows.of(name), described.networks().of(name))
+                            .flatMap(List::stream))
+            .withAllIds(renames);
     Map<StationKey, StationInfo> infos = new TreeMap<>();
     seen.forEach(
         (key, summary) -> {
@@ -153,7 +159,7 @@ public final class StationDirectory {
           }
         });
     for (StationKey listed : described.keys()) {
-      StationKey key = described.listedAs(listed, rows);
+      StationKey key = renames.current(described.listedAs(renames.current(listed), rows));
       if (meant.covers(key)
           && described.matches(listed.network(), rows).stream()
               .noneMatch(network -> seen.containsKey(new StationKey(network, key.station())))) {
@@ -164,6 +170,23 @@ public final class StationDirectory {
     return infos.values().stream()
         .filter(info -> box == null || StationRegister.isInside(info, box))
         .toList();
+  }
+
+  /** One summary for all ids of a station. */
+  private static Map<StationKey, StationSummary> byCurrentId(
+      Map<StationKey, StationSummary> stored, Renames renames) {
+    if (renames.isEmpty()) {
+      return stored;
+    }
+    var merged = new HashMap<>(stored);
+    for (StationKey id : new TreeSet<>(renames.renamed())) {
+      StationKey current = renames.current(id);
+      StationSummary former = id.equals(current) ? null : merged.remove(id);
+      if (former != null) {
+        merged.merge(current, former, (later, earlier) -> earlier.plus(later));
+      }
+    }
+    return merged;
   }
 
   private static Selection respelled(

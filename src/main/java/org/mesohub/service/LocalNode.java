@@ -295,7 +295,8 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public Future<Erased> erase(Selection selection, boolean dryRun) {
-    return translated(onContext(parts.upkeep.erase(parts.networks.canonical(selection), dryRun)));
+    Selection meant = parts.deletion.withAllIds(parts.networks.canonical(selection));
+    return translated(onContext(parts.upkeep.erase(meant, dryRun)));
   }
 
   private Future<DeleteOutcome> withoutLost(Selection deleted, DeleteOutcome outcome) {

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Column;
@@ -34,6 +35,7 @@ final class Oracle {
   private final Set<String> owned;
   private final BiPredicate<BoundingBox, StationKey> listed;
   private final Map<Long, TreeMap<RowKey, History>> histories = new HashMap<>();
+  private final Map<Long, OracleEdits> edits = new HashMap<>();
   private List<Version> versions;
 
   /** The existing versions of one key, folded on first use. */
@@ -98,13 +100,30 @@ final class Oracle {
         asOf,
         absent -> {
           var byKey = new TreeMap<RowKey, History>();
-          for (Version v : versions()) {
-            if (exists(v, asOf)) {
-              byKey.computeIfAbsent(v.key(), k -> new History()).versions.add(v);
-            }
+          for (Version v :
+              underCurrentIds(versions().stream().filter(v -> exists(v, asOf)).toList(), asOf)) {
+            byKey.computeIfAbsent(v.key(), k -> new History()).versions.add(v);
           }
           return byKey;
         });
+  }
+
+  private OracleEdits edits(long asOf) {
+    return edits.computeIfAbsent(asOf, absent -> new OracleEdits(world, asOf));
+  }
+
+  /** In commit order; within a commit, the current id comes last. */
+  private List<Version> underCurrentIds(List<Version> stored, long asOf) {
+    Function<Version, List<StationKey>> ids = v -> edits(asOf).idsOf(v.key().station());
+    return stored.stream()
+        .sorted(
+            Comparator.<Version>comparingLong(v -> v.origin().commit())
+                .thenComparingInt(v -> -ids.apply(v).indexOf(v.key().station())))
+        .map(
+            v ->
+                new Version(
+                    new RowKey(ids.apply(v).get(0), v.key().timeMicros()), v.cells(), v.origin()))
+        .toList();
   }
 
   /** The rows with the origins of their newest versions. */
@@ -165,8 +184,18 @@ final class Oracle {
   }
 
   List<OracleRow> rows(Selection selection, long asOf) {
-    return rows(key -> selects(selection, key), asOf).stream()
-        .filter(row -> matches(row, selection))
+    return rows(Query.of(selection), asOf);
+  }
+
+  /** The rows that match after their review, as they are stored. */
+  List<OracleRow> rows(Query query, long asOf) {
+    Selection selection = query.selection();
+    Predicate<RowKey> selected =
+        key ->
+            edits(asOf).idsOf(key.station()).stream()
+                .anyMatch(id -> selects(selection, new RowKey(id, key.timeMicros())));
+    return rows(selected, asOf).stream()
+        .filter(row -> matches(edits(asOf).review(row, query).row(), selection))
         .toList();
   }
 
@@ -179,7 +208,7 @@ final class Oracle {
 
   List<OracleRow> query(Query query) {
     long asOf = query.asOfCommit() == 0 ? Long.MAX_VALUE : query.asOfCommit();
-    List<OracleRow> rows = rows(query.selection(), asOf);
+    List<OracleRow> rows = rows(query, asOf);
     if (query.history()) {
       rows =
           rows.stream()
@@ -192,19 +221,25 @@ final class Oracle {
     }
     return project(
         rows.stream().limit(query.limit() == 0 ? Long.MAX_VALUE : query.limit()).toList(),
-        query.variables(),
-        query.units());
+        query,
+        asOf);
   }
 
   List<OracleRow> latest(Selection selection, List<String> variables, String units) {
+    return latest(Query.builder(selection).variables(variables).units(units).build());
+  }
+
+  List<OracleRow> latest(Query query) {
+    long asOf = query.asOfCommit() == 0 ? Long.MAX_VALUE : query.asOfCommit();
     Map<StationKey, OracleRow> latest = new TreeMap<>();
-    for (OracleRow row : rows(selection, Long.MAX_VALUE)) {
+    for (OracleRow row : rows(query, asOf)) {
       OracleRow known = latest.get(row.key().station());
       if (known == null || known.key().timeMicros() < row.key().timeMicros()) {
         latest.put(row.key().station(), row);
       }
     }
-    return project(latest.values(), variables, units);
+    List<OracleRow> rows = List.copyOf(latest.values());
+    return project(query.stamped() ? stamped(rows, asOf) : rows, query, asOf);
   }
 
   private static boolean selects(Selection selection, RowKey key) {
@@ -293,10 +328,9 @@ final class Oracle {
         .toList();
   }
 
-  private static List<OracleRow> project(
-      Collection<OracleRow> rows, List<String> variables, String units) {
+  private List<OracleRow> project(Collection<OracleRow> rows, Query query, long asOf) {
     var ids = new HashSet<String>();
-    for (String name : variables) {
+    for (String name : query.variables()) {
       ids.add(VariableDictionary.named(name).orElseThrow().variable().id());
     }
     var columns = new HashSet<Column>();
@@ -304,10 +338,35 @@ final class Oracle {
     var targets = new LinkedHashMap<Column, Column>();
     for (Column column : inPlanOrder(columns)) {
       if (ids.isEmpty() || ids.contains(column.variable())) {
-        targets.put(column, target(column, units));
+        targets.put(column, target(column, query.units()));
       }
     }
-    return rows.stream().map(row -> project(row, targets)).toList();
+    return rows.stream()
+        .map(row -> marked(edits(asOf).review(row, query), targets, query))
+        .toList();
+  }
+
+  private static OracleRow marked(
+      OracleEdits.Reviewed reviewed, Map<Column, Column> targets, Query query) {
+    OracleRow row = project(reviewed.row(), targets);
+    var failed = new ArrayList<String>();
+    var adjusted = new ArrayList<String>();
+    targets.forEach(
+        (column, target) -> {
+          if (query.quality() == Quality.MARK && reviewed.failed().containsKey(column)) {
+            failed.add(VariableDictionary.label(target) + ":" + reviewed.failed().get(column));
+          }
+          if (reviewed.adjusted().contains(column)) {
+            adjusted.add(VariableDictionary.label(target));
+          }
+        });
+    if (!failed.isEmpty()) {
+      row.cells().put(Quality.FAILED_CHECKS, OracleRow.list(failed));
+    }
+    if (!adjusted.isEmpty()) {
+      row.cells().put(Quality.ADJUSTED, OracleRow.list(adjusted));
+    }
+    return row;
   }
 
   /** Of the columns that share a target, the first with a value fills it. */

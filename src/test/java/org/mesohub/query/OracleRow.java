@@ -29,6 +29,11 @@ public record OracleRow(RowKey key, Map<Column, Object> cells, int flags, Origin
     return rows;
   }
 
+  /** A text cell of words whose order does not count. */
+  static String list(List<String> words) {
+    return "'" + String.join(" ", words.stream().sorted().toList());
+  }
+
   static RowKey key(ObservationBatch rows, int row) {
     return new RowKey(rows.stationAt(row), rows.timeMicros()[row]);
   }
@@ -38,7 +43,10 @@ public record OracleRow(RowKey key, Map<Column, Object> cells, int flags, Origin
     for (ColumnVector vector : rows.columns()) {
       Object cell = Cell.of(vector, row);
       if (cell != null) {
-        cells.put(vector.column(), cell);
+        boolean isList = List.of(Quality.FAILED_CHECKS, Quality.ADJUSTED).contains(vector.column());
+        cells.put(
+            vector.column(),
+            isList ? list(List.of(((String) cell).substring(1).split(" "))) : cell);
       }
     }
     return cells;

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -25,6 +26,7 @@ import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.segment.Fold;
 import org.mesohub.segment.FoldedBatch;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.PutDiff;
@@ -79,6 +81,66 @@ public class QueryEngineTest {
       world.keepsDecoded = seed % 2 == 0;
       check(seed, world, 10);
     }
+  }
+
+  @Test
+  void renamesFlagsAndAdjustments() {
+    for (long seed = 0; seed < Seeds.count(24, 120); seed++) {
+      World world =
+          seed % 8 == 7
+              ? World.hourly(seed, 4, 200)
+              : new World(seed, 1 + (int) (seed % 17), 60, 60 * World.MINUTE);
+      world.keepsDecoded = seed % 4 < 2;
+      checkCurated(
+          seed, world.curated((int) (seed % 3 * (1 + seed % 7)), (int) (seed % 5 * 12)), 14);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void renamesFlagsAndAdjustmentsInManyBlocks() {
+    checkCurated(0, new World(1_000_000, 4, 20_000, World.MINUTE).curated(9, 30), 12);
+    checkCurated(1, World.deep(0, 4_000, 3).curated(9, 30), 12);
+  }
+
+  private static void checkCurated(long seed, World world, int queries) {
+    Set<String> owned = seed % 4 == 0 ? OWNED : Set.of();
+    var engine =
+        new QueryEngine(
+            world, new VersionRank(owned), ListedStations.NONE, seed % 2 == 0 ? WORKERS : null, 3);
+    var oracle = new Oracle(world, owned, (box, station) -> false);
+    CatalogueState at = world.state();
+    for (int i = 0; i < queries; i++) {
+      Query query = new RandomQueries(world).query();
+      String what = "seed " + seed + ", query " + i + ": " + query;
+      assertThat(rows(engine.open(at, query))).as(what).isEqualTo(oracle.query(query));
+      assertThat(engine.count(at, query))
+          .as("count, %s", what)
+          .isEqualTo(oracle.rows(query, asOf(query)).size());
+      if (!query.history()) {
+        assertThat(rows(engine.latest(at, query)))
+            .as("latest, %s", what)
+            .isEqualTo(oracle.latest(query));
+      }
+      Query raw =
+          Query.builder(query.selection().filteredBy(null, List.of())).rules(RuleMode.RAW).build();
+      assertThat(folded(engine.open(at, raw.asVersions(VersionRead.UNFILTERED)), owned))
+          .as("versions, %s", what)
+          .isEqualTo(oracle.query(raw));
+    }
+  }
+
+  /** The rows that a version read makes, after the deletions of its context. */
+  private static List<OracleRow> folded(Answer versions, Set<String> owned) {
+    var all = new ArrayList<Version>();
+    rows(versions).forEach(row -> all.add(new Version(row.key(), row.cells(), row.origin())));
+    if (all.isEmpty()) {
+      return List.of();
+    }
+    FoldedBatch rows =
+        new Fold(Long.MAX_VALUE, versions.header().context().deletions(), owned)
+            .fold(Version.batch(all));
+    return OracleRow.of(new AnswerBatch(rows.rows(), rows.flags(), List.of(), null));
   }
 
   @Test

@@ -31,7 +31,18 @@ public final class RandomQueries {
             asOf ? random.nextLong(world.commit + 1) : 0,
             random.nextInt(4) == 0,
             random.nextInt(3) == 0 ? 1 + random.nextInt(40) : 0);
-    return query.history() || random.nextInt(3) > 0 ? query : query.stamp();
+    return query.history() ? query : reviewed(random.nextInt(3) > 0 ? query : query.stamp());
+  }
+
+  /** With any treatment of checks and rules, if the world has edits. */
+  Query reviewed(Query query) {
+    return world.edits.isEmpty()
+        ? query
+        : query.toBuilder()
+            .hint(query.hint())
+            .quality(world.pick(List.of(Quality.values())))
+            .rules(world.pick(List.of(RuleMode.values())))
+            .build();
   }
 
   List<String> variables() {
@@ -87,6 +98,9 @@ public final class RandomQueries {
       selectors.add(
           StationSelector.parse(
               random.nextBoolean() ? text : text.substring(text.indexOf('/') + 1)));
+    }
+    if (!world.edits.isEmpty() && random.nextInt(3) == 0) {
+      selectors.set(0, new StationSelector(selectors.get(0).network(), world.pick(World.NEW_IDS)));
     }
     if (random.nextInt(8) == 0) {
       selectors.add(StationSelector.parse("1/NOSUCH"));

@@ -1,5 +1,6 @@
 package org.mesohub.query;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
+import org.mesohub.catalog.EditedStates;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -37,6 +39,9 @@ import org.mesohub.segment.Manifest;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Stamp;
 import org.pcollections.TreePMap;
 import org.pcollections.TreePVector;
 
@@ -47,6 +52,10 @@ public final class World implements ChunkSource {
 
   public static final long MINUTE = 60_000_000L;
   static final List<StationKey> STATIONS = stations();
+
+  /** Ids that only renames give. */
+  static final List<String> NEW_IDS = List.of("0", "L", "z");
+
   static final List<Column> COLUMNS = columns();
 
   final Random random;
@@ -56,6 +65,7 @@ public final class World implements ChunkSource {
   final Map<RunRef, List<Version>> rows = new LinkedHashMap<>();
   final TreeMap<Day, List<RunRef>> days = new TreeMap<>();
   final List<Tombstone> tombstones = new ArrayList<>();
+  final List<Edit> edits = new ArrayList<>();
   public long commit;
 
   /** The time of the state, if it is later than that of the last commit. */
@@ -136,6 +146,58 @@ public final class World implements ChunkSource {
   void put(RowKey key) {
     commit++;
     add(List.of(new Version(key, cells(6), Origin.local("", ""))), false, 1, null);
+  }
+
+  /** One more edit, as part of a commit that is not before those of the others. */
+  void edit(long number, StationKey station, TimeRange period, Change change) {
+    var stamp = new Stamp("e" + edits.size(), "", number, edits.size(), "", "");
+    edits.add(new Edit(station, period, change, "", stamp, 0));
+  }
+
+  /** Adds renames, flags and adjustments to the commits so far. */
+  World curated(int renames, int rules) {
+    long[] commits = random.longs(renames + rules, 1, commit + 1).sorted().toArray();
+    int renamesLeft = renames;
+    for (int i = 0; i < commits.length; i++) {
+      StationKey station = pick(STATIONS);
+      if (random.nextInt(commits.length - i) < renamesLeft) {
+        renamesLeft--;
+        String id = random.nextBoolean() ? pick(STATIONS).station() : pick(NEW_IDS);
+        edit(
+            commits[i],
+            station,
+            TimeRange.ALL,
+            new Change.Rename(id.equals(station.station()) ? "L" : id));
+      } else {
+        long a = random.nextInt(3) == 0 ? TimeRange.ALL.fromMicros() : time();
+        long b = random.nextInt(3) == 0 ? TimeRange.ALL.toMicros() - 1 : time();
+        edit(commits[i], station, new TimeRange(Math.min(a, b), Math.max(a, b) + 1), rule());
+      }
+    }
+    return this;
+  }
+
+  private Change rule() {
+    String temperature = pick(List.of("air_temperature", "air_temperature", "air_temperature@2"));
+    return switch (random.nextInt(7)) {
+      case 0, 1 ->
+          adjust(
+              temperature,
+              Change.Operation.OFFSET,
+              pick(List.of("-1.2", "7", "0.05", "90")),
+              "Cel");
+      case 2 -> adjust(temperature, Change.Operation.GAIN, pick(List.of("1.05", "0.5")), "");
+      case 3 ->
+          adjust("wind_from_direction", Change.Operation.ROTATE, pick(List.of("3", "-41.5")), "");
+      default ->
+          new Change.Flag(
+              pick(List.of(temperature, temperature, "all")), pick(List.of(Change.Grade.values())));
+    };
+  }
+
+  private static Change adjust(
+      String variable, Change.Operation operation, String amount, String unit) {
+    return new Change.Adjust(variable, operation, new BigDecimal(amount), unit);
   }
 
   /** One put. */
@@ -226,16 +288,18 @@ public final class World implements ChunkSource {
               day.getKey(), new DayEntry(commit, TreePVector.from(day.getValue()), 1, networks));
     }
     CatalogueState empty = CatalogueState.empty("here");
-    return new CatalogueState(
-        empty.clusterId(),
-        commit,
-        Math.max(commitTime(commit), nowMicros),
-        entries,
-        TreePVector.from(tombstones),
-        empty.tokens(),
-        empty.condemned(),
-        empty.condemnEpoch(),
-        empty.runsEpoch());
+    var state =
+        new CatalogueState(
+            empty.clusterId(),
+            commit,
+            Math.max(commitTime(commit), nowMicros),
+            entries,
+            TreePVector.from(tombstones),
+            empty.tokens(),
+            empty.condemned(),
+            empty.condemnEpoch(),
+            empty.runsEpoch());
+    return edits.isEmpty() ? state : EditedStates.with(state, edits);
   }
 
   /** Versions of a reference in a day, in order. */

@@ -6,6 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.segment.Chunk;
@@ -62,6 +63,12 @@ public record KeyScope(
   public KeyScope withIds(String first, String last) {
     return new KeyScope(
         range, new StationMatcher.IdRange(stations, first, last), networks, except, keys);
+  }
+
+  /** The same keys, except those of some stations. */
+  public KeyScope excluding(List<StationSelector> some) {
+    var rest = new StationMatcher.Without(stations, StationMatcher.selected(some));
+    return new KeyScope(range, rest, networks, except, keys);
   }
 
   /** Whether a station is asked for. */
@@ -138,7 +145,9 @@ public record KeyScope(
     }
     List<StationKey> dictionary = chunk.stations();
     BitSet bits = stations.in(chunk, networksOfChunk);
-    for (int i = bits.nextSetBit(0); i >= 0; i = bits.nextSetBit(i + 1)) {
+    boolean narrows =
+        !except.isEmpty() || !(networks.isEmpty() || networks.containsAll(networksOfChunk));
+    for (int i = bits.nextSetBit(0); narrows && i >= 0; i = bits.nextSetBit(i + 1)) {
       StationKey station = dictionary.get(i);
       if (!(networks.isEmpty() || networks.contains(station.network()))
           || except.contains(station)) {

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.hash.Sha256;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
@@ -47,9 +49,15 @@ public final class ResultFingerprint {
    * @param latest the latest row of each station instead of all rows
    * @param owned (network, cluster) pairs whose versions win
    * @param runs hashes of days
+   * @param renamed the query's renamed stations
    */
   public static String of(
-      CatalogueState at, Query query, boolean latest, Set<String> owned, DayHashCache runs) {
+      CatalogueState at,
+      Query query,
+      boolean latest,
+      Set<String> owned,
+      DayHashCache runs,
+      RenamedIds renamed) {
     var name = new ResultFingerprint();
     name.add(at.clusterId());
     name.add(latest ? 1 : 0);
@@ -61,6 +69,7 @@ public final class ResultFingerprint {
     name.add(past ? at.floor() : -1);
     TimeRange range = query.selection().range().intersect(TimeRange.ALL);
     if (!range.isEmpty()) {
+      name.renames(at, range, renamed);
       if (range.lastDay().epochDay() - range.firstDay().epochDay() < SHORT_DAYS) {
         runs.addDays(at, range.firstDay(), range.lastDay(), name.digest);
       } else {
@@ -81,6 +90,9 @@ public final class ResultFingerprint {
     }
     int runs = at.tombstones().size() + query.selection().stations().size();
     runs += at.edits().rules().stations();
+    if (runs <= QUICK_RUNS_MAX) {
+      runs += RenamedIds.of(at, 0, query.selection()).stations().size();
+    }
     if (!range.isEmpty()) {
       for (DayEntry day :
           at.days().subMap(range.firstDay(), true, range.lastDay(), true).values()) {
@@ -132,6 +144,27 @@ public final class ResultFingerprint {
     if (!review.rules().isEmpty()) {
       add(review.withoutBad() ? 1 : 0);
       review.rules().edits().forEach(edit -> add(edit.id()));
+    }
+  }
+
+  /** Adds nothing for the networks that a short range of days lacks. */
+  private void renames(CatalogueState at, TimeRange range, RenamedIds renamed) {
+    if (renamed.isEmpty()) {
+      return;
+    }
+    boolean isShort = range.lastDay().epochDay() - range.firstDay().epochDay() < SHORT_DAYS;
+    var networks = new HashSet<String>();
+    if (isShort) {
+      at.daysBetween(range.firstDay(), range.lastDay())
+          .forEach(day -> networks.addAll(day.getValue().networks()));
+    }
+    for (StationKey station : renamed.stations()) {
+      if (!isShort || networks.contains(station.network())) {
+        List<StationKey> ids = renamed.renames().idsOf(station);
+        add(station.network());
+        add(ids.size());
+        ids.forEach(id -> add(id.station()));
+      }
     }
   }
 

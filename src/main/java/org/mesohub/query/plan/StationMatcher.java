@@ -155,6 +155,32 @@ public sealed interface StationMatcher {
     }
   }
 
+  /** The stations of one matcher that another does not match. */
+  record Without(StationMatcher all, StationMatcher excluded) implements StationMatcher {
+    @Override
+    public boolean matches(StationKey key) {
+      return all.matches(key) && !excluded.matches(key);
+    }
+
+    @Override
+    public boolean mayHave(
+        List<String> networks, StationKey first, StationKey last, Set<StationKey> except) {
+      return all.mayHave(networks, first, last, except);
+    }
+
+    @Override
+    public int count() {
+      return all.count();
+    }
+
+    @Override
+    public BitSet in(Chunk chunk, List<String> networks) {
+      BitSet bits = all.in(chunk, networks);
+      bits.andNot(excluded.in(chunk, networks));
+      return bits;
+    }
+  }
+
   /** Stations by selectors, which may leave the network open. */
   final class Selected implements StationMatcher {
     /**

@@ -90,7 +90,8 @@ public final class PartialSums {
     return batches;
   }
 
-  private AnswerBatch sum(AnswerBatch batch) {
+  /** Sums rows that are projected. */
+  public AnswerBatch sum(AnswerBatch batch) {
     ObservationBatch rows = values.apply(batch.rows());
     RowSources sources = batch.sources();
     int[] starts = runStarts(rows, sources == null ? null : sources.index());

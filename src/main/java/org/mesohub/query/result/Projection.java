@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -83,6 +84,15 @@ public record Projection(
       }
     }
     return columns;
+  }
+
+  /** With one more column before all others, which the scan supplies. */
+  public Projection prepending(Column column) {
+    return new Projection(
+        Stream.concat(Stream.of(column), columns.stream()).toList(),
+        Stream.concat(Stream.of(List.of(column)), sources.stream()).toList(),
+        review,
+        flags);
   }
 
   /** Stored columns that must be decoded. */

@@ -121,11 +121,8 @@ public final class ResultBatches {
 
   /** The rows at some positions, in the order given. */
   public static AnswerBatch gather(AnswerBatch batch, int[] picks) {
-    ObservationBatch rows = Batches.gather(batch.rows(), picks, picks.length);
-    StationSubset used = StationSubset.of(rows.stations(), rows.station(), rows.rows());
     return new AnswerBatch(
-        new ObservationBatch(
-            rows.rows(), used.stations(), used.station(), rows.timeMicros(), rows.columns()),
+        StationSubset.reduced(Batches.gather(batch.rows(), picks, picks.length)),
         batch.flags() == null ? null : SelectionVector.gather(batch.flags(), picks),
         batch.origins(),
         batch.origin() == null ? null : SelectionVector.gather(batch.origin(), picks),

@@ -2,6 +2,7 @@ package org.mesohub.query.result;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 
 /**
@@ -11,7 +12,14 @@ import org.mesohub.observation.StationKey;
  * @param station per row, index into {@code stations}
  */
 @SuppressWarnings("ArrayRecordComponent")
-record StationSubset(List<StationKey> stations, int[] station) {
+public record StationSubset(List<StationKey> stations, int[] station) {
+  /** The rows with only their own stations in the dictionary. */
+  public static ObservationBatch reduced(ObservationBatch rows) {
+    StationSubset used = of(rows.stations(), rows.station(), rows.rows());
+    return new ObservationBatch(
+        rows.rows(), used.stations, used.station, rows.timeMicros(), rows.columns());
+  }
+
   static StationSubset of(List<StationKey> dictionary, int[] station, int rows) {
     var position = new int[dictionary.size()];
     for (int row = 0; row < rows; row++) {

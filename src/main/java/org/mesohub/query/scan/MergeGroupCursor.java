@@ -64,6 +64,12 @@ public final class MergeGroupCursor {
     for (List<ChunkSlice> slices : inputs) {
       runs.add(new RunCursor(slices, slice -> open.apply(slice, inputs.size())));
     }
+    return merge(runs);
+  }
+
+  /** Merges any number of cursors. Of versions of one key and commit, the last input's wins. */
+  public static VersionCursor merge(List<VersionCursor> inputs) {
+    List<VersionCursor> runs = inputs;
     while (runs.size() > ChunkLimits.FAN_IN_MAX) {
       runs = inGroups(runs);
     }

@@ -11,6 +11,7 @@ import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.plan.OpenSlice;
 import org.mesohub.segment.Fold;
 import org.mesohub.segment.HistoryTrim;
+import org.mesohub.segment.VersionRank;
 
 /**
  * The state that all scan tasks of one query share. Thread-safe.
@@ -46,6 +47,15 @@ public record ScanContext(
     return new ScanContext(
         source, scope, predicate, existence, fold, trim, columns, history, stamped, unfolded,
         decoded);
+  }
+
+  /** For versions that have passed {@link #fold} and {@link #trim} under their stored keys. */
+  public ScanContext ofExisting(VersionRank rank) {
+    var plain = new Fold(Long.MAX_VALUE, List.of(), rank);
+    var none = new HistoryTrim(0, rank);
+    return new ScanContext(
+        source, scope, predicate, existence, plain, none, columns, history, stamped, unfolded,
+        keeps);
   }
 
   /** Returns rows in the form that a query asks for. */

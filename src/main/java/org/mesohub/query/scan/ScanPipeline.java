@@ -22,7 +22,7 @@ import org.mesohub.segment.ChunkId;
  * bounded number of independent tasks run ahead on their threads; as tasks are small, that bounds
  * memory. Closing drops the tasks that have not started and all results.
  */
-public final class ScanPipeline<T> implements AutoCloseable {
+public final class ScanPipeline<T> implements Cursor<T> {
   /** Chunks announced to the source ahead of the work that reads them. */
   private static final int PREFETCH_CHUNKS = 8;
 
@@ -62,7 +62,7 @@ public final class ScanPipeline<T> implements AutoCloseable {
     this.lookAhead = lookAhead;
   }
 
-  /** The next result, null at the end. Throws CancellationException once closed. */
+  @Override
   public @Nullable T next() {
     pulling.lock();
     try {

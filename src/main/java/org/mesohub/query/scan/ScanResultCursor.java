@@ -15,7 +15,7 @@ import org.mesohub.query.result.ResultSlicer;
 public final class ScanResultCursor implements Answer {
   private final AnswerHeader header;
   private final AnswerSources sources = new AnswerSources();
-  private final ScanPipeline<AnswerBatch> pipeline;
+  private final Cursor<AnswerBatch> pipeline;
   private volatile boolean closed;
   private long left;
   private @Nullable ResultSlicer slices;
@@ -23,7 +23,7 @@ public final class ScanResultCursor implements Answer {
   /**
    * @param limit most rows, 0 for no limit
    */
-  public ScanResultCursor(AnswerHeader header, ScanPipeline<AnswerBatch> pipeline, long limit) {
+  public ScanResultCursor(AnswerHeader header, Cursor<AnswerBatch> pipeline, long limit) {
     this.header = header;
 
     this.pipeline = pipeline;

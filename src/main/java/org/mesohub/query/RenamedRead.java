@@ -1,0 +1,332 @@
+package org.mesohub.query;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.plan.DayWindows;
+import org.mesohub.query.plan.KeyScope;
+import org.mesohub.query.plan.QueryPlan;
+import org.mesohub.query.plan.RenamedIds;
+import org.mesohub.query.plan.SortedKeys;
+import org.mesohub.query.result.HitCursor;
+import org.mesohub.query.result.Hits;
+import org.mesohub.query.result.PartialSums;
+import org.mesohub.query.result.Projection;
+import org.mesohub.query.result.SelectionVector;
+import org.mesohub.query.scan.Cursor;
+import org.mesohub.query.scan.Interleave;
+import org.mesohub.query.scan.MergeGroupCursor;
+import org.mesohub.query.scan.MergeScan;
+import org.mesohub.query.scan.PlanCursor;
+import org.mesohub.query.scan.RetainedVersionCursor;
+import org.mesohub.query.scan.ScanContext;
+import org.mesohub.query.scan.ScanTask;
+import org.mesohub.segment.HistoryTrim;
+import org.mesohub.segment.Tombstone;
+import org.mesohub.segment.VersionBatch;
+import org.mesohub.segment.VersionCursor;
+
+/**
+ * Reads renamed stations under their current ids. The versions of each of the {@link
+ * RenamedIds#chains} pass the deletions under their stored ids, and are then relabelled, merged,
+ * folded and tested. All other stations take the ordinary scan.
+ *
+ * @param scan of all selected stations
+ */
+record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanContext scan) {
+  /** The ordinary scan of tiles. */
+  interface Tiles {
+    List<ScanTask> tasks(RenamedIds.Part part, TimeRange range, ScanHint hint);
+  }
+
+  /**
+   * All selected rows in one merge, which is slower than {@link #rows}.
+   *
+   * @param stored is applied to versions under their stored ids
+   */
+  ScanTask merged(UnaryOperator<VersionBatch> stored) {
+    var scopes = new ArrayList<>(chains(TimeRange.ALL));
+    ids.others().forEach(part -> scopes.add(part.scope()));
+    return task(scopes, stored);
+  }
+
+  private List<KeyScope> chains(TimeRange range) {
+    return ids.chains().stream().map(chain -> ids.part(chain).scope().within(range)).toList();
+  }
+
+  private ScanTask renamed(TimeRange range) {
+    return task(chains(range), UnaryOperator.identity());
+  }
+
+  private ScanTask task(List<KeyScope> scopes, UnaryOperator<VersionBatch> stored) {
+    return new ScanTask(
+        () ->
+            new MergeScan(
+                scan.ofExisting(engine.rank()),
+                MergeGroupCursor.merge(scopes.stream().map(one -> versions(one, stored)).toList())),
+        false,
+        List.of());
+  }
+
+  private VersionCursor versions(KeyScope scope, UnaryOperator<VersionBatch> stored) {
+    VersionCursor existing = existing(scope);
+    return () -> {
+      VersionBatch next = existing.next();
+      VersionBatch batch = next == null ? null : stored.apply(next);
+      return batch == null
+          ? null
+          : new VersionBatch(ids.relabelled(batch.rows()), batch.origins(), batch.origin());
+    };
+  }
+
+  private VersionCursor existing(KeyScope scope) {
+    var plan = new QueryPlan(engine.plan(at, scope).units(), scan.columns());
+    return new RetainedVersionCursor(
+        new PlanCursor(plan, scan.withScope(scope)::open),
+        scan.fold(),
+        scan.history() ? scan.trim() : new HistoryTrim(0, engine.rank()));
+  }
+
+  /**
+   * All selected rows from chunks. Windows of days double in length, so that the first rows do not
+   * wait for a search for renamed stations that have only later ones.
+   */
+  Cursor<AnswerBatch> rows(Query query, Projection projection) {
+    PartialSums sums = PartialSums.of(query, projection);
+    var windows = new ArrayList<Supplier<Cursor<AnswerBatch>>>();
+    TimeRange range = scan.scope().range();
+    Day first = range.isEmpty() ? null : at.days().ceilingKey(range.firstDay());
+    for (int days = 1; first != null && first.startMicros() < range.toMicros(); days *= 2) {
+      var end = new Day(first.epochDay() + days);
+      var window = new TimeRange(first.startMicros(), end.startMicros());
+      windows.add(
+          () -> {
+            var others = new ArrayList<ScanTask>();
+            for (RenamedIds.Part part : ids.others()) {
+              KeyScope scope = part.scope().within(window);
+              others.addAll(
+                  QueryEngine.tasks(query, engine.plan(at, scope), scan.withScope(scope)));
+            }
+            Cursor<AnswerBatch> renamed = engine.answer(List.of(renamed(window)), projection);
+            return combine(others, renamed, projection, sums, true);
+          });
+      first = at.days().ceilingKey(end);
+    }
+    return Cursor.concat(windows);
+  }
+
+  /**
+   * All selected rows from tiles. On days that cannot have a key under two ids, the rows of each
+   * chain are final, and only need relabelling.
+   *
+   * @param keys scans keys alone
+   */
+  Cursor<AnswerBatch> series(Query query, Projection projection, Tiles tiles, Tiles keys) {
+    boolean ordered = query.hint().equals(ScanHint.NONE);
+    var others = new ArrayList<ScanTask>();
+    for (RenamedIds.Part part : ordered ? ids.others() : ids.unrelated()) {
+      others.addAll(tiles.tasks(part, TimeRange.ALL, query.hint()));
+    }
+    Supplier<Cursor<AnswerBatch>> renamed =
+        () -> {
+          TimeRange shared = sharedDays(keys);
+          var before = new TimeRange(TimeRange.TIME_MIN_MICROS, shared.fromMicros());
+          var after = new TimeRange(shared.toMicros(), TimeRange.TIME_END_MICROS);
+          return Cursor.concat(
+              List.of(
+                  () -> relabelled(tiles, before, projection),
+                  () -> engine.answer(List.of(renamed(shared)), projection),
+                  () -> relabelled(tiles, after, projection)));
+        };
+    var cursors = new ArrayList<>(List.of(Cursor.concat(List.of(renamed))));
+    // A hint keeps the rows of one station id in key order, whatever their networks.
+    for (RenamedIds.Part part : ordered ? List.<RenamedIds.Part>of() : ids.namesakes()) {
+      cursors.add(engine.answer(tiles.tasks(part, TimeRange.ALL, ScanHint.NONE), projection));
+    }
+    return combine(
+        others, new Interleave(cursors), projection, PartialSums.of(query, projection), ordered);
+  }
+
+  private Cursor<AnswerBatch> combine(
+      List<ScanTask> others,
+      Cursor<AnswerBatch> renamed,
+      Projection projection,
+      @Nullable PartialSums sums,
+      boolean ordered) {
+    Cursor<AnswerBatch> first = engine.output(others, projection, sums);
+    return sums == null && ordered
+        ? new Interleave(List.of(first, renamed))
+        : Cursor.concat(
+            List.of(() -> first, () -> sums == null ? renamed : renamed.map(sums::sum)));
+  }
+
+  private Cursor<AnswerBatch> relabelled(Tiles tiles, TimeRange range, Projection projection) {
+    var chains = new ArrayList<Cursor<AnswerBatch>>();
+    if (!range.intersect(scan.scope().range()).isEmpty()) {
+      for (List<StationKey> chain : ids.chains()) {
+        chains.add(
+            engine
+                .answer(tiles.tasks(ids.part(chain), range, ScanHint.NONE), projection)
+                .map(this::relabelled));
+      }
+    }
+    return new Interleave(chains);
+  }
+
+  private AnswerBatch relabelled(AnswerBatch batch) {
+    return new AnswerBatch(
+        ids.relabelled(batch.rows()),
+        batch.flags(),
+        batch.origins(),
+        batch.origin(),
+        batch.sources());
+  }
+
+  /** Whole days that include all times at which the periods of two ids of a station overlap. */
+  private TimeRange sharedDays(Tiles keys) {
+    var periods = new HashMap<StationKey, TimeRange>();
+    HitCursor cursor = ScanTask.chain(keys.tasks(ids.all(), TimeRange.ALL, ScanHint.BY_STATION));
+    for (Hits hits; (hits = cursor.next()) != null; ) {
+      addPeriods(hits, periods);
+    }
+    TimeRange shared = null;
+    for (StationKey station : ids.stations()) {
+      List<TimeRange> own =
+          ids.renames().idsOf(station).stream().map(periods::get).filter(Objects::nonNull).toList();
+      for (int i = 0; i < own.size(); i++) {
+        for (TimeRange other : own.subList(0, i)) {
+          TimeRange both = own.get(i).intersect(other);
+          shared = both.isEmpty() ? shared : shared == null ? both : span(shared, both);
+        }
+      }
+    }
+    return shared == null
+        ? new TimeRange(TimeRange.TIME_END_MICROS, TimeRange.TIME_END_MICROS)
+        : new TimeRange(shared.firstDay().startMicros(), shared.lastDay().endMicros());
+  }
+
+  private static TimeRange span(TimeRange a, TimeRange b) {
+    return new TimeRange(
+        Math.min(a.fromMicros(), b.fromMicros()), Math.max(a.toMicros(), b.toMicros()));
+  }
+
+  /** Extends the period of each station to its rows. */
+  private static void addPeriods(Hits hits, Map<StationKey, TimeRange> periods) {
+    int[] picks = hits.picks();
+    int[] station = picks == null ? hits.station() : SelectionVector.gather(hits.station(), picks);
+    long[] time =
+        picks == null ? hits.timeMicros() : SelectionVector.gather(hits.timeMicros(), picks);
+    for (int from = 0, to = 1; to <= hits.count(); to++) {
+      if (to == hits.count() || station[to] != station[from]) {
+        var period = new TimeRange(time[from], time[to - 1] + 1);
+        periods.merge(hits.stations().get(station[from]), period, RenamedRead::span);
+        from = to;
+      }
+    }
+  }
+
+  /** The number of matching rows of the renamed stations. */
+  long count() {
+    long count = 0;
+    HitCursor cursor = renamed(TimeRange.ALL).cursor().get();
+    for (Hits hits; (hits = cursor.next()) != null; ) {
+      count += hits.count();
+    }
+    return count;
+  }
+
+  /** The time of each renamed station's latest matching row, searched from the newest days on. */
+  Map<StationKey, Long> latestTimes() {
+    var periods = new HashMap<StationKey, TimeRange>();
+    var windows = new DayWindows(at, scan.scope());
+    RenamedIds left = ids;
+    for (DayWindows.Window window; !left.isEmpty() && (window = windows.next()) != null; ) {
+      HitCursor cursor =
+          new RenamedRead(engine, at, left, scan).renamed(window.scope().range()).cursor().get();
+      for (Hits hits; (hits = cursor.next()) != null; ) {
+        addPeriods(hits, periods);
+      }
+      left = left.only(station -> !periods.containsKey(station));
+    }
+    var times = new HashMap<StationKey, Long>();
+    periods.forEach((station, period) -> times.put(station, period.toMicros() - 1));
+    return times;
+  }
+
+  /** The row of each renamed station at a time of its own. */
+  ScanTask rowsAt(Map<StationKey, Long> times) {
+    var scopes = new ArrayList<KeyScope>();
+    for (List<StationKey> chain : ids.chains()) {
+      var keys = new TreeMap<StationKey, Long>();
+      chain.forEach(
+          id -> keys.put(id, Objects.requireNonNull(times.get(ids.renames().current(id)))));
+      scopes.add(KeyScope.of(SortedKeys.of(keys)));
+    }
+    return task(scopes, UnaryOperator.identity());
+  }
+
+  /**
+   * Restates the deletions of the scan for versions under current ids. One that covers only some
+   * ids of a station covers its current id, unless that would hide a version that exists here.
+   */
+  List<Tombstone> deletions() {
+    var restated = new ArrayList<Tombstone>();
+    for (Tombstone deletion : scan.existence().tombstones()) {
+      var stations = new ArrayList<>(deletion.stations());
+      for (StationKey station : stations.isEmpty() ? List.<StationKey>of() : ids.stations()) {
+        List<StationKey> all = ids.renames().idsOf(station);
+        List<StationKey> spared = all.stream().filter(id -> !deletion.covers(id)).toList();
+        if (spared.isEmpty() || spared.size() == all.size()) {
+          continue;
+        }
+        if (wouldHide(deletion, spared)) {
+          remove(station, stations, deletion.networks());
+        } else if (spared.contains(station)) {
+          stations.add(new StationSelector(station.network(), station.station()));
+        }
+      }
+      if (stations.isEmpty() == deletion.stations().isEmpty()) {
+        restated.add(
+            new Tombstone(
+                deletion.commit(),
+                deletion.range(),
+                deletion.networks(),
+                List.copyOf(stations),
+                deletion.author()));
+      }
+    }
+    return restated;
+  }
+
+  private boolean wouldHide(Tombstone deletion, List<StationKey> spared) {
+    VersionCursor cursor = existing(ids.part(spared).scope().within(deletion.range()));
+    for (VersionBatch batch; (batch = cursor.next()) != null; ) {
+      for (int row = 0; row < batch.rows().rows(); row++) {
+        if (deletion.hides(batch.origins().get(batch.origin()[row]))) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** A selector without a network is replaced by those of the other networks. */
+  private static void remove(StationKey id, List<StationSelector> from, Set<String> networks) {
+    if (from.contains(new StationSelector("", id.station()))) {
+      networks.stream().sorted().forEach(one -> from.add(new StationSelector(one, id.station())));
+    }
+    from.removeIf(one -> one.matches(id));
+  }
+}

@@ -1,0 +1,182 @@
+package org.mesohub.query.plan;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.Edits;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.query.Selection;
+import org.mesohub.query.result.StationSubset;
+import org.mesohub.station.Ledger;
+import org.mesohub.station.Renames;
+
+/**
+ * The renamed stations that a selection covers by any of their ids.
+ *
+ * @param selection naming all their ids
+ * @param stations their current ids, ascending
+ */
+public record RenamedIds(Renames renames, Selection selection, List<StationKey> stations) {
+  /** Some of the selected stations. The scope may be narrower than the selection. */
+  public record Part(Selection selection, KeyScope scope) {
+    private static Part of(Selection selection) {
+      return new Part(selection, KeyScope.of(selection));
+    }
+  }
+
+  /**
+   * @param asOfCommit 0 for the latest
+   */
+  public static RenamedIds of(CatalogueState at, long asOfCommit, Selection selection) {
+    Edits edits = at.edits();
+    Ledger ledger = edits.ledger();
+    boolean isPast = asOfCommit != 0 && asOfCommit < edits.commit();
+    return of((isPast ? ledger.asOf(asOfCommit) : ledger).renames(), selection);
+  }
+
+  public static RenamedIds of(Renames renames, Selection selection) {
+    if (renames.isEmpty()) {
+      return new RenamedIds(renames, selection, List.of());
+    }
+    List<StationSelector> named = selection.stations();
+    Stream<StationKey> ids =
+        namesNetworks(named)
+            ? named.stream().map(one -> new StationKey(one.network(), one.station()))
+            : renames.renamed().stream().filter(StationMatcher.selected(named)::matches);
+    List<StationKey> stations =
+        ids.filter(renames.renamed()::contains)
+            .filter(
+                id -> selection.networks().isEmpty() || selection.networks().contains(id.network()))
+            .map(renames::current)
+            .distinct()
+            .sorted()
+            .toList();
+    if (named.isEmpty() || stations.isEmpty()) {
+      return new RenamedIds(renames, selection, stations);
+    }
+    var all = new LinkedHashSet<>(named);
+    stations.forEach(station -> all.addAll(selectors(renames.idsOf(station))));
+    return new RenamedIds(renames, selection.withStations(List.copyOf(all)), stations);
+  }
+
+  private static boolean namesNetworks(List<StationSelector> named) {
+    return !named.isEmpty() && named.stream().noneMatch(one -> one.network().isEmpty());
+  }
+
+  private static List<StationSelector> selectors(List<StationKey> ids) {
+    return ids.stream().map(id -> new StationSelector(id.network(), id.station())).toList();
+  }
+
+  public boolean isEmpty() {
+    return stations.isEmpty();
+  }
+
+  /** Only some of the stations, for a search among them: {@link #others} is then undefined. */
+  public RenamedIds only(Predicate<StationKey> wanted) {
+    return new RenamedIds(renames, selection, stations.stream().filter(wanted).toList());
+  }
+
+  private List<StationKey> storedIds() {
+    return stations.stream().flatMap(station -> renames.idsOf(station).stream()).toList();
+  }
+
+  /** The rows under any of the ids. Requires a station. */
+  public Part all() {
+    return part(storedIds());
+  }
+
+  /** The rows under some ids, at least one. */
+  public Part part(List<StationKey> ids) {
+    return Part.of(selection.withStations(selectors(ids)));
+  }
+
+  /** The selected stations that are not renamed; empty if there can be none. */
+  public List<Part> others() {
+    return without(selection.stations(), selectors(storedIds()));
+  }
+
+  /** Those of the {@link #others} that have, in another network, one of the current ids. */
+  public List<Part> namesakes() {
+    Set<String> names = stations.stream().map(StationKey::station).collect(Collectors.toSet());
+    List<StationSelector> named =
+        selection.stations().isEmpty()
+            ? inAnyNetwork()
+            : selection.stations().stream().filter(one -> names.contains(one.station())).toList();
+    return without(named, selectors(storedIds()));
+  }
+
+  /** The {@link #others} without the {@link #namesakes}. */
+  public List<Part> unrelated() {
+    var excluded = new ArrayList<>(selectors(storedIds()));
+    excluded.addAll(inAnyNetwork());
+    return without(selection.stations(), excluded);
+  }
+
+  private List<StationSelector> inAnyNetwork() {
+    return stations.stream().map(id -> new StationSelector("", id.station())).distinct().toList();
+  }
+
+  private List<Part> without(List<StationSelector> named, List<StationSelector> excluded) {
+    if (excluded.isEmpty()) {
+      return List.of(Part.of(selection));
+    }
+    StationMatcher matcher = StationMatcher.selected(excluded);
+    List<StationSelector> left =
+        named.stream()
+            .filter(one -> !matcher.matches(new StationKey(one.network(), one.station())))
+            .toList();
+    Selection rest = selection.withStations(left);
+    KeyScope scope = KeyScope.of(rest);
+    return left.isEmpty() && !named.isEmpty()
+        ? List.of()
+        : List.of(new Part(rest, namesNetworks(left) ? scope : scope.excluding(excluded)));
+  }
+
+  /**
+   * Partitions the ids into few lists in which the stored and the current ids both ascend, so that
+   * the rows of each stay in key order when they are relabelled. A station's current id is in the
+   * last list, and its former ids are in the same order whatever else is selected.
+   */
+  public List<List<StationKey>> chains() {
+    var chains = new ArrayList<List<StationKey>>();
+    int layers = stations.stream().mapToInt(id -> renames.idsOf(id).size()).max().orElse(0);
+    for (int layer = layers - 1; layer >= 0; layer--) {
+      int first = chains.size();
+      for (StationKey station : stations) {
+        List<StationKey> ids = renames.idsOf(station);
+        if (layer < ids.size()) {
+          append(ids.get(layer), chains.subList(first, chains.size()));
+        }
+      }
+    }
+    return chains;
+  }
+
+  private static void append(StationKey id, List<List<StationKey>> chains) {
+    for (List<StationKey> chain : chains) {
+      if (chain.get(chain.size() - 1).compareTo(id) < 0) {
+        chain.add(id);
+        return;
+      }
+    }
+    chains.add(new ArrayList<>(List.of(id)));
+  }
+
+  /** Rows of one of the {@link #chains}, under the current ids. */
+  public ObservationBatch relabelled(ObservationBatch stored) {
+    ObservationBatch rows = StationSubset.reduced(stored);
+    return new ObservationBatch(
+        rows.rows(),
+        rows.stations().stream().map(renames::current).toList(),
+        rows.station(),
+        rows.timeMicros(),
+        rows.columns());
+  }
+}

@@ -1,0 +1,106 @@
+package org.mesohub.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.segment.RowKey;
+import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Change;
+
+/** What the oracle of {@link QueryEngineTest} leaves open about renames. */
+class RenamedStationsTest {
+  private static final StationKey OLD = new StationKey("1", "OLD");
+  private static final StationKey NEW = new StationKey("1", "NEW");
+  private static final long DAY = 18_320 * Day.MICROS;
+
+  private final World world = new World(0, 0, 0, World.MINUTE);
+  private final QueryEngine engine = new QueryEngine(world);
+
+  private static Selection of(StationKey station) {
+    return Selection.ALL.withStations(List.of(StationSelector.parse(station.toString())));
+  }
+
+  private void delete(StationKey station) {
+    world.tombstones.add(
+        new Tombstone(++world.commit, TimeRange.ALL, Set.of(), of(station).stations()));
+  }
+
+  private void rename() {
+    world.edit(++world.commit, OLD, TimeRange.ALL, new Change.Rename("NEW"));
+  }
+
+  @Test
+  void aKeyUnderTwoIdsIsOneRowAndTwoStoredKeys() {
+    world.put(new RowKey(OLD, DAY));
+    world.put(new RowKey(NEW, DAY));
+    rename();
+
+    assertThat(engine.count(world.state(), of(OLD), 0, Quality.KEEP)).isEqualTo(1);
+    assertThat(engine.count(world.state(), QueryEngine.withAllIds(world.state(), of(OLD)), 0))
+        .isEqualTo(2);
+  }
+
+  @Test
+  void aHistoryMarksWhatWasDeletedUnderEachId() {
+    world.put(new RowKey(OLD, DAY));
+    world.put(new RowKey(NEW, DAY));
+    delete(OLD);
+    rename();
+    Query query = Query.builder(of(NEW)).history(true).deletions(true).build();
+
+    List<OracleRow> rows = QueryEngineTest.rows(engine.open(world.state(), query));
+
+    assertThat(rows).extracting(row -> row.key().station()).containsExactly(NEW, NEW);
+    assertThat(rows)
+        .extracting(row -> row.cells().get(HistoryColumns.DELETED))
+        .containsExactly(new Decimal(3, 0), null);
+  }
+
+  @Test
+  void aDeletionUnderAFormerIdCoversCopiesUnderTheCurrentOne() {
+    world.put(new RowKey(OLD, DAY));
+    delete(OLD);
+    world.put(new RowKey(NEW, DAY));
+    rename();
+
+    try (Answer versions =
+        engine.open(world.state(), Query.of(of(NEW)).asVersions(VersionRead.UNFILTERED))) {
+      assertThat(versions.header().context().deletions())
+          .singleElement()
+          .matches(one -> one.covers(OLD) && one.covers(NEW));
+    }
+  }
+
+  @Test
+  void aRenameChangesOnlyTheCacheKeysOfItsStationAndItsNetworksDays() {
+    world.put(new RowKey(OLD, DAY));
+    world.put(new RowKey(new StationKey("8", "OLD"), DAY + Day.MICROS));
+    Query first = Query.of(Selection.ALL).within(Day.of(DAY).range());
+    Query second = Query.of(Selection.ALL).within(Day.of(DAY + Day.MICROS).range());
+    List<Query> touched = List.of(first, Query.of(of(OLD)), Query.of(of(NEW)));
+    List<Query> others =
+        List.of(
+            second,
+            Query.of(of(new StationKey("1", "A"))),
+            first.toBuilder().asOfCommit(2).build());
+    CatalogueState before = world.state();
+    rename();
+    Predicate<Query> changes =
+        query ->
+            !engine
+                .fingerprint(before, query, false)
+                .equals(engine.fingerprint(world.state(), query, false));
+
+    assertThat(touched).allMatch(changes);
+    assertThat(others).noneMatch(changes);
+  }
+}
