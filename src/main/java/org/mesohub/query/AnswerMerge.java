@@ -89,9 +89,11 @@ public final class AnswerMerge implements RowMerge {
     VariableDictionary.mesowest().stream().filter(all::contains).forEach(planned::add);
     all.stream().sorted().forEach(planned::add);
     Set<Column> named = Projection.named(variables, List.copyOf(planned));
-    if (all.contains(Quality.FAILED_CHECKS)) {
-      named.remove(Quality.FAILED_CHECKS);
-      named.add(Quality.FAILED_CHECKS);
+    for (Column marks : List.of(Quality.FAILED_CHECKS, Quality.ADJUSTED)) {
+      if (all.contains(marks)) {
+        named.remove(marks);
+        named.add(marks);
+      }
     }
     return List.copyOf(named);
   }

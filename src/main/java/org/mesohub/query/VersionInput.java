@@ -1,18 +1,33 @@
 package org.mesohub.query;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.station.Renames;
 
 /**
  * One input of a {@link VersionMerge}: buffers versions until all of their key have arrived. In the
- * order of stations, a station is the key.
+ * order of stations, a station is the key. Renaming reorders rows, so all stations from the lowest
+ * id of a renamed one to its highest count as one key of each day.
  */
 final class VersionInput {
   private final AnswerMerge.Order order;
+
+  /** Disjoint ranges of stations, from the first to the last. */
+  private final NavigableMap<StationKey, StationKey> spans = new TreeMap<>();
 
   /** Versions of one key from earlier batches; they precede {@link #batch}. */
   private final List<VersionBatch> carried = new ArrayList<>();
@@ -25,8 +40,21 @@ final class VersionInput {
   private int at;
   private boolean ended;
 
-  VersionInput(AnswerMerge.Order order) {
+  VersionInput(AnswerMerge.Order order, Renames renames) {
     this.order = order;
+    for (StationKey id : new TreeSet<>(renames.renamed())) {
+      StationKey start = spanOf(id);
+      spans.merge(
+          start == null ? id : start,
+          Collections.max(renames.idsOf(id)),
+          BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+  }
+
+  /** The first station of the span that contains one; null for none. */
+  private @Nullable StationKey spanOf(StationKey station) {
+    Map.Entry<StationKey, StationKey> span = spans.floorEntry(station);
+    return span == null || span.getValue().compareTo(station) < 0 ? null : span.getKey();
   }
 
   /** Whether no buffered key is known to be complete, and more may come. */
@@ -101,8 +129,9 @@ final class VersionInput {
   }
 
   private RowKey key(VersionBatch of, int row) {
-    return new RowKey(
-        of.rows().stationAt(row),
-        order == AnswerMerge.Order.KEYS ? of.rows().timeMicros()[row] : 0);
+    StationKey station = of.rows().stationAt(row);
+    long time = order == AnswerMerge.Order.KEYS ? of.rows().timeMicros()[row] : 0;
+    StationKey span = spanOf(station);
+    return span == null ? new RowKey(station, time) : new RowKey(span, Day.of(time).startMicros());
   }
 }

@@ -12,10 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Rules;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.filter.PredicateCompiler;
@@ -37,12 +40,15 @@ import org.mesohub.segment.Sorter;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionRank;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
+import org.mesohub.station.Renames;
 
 /**
  * Answers a query from the {@link VersionRead}s of several clusters as one store with all their
- * versions would: deletions apply, versions fold cell by cell, and only then come conditions,
- * quality checks and units. If the query is a version read itself, as at a hub, the versions are
- * only put in order.
+ * versions would: deletions and renames apply, versions fold cell by cell, and only then come
+ * rules, conditions, quality checks and units. If the query is a version read itself, as at a hub,
+ * the versions are only put in order.
  *
  * <p>In the order of stations, each input has the versions of its latest key of each station. Only
  * the latest of those keys is complete; a station whose key yields no row is {@link #unresolved}.
@@ -71,6 +77,8 @@ public final class VersionMerge implements RowMerge {
   private final List<VersionInput> buffers;
   private final VersionRead.Context context;
   private final Set<StationKey> inside;
+  private final Renames renames;
+  private final Rules rules;
   private final Fold deletions;
   private final Fold fold;
   private final RowPredicate predicate;
@@ -92,9 +100,16 @@ public final class VersionMerge implements RowMerge {
     this.folds = query.versions() == null;
     this.self = inputs.get(0).cluster;
     this.inputs = inputs;
-    this.buffers = inputs.stream().map(input -> new VersionInput(order)).toList();
     this.context = union(inputs);
-    this.inside = new HashSet<>(context.listed());
+    Ledger ledger = folds ? new Ledger(context.edits()) : Ledger.EMPTY;
+    this.renames = ledger.renames();
+    this.buffers = inputs.stream().map(input -> new VersionInput(order, renames)).toList();
+    this.inside = new HashSet<>();
+    context.listed().forEach(station -> inside.add(renames.current(station)));
+    var moved = new HashMap<>(context.moved());
+    context
+        .moved()
+        .forEach((station, periods) -> moved.putIfAbsent(renames.current(station), periods));
     var rank = new VersionRank(owned, self);
     this.deletions = new Fold(Long.MAX_VALUE, context.deletions(), rank);
     this.fold = new Fold(Long.MAX_VALUE, List.of(), rank);
@@ -103,10 +118,12 @@ public final class VersionMerge implements RowMerge {
             AnswerMerge.union(inputs.stream().map(Input::columns).toList(), List.of()).stream()
                 .filter(column -> !column.equals(Quality.FAILED_CHECKS))
                 .toList());
-    Review review = Review.of(query, Rules.NONE);
+    Review review = Review.of(QueryEdits.withAllIds(query, renames), Rules.of(ledger));
+    this.rules = review.rules();
     this.predicate =
         folds
-            ? PredicateCompiler.compile(query.selection(), stored, box -> inside)
+            ? PredicateCompiler.compile(
+                    query.selection(), stored, new InsideStations(inside, moved))
                 .checking(review, stored)
             : RowPredicate.TRUE;
     this.projection = folds ? Projection.of(query, stored, review) : Projection.identity(stored);
@@ -117,11 +134,13 @@ public final class VersionMerge implements RowMerge {
 
   private static VersionRead.Context union(List<Input> inputs) {
     var deletions = new LinkedHashSet<Tombstone>();
-    var listed = new HashSet<StationKey>();
+    InsideStations inside = InsideStations.NONE;
+    var edits = new ArrayList<Edit>();
     for (int i = 0; i < inputs.size(); i++) {
       VersionRead.Context context = inputs.get(i).context;
       if (context != null) {
-        listed.addAll(context.listed());
+        inside = inside.union(context.inside());
+        edits.addAll(context.edits());
         for (Tombstone deletion : context.deletions()) {
           // No peer can hide this cluster's own rows.
           if (i == 0 || !deletion.cluster().equals(inputs.get(0).cluster)) {
@@ -130,12 +149,20 @@ public final class VersionMerge implements RowMerge {
         }
       }
     }
-    return new VersionRead.Context(List.copyOf(deletions), listed);
+    return new VersionRead.Context(List.copyOf(deletions), inside).with(new Ledger(edits).all());
   }
 
   /** The contexts of all inputs as one. */
   public VersionRead.Context context() {
     return context;
+  }
+
+  /** Whether rules or renames may make a station's rows differ from those of any single cluster. */
+  @Internal(shared = true)
+  public boolean isEdited(StationKey station) {
+    var selector = new StationSelector(station.network(), station.station());
+    return renames.renamed().contains(station)
+        || !rules.select(TimeRange.ALL, List.of(selector), Set.of()).isEmpty();
   }
 
   /** Stations that may have an earlier row for the result, each with the time of its latest key. */
@@ -160,7 +187,7 @@ public final class VersionMerge implements RowMerge {
   public void give(int source, AnswerBatch batch) {
     Input input = inputs.get(source);
     if (input.context == null && predicate.box() != null) {
-      inside.addAll(batch.rows().stations());
+      batch.rows().stations().forEach(station -> inside.add(renames.current(station)));
     }
     AnswerBatch compact = batch.compact();
     int[] origin = compact.origin();
@@ -250,30 +277,65 @@ public final class VersionMerge implements RowMerge {
     ObservationBatch rows = all.rows();
     long[] times = rows.timeMicros();
     for (int row = 0; row < rows.rows(); row++) {
-      unresolved.merge(rows.stationAt(row), times[row], Math::max);
+      unresolved.merge(renames.current(rows.stationAt(row)), times[row], Math::max);
     }
     int[] picks =
         IntStream.range(0, rows.rows())
-            .filter(row -> Long.valueOf(times[row]).equals(unresolved.get(rows.stationAt(row))))
+            .filter(
+                row ->
+                    Long.valueOf(times[row])
+                        .equals(unresolved.get(renames.current(rows.stationAt(row)))))
             .filter(
                 row ->
                     inputs
                         .get(inputOfOrigin.get(all.origin()[row]))
                         .counts
                         .has(Day.epochDayOf(times[row]), rows.stationAt(row)))
-            .boxed()
-            .sorted(Comparator.comparingInt(row -> rows.station()[row]))
+            .toArray();
+    return byStation(all, Arrays.stream(picks));
+  }
+
+  private static VersionBatch byStation(VersionBatch all, IntStream rows) {
+    int[] station = all.rows().station();
+    int[] picks =
+        rows.boxed()
+            .sorted(Comparator.comparingInt(row -> station[row]))
             .mapToInt(Integer::intValue)
             .toArray();
     return Batches.gather(all, picks, picks.length);
   }
 
+  /** The versions under the current ids of their stations, in order. */
+  private VersionBatch renamed(VersionBatch all) {
+    ObservationBatch rows = all.rows();
+    if (renames.isEmpty() || Collections.disjoint(renames.renamed(), rows.stations())) {
+      return all;
+    }
+    List<StationKey> ids =
+        rows.stations().stream().map(renames::current).distinct().sorted().toList();
+    int[] position =
+        rows.stations().stream()
+            .mapToInt(id -> Collections.binarySearch(ids, renames.current(id)))
+            .toArray();
+    int[] station =
+        IntStream.range(0, rows.rows()).map(row -> position[rows.station()[row]]).toArray();
+    var current =
+        new VersionBatch(
+            new ObservationBatch(rows.rows(), ids, station, rows.timeMicros(), rows.columns()),
+            all.origins(),
+            all.origin());
+    return order == Order.KEYS
+        ? sorted(current)
+        : byStation(current, IntStream.range(0, rows.rows()));
+  }
+
   private @Nullable AnswerBatch resolve(Window window) {
     // A hub keeps deleted versions: they show its caller which stations are unresolved.
-    VersionBatch live = folds ? deletions.filter(window.versions) : window.versions;
-    if (live.rows().rows() == 0) {
+    VersionBatch stored = folds ? deletions.filter(window.versions) : window.versions;
+    if (stored.rows().rows() == 0) {
       return null;
     }
+    VersionBatch live = renamed(stored);
     var versions =
         new VersionBatch(
             live.rows(), live.origins().stream().map(this::seenFromHere).toList(), live.origin());

@@ -2,18 +2,20 @@ package org.mesohub.query;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.filter.BoundingBoxPredicate;
 import org.mesohub.query.filter.VariableResolver;
 import org.mesohub.query.result.ColumnarRows;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Edit;
 
 /**
  * Makes a query return the stamped versions of its rows instead of folded rows, so that a {@link
@@ -39,12 +41,45 @@ public record VersionRead(List<Days> unfiltered) {
    * What a cluster contributes to a merge beside its versions.
    *
    * @param deletions those that may apply to the selection
-   * @param listed stations that its station lists have inside the bounding box
+   * @param listed stations that its station lists have inside the bounding box at all times
+   * @param moved stations that are inside during some periods, as in {@link InsideStations}
+   * @param edits its {@link QueryEdits}. A peer also reports them with resolved rows, to which it
+   *     has applied them.
    */
-  public record Context(List<Tombstone> deletions, Set<StationKey> listed) {
+  public record Context(
+      List<Tombstone> deletions,
+      Set<StationKey> listed,
+      @Internal(shared = true) Map<StationKey, List<TimeRange>> moved,
+      @Internal(shared = true) List<Edit> edits) {
+    @Internal(shared = true)
+    public static final Context NONE = new Context(List.of(), Set.of());
+
+    @Internal(shared = true)
+    public Context {}
+
+    /** Without dated records and edits. */
+    public Context(List<Tombstone> deletions, Set<StationKey> listed) {
+      this(deletions, InsideStations.of(listed));
+    }
+
+    Context(List<Tombstone> deletions, InsideStations inside) {
+      this(deletions, inside.always(), inside.moved(), List.of());
+    }
+
+    @Internal(shared = true)
+    public InsideStations inside() {
+      return new InsideStations(listed, moved);
+    }
+
+    @Internal(shared = true)
+    public Context with(List<Edit> others) {
+      return new Context(deletions, listed, moved, others);
+    }
+
     /** With the deletions {@link Tombstone#exported}. */
     public Context exported(String holder) {
-      return new Context(deletions.stream().map(t -> t.exported(holder)).toList(), listed);
+      return new Context(
+          deletions.stream().map(t -> t.exported(holder)).toList(), listed, moved, edits);
     }
 
     /** For a cluster that must not learn of some networks. */
@@ -58,9 +93,12 @@ public record VersionRead(List<Days> unfiltered) {
     }
 
     private Context filtered(Predicate<String> networks) {
+      InsideStations inside = inside().ofNetworks(networks);
       return new Context(
           deletions.stream().flatMap(t -> t.ofNetworks(networks).stream()).toList(),
-          listed.stream().filter(s -> networks.test(s.network())).collect(Collectors.toSet()));
+          inside.always(),
+          inside.moved(),
+          edits.stream().filter(edit -> networks.test(edit.station().network())).toList());
     }
   }
 
@@ -81,6 +119,7 @@ public record VersionRead(List<Days> unfiltered) {
         .variables(List.copyOf(variables))
         .stamped(true)
         .quality(query.quality())
+        .rules(query.rules())
         .build();
   }
 

@@ -1,0 +1,91 @@
+package org.mesohub.ingest.station;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.Edits;
+import org.mesohub.ingest.IngestLimits;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.CommitRows;
+import org.mesohub.proto.internal.v1.RecordedPut;
+import org.mesohub.retrieval.DescribedStations;
+import org.mesohub.retrieval.Pins;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
+import org.mesohub.station.Stamp;
+
+/** Reads and stores edits for replication between clusters. Blocks. */
+public record EditCopies(EditWriter writer) {
+  /** The edits that were committed after a commit, those in pages too, in {@link Edit#ORDER}. */
+  public List<Edit> after(long commit) {
+    try (Pins.Pinned pinned = writer.pins().pin(writer.catalogue()::state)) {
+      Edits edits = pinned.state().edits();
+      boolean paged =
+          edits.batches().stream()
+              .anyMatch(batch -> batch.stamp().commit() > commit && !batch.pages().isEmpty());
+      Ledger ledger = paged ? writer.described(pinned.state()).ledger() : edits.ledger();
+      return ledger.all().stream().filter(edit -> edit.stamp().commit() > commit).toList();
+    }
+  }
+
+  /**
+   * Commits those edits of other clusters that are new here, with their stamps.
+   *
+   * @param from the cluster that sent them
+   * @return false if a member of this cluster cannot store edits
+   */
+  public boolean store(List<Edit> edits, String from) {
+    return writer.isSupported(writer.catalogue().state())
+        && (edits.isEmpty() || writer.retrying(state -> attempt(state, edits, from)));
+  }
+
+  /** Null on a conflict. */
+  private @Nullable Boolean attempt(CatalogueState state, List<Edit> edits, String from) {
+    DescribedStations described = writer.described(state);
+    Set<String> batches =
+        edits.stream().map(edit -> edit.stamp().batch()).collect(Collectors.toSet());
+    var known = new HashSet<String>();
+    described.ledger().all().stream()
+        .filter(edit -> batches.contains(edit.stamp().batch()))
+        .forEach(edit -> known.add(edit.id()));
+    List<Edit> added = edits.stream().filter(edit -> known.add(edit.id())).toList();
+    if (added.isEmpty()) {
+      return true;
+    }
+    requireRoom(described, added, from);
+    var record =
+        CommitRecord.newBuilder()
+            .setKind(CommitRecord.Kind.COPY)
+            .setPrincipal(from)
+            .addPuts(RecordedPut.newBuilder().setStored(added.size()));
+    Map<Stamp, List<Edit>> shortened =
+        added.stream().allMatch(edit -> edit.stamp().source().isEmpty())
+            ? Map.of()
+            : new ListDiff(described, List.of()).shortened(ListDiff.SURPLUS_MAX);
+    return writer.commit(state, added, shortened, CommitRows.newBuilder(), record) == null
+        ? null
+        : true;
+  }
+
+  private static void requireRoom(DescribedStations described, List<Edit> added, String from) {
+    long more =
+        added.stream()
+            .filter(edit -> edit.change() instanceof Change.Entry)
+            .map(Edit::station)
+            .filter(station -> !described.keys().contains(station))
+            .distinct()
+            .count();
+    if (more > 0 && described.keys().size() + more > IngestLimits.STATIONS_MAX) {
+      throw new ApiException(
+          ApiException.Reason.INVALID,
+          "the station records of cluster %s would exceed the limit of %d described stations; replicate fewer networks"
+              .formatted(from, IngestLimits.STATIONS_MAX));
+    }
+  }
+}

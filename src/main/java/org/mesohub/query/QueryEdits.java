@@ -1,0 +1,159 @@
+package org.mesohub.query;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.quality.Coverage;
+import org.mesohub.quality.Rules;
+import org.mesohub.quality.Target;
+import org.mesohub.query.result.Projection;
+import org.mesohub.query.result.ResultBatches;
+import org.mesohub.station.Change;
+import org.mesohub.station.Change.Grade;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
+import org.mesohub.station.Renames;
+
+/** Selects the rules, renames and withdrawals that clusters exchange for a query. */
+@Internal(shared = true)
+public final class QueryEdits {
+  /** The most that a response carries; they fit into one message. */
+  public static final int EDITS_MAX = 25_000;
+
+  private final Query query;
+  private final Set<StationSelector> named;
+  private final List<String> variables;
+  private final Map<String, Boolean> readTargets = new HashMap<>();
+
+  private QueryEdits(Query query) {
+    this.query = query;
+    this.named = new HashSet<>(query.selection().stations());
+    this.variables =
+        Stream.concat(
+                query.variables().stream(),
+                query.selection().where().stream()
+                    .flatMap(one -> Conditions.variables(one).stream()))
+            .toList();
+  }
+
+  /**
+   * The edits that can change a result, in {@link Edit#ORDER}. Withdrawn ones are included with
+   * their withdrawals, because another cluster may still have them in force.
+   */
+  public static List<Edit> of(Ledger ledger, Query query) {
+    return new QueryEdits(query).select(ledger.all());
+  }
+
+  private List<Edit> select(List<Edit> all) {
+    var ever = new Renames(all);
+    var selected = new ArrayList<Edit>();
+    var targets = new HashSet<StationKey>();
+    for (Edit edit : all) {
+      String network = edit.station().network();
+      if (edit.change() instanceof Change.Withdraw withdraw
+          ? targets.contains(new StationKey(network, withdraw.target()))
+          : matters(edit, ever)) {
+        selected.add(edit);
+        targets.add(new StationKey(network, edit.id()));
+        targets.add(new StationKey(network, edit.stamp().batch()));
+      }
+    }
+    return selected;
+  }
+
+  private boolean matters(Edit edit, Renames ever) {
+    Selection selection = query.selection();
+    return !(edit.change() instanceof Change.Entry)
+        && edit.overlaps(selection.range())
+        && (selection.networks().isEmpty()
+            || selection.networks().contains(edit.station().network()))
+        && (named.isEmpty() || ever.idsOf(edit.station()).stream().anyMatch(this::isNamed))
+        && (!(edit.change() instanceof Change.Rule rule) || applies(rule));
+  }
+
+  private boolean isNamed(StationKey id) {
+    return named.contains(new StationSelector("", id.station()))
+        || named.contains(new StationSelector(id.network(), id.station()));
+  }
+
+  private boolean applies(Change.Rule rule) {
+    boolean heedsFlags = query.quality() != Quality.KEEP || query.rules() == RuleMode.WITHOUT_BAD;
+    return query.rules() != RuleMode.RAW
+        && (heedsFlags || rule instanceof Change.Adjust)
+        && (query.variables().isEmpty()
+            || readTargets.computeIfAbsent(rule.variable(), this::isRead));
+  }
+
+  private boolean isRead(String text) {
+    Target target = Objects.requireNonNull(Target.parse(text));
+    List<Column> covered =
+        target.variables().stream()
+            .map(id -> new Column(id, "", 0, 0, "", ValueKind.DECIMAL))
+            .toList();
+    return target.variable().equals(Target.ALL) || !Projection.named(variables, covered).isEmpty();
+  }
+
+  /** A query that names all ids of the stations that it names by one. */
+  public static Query withAllIds(Query query, Renames renames) {
+    Selection selection = query.selection();
+    if (renames.isEmpty() || selection.stations().isEmpty()) {
+      return query;
+    }
+    var stations = new LinkedHashSet<>(selection.stations());
+    var edits = new QueryEdits(query);
+    renames.renamed().stream()
+        .filter(edits::isNamed)
+        .flatMap(id -> renames.idsOf(id).stream())
+        .filter(id -> !edits.isNamed(id))
+        .sorted()
+        .forEach(id -> stations.add(new StationSelector(id.network(), id.station())));
+    return query.of(
+        new Selection(
+            selection.range(),
+            List.copyOf(stations),
+            selection.networks(),
+            selection.bbox(),
+            selection.where()),
+        query.limit());
+  }
+
+  /** The rows without a value that is adjusted or flagged as bad; null if there are none. */
+  public static @Nullable AnswerBatch withoutChanged(AnswerBatch batch, Rules rules) {
+    ObservationBatch rows = batch.rows();
+    Coverage coverage = rules.cover(rows.rows(), rows::stationAt, row -> rows.timeMicros()[row]);
+    if (coverage.isEmpty()) {
+      return batch;
+    }
+    var keep = new boolean[rows.rows()];
+    Arrays.fill(keep, true);
+    for (ColumnVector cells : rows.columns()) {
+      boolean[] adjusted = coverage.adjusted(cells.column());
+      @Nullable Grade[] grades = coverage.grades(cells.column());
+      for (int row = 0; row < keep.length; row++) {
+        boolean changed =
+            (adjusted != null && adjusted[row]) || (grades != null && grades[row] == Grade.BAD);
+        keep[row] &= !(changed && cells.isPresent(row));
+      }
+    }
+    int[] picks = IntStream.range(0, keep.length).filter(row -> keep[row]).toArray();
+    return picks.length == keep.length
+        ? batch
+        : picks.length == 0 ? null : ResultBatches.gather(batch, picks);
+  }
+}
