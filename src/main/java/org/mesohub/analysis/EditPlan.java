@@ -1,11 +1,16 @@
 package org.mesohub.analysis;
 
 import io.vertx.core.Future;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
@@ -27,6 +32,8 @@ import org.mesohub.query.RuleMode;
 import org.mesohub.query.RuleNames;
 import org.mesohub.query.Selection;
 import org.mesohub.station.Change;
+import org.mesohub.station.Description;
+import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
 
 /**
@@ -38,11 +45,15 @@ public final class EditPlan {
   /** In a longer request, flags of dictionary variables are not compared with the columns. */
   private static final int COMPARED_FLAGS_MAX = 16;
 
+  private static final Pattern DECIMAL =
+      Pattern.compile("[-+]?(?=\\.?[0-9])[0-9]{0,18}(\\.[0-9]{0,18})?");
+
   private final NodeApi node;
   private final StationEdits.Request request;
   private final Map<String, List<StationInfo>> byId = new HashMap<>();
   private final List<Edit> resolved = new ArrayList<>();
-  private final List<String> warnings = new ArrayList<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<StationKey> created = new HashSet<>();
 
   private EditPlan(NodeApi node, StationEdits.Request request) {
     this.node = node;
@@ -80,6 +91,7 @@ public final class EditPlan {
               for (StationInfo station : listed.items()) {
                 Stream.concat(
                         Stream.of(station.key().station()), station.history().formerIds().stream())
+                    .distinct()
                     .forEach(
                         id -> byId.computeIfAbsent(id, absent -> new ArrayList<>()).add(station));
               }
@@ -95,20 +107,55 @@ public final class EditPlan {
         List<Edit> named = named(edit, rule);
         rules.addAll(named);
         resolved.addAll(named);
+      } else if (edit.change() instanceof Change.Sensor sensor) {
+        resolved.add(edit.with(named(sensor)));
       } else {
         resolved.add(
-            edit.change() instanceof Change.Sensor sensor ? edit.with(named(sensor)) : edit);
+            edit.change() instanceof Change.Describe fields ? edit.with(normalized(fields)) : edit);
       }
     }
     Future<?> compared = Future.succeededFuture();
+    var seen = new HashSet<Edit>();
     for (Edit edit : rules) {
       Target target = Target.parse(((Change.Rule) edit.change()).variable());
+      boolean brief = rules.size() > COMPARED_FLAGS_MAX && edit.change() instanceof Change.Flag;
+      Edit wanted = brief ? new Edit(edit.station(), TimeRange.ALL, edit.change(), "") : edit;
       if (target != null
-          && (rules.size() <= COMPARED_FLAGS_MAX || edit.change() instanceof Change.Adjust)) {
-        compared = compared.compose(before -> compare(edit, target));
+          && !edit.period().isEmpty()
+          && !(brief && isKnown(target))
+          && seen.add(wanted)) {
+        compared = compared.compose(before -> compare(wanted, target));
       }
     }
     return compared;
+  }
+
+  private static boolean isKnown(Target target) {
+    return target.variable().equals(Target.ALL)
+        || VariableDictionary.variable(target.variable()).isPresent();
+  }
+
+  /** As the readers of station lists write the same input. */
+  private static Change.Describe normalized(Change.Describe fields) {
+    var identifiers = new HashMap<String, String>();
+    fields
+        .identifiers()
+        .forEach((scheme, id) -> identifiers.put(scheme.toLowerCase(Locale.ROOT), id));
+    Description values = fields.values();
+    return new Change.Describe(
+        Description.from(
+                field ->
+                    field.isCoordinate() ? plain(values.get(field)) : values.get(field).strip())
+            .normalized(),
+        fields.cleared(),
+        identifiers,
+        fields.attributes(),
+        fields.keepsHistory());
+  }
+
+  /** {@code 7.50} for {@code +007.50}; any other text is left to {@link EditCheck}. */
+  private static String plain(String number) {
+    return DECIMAL.matcher(number).matches() ? new BigDecimal(number).toPlainString() : number;
   }
 
   private List<StationInfo> matches(StationKey asked) {
@@ -141,20 +188,8 @@ public final class EditPlan {
                       .collect(Collectors.joining(", "))));
     }
     if (found.isEmpty()) {
-      boolean creates = edit.change() instanceof Change.Describe && !asked.network().isEmpty();
-      boolean created = resolved.stream().anyMatch(earlier -> earlier.station().equals(asked));
-      if (!creates && !created) {
-        throw new ApiException(
-            Reason.NOT_FOUND,
-            "station '%.140s' is not known; see 'mesohub stations'%s"
-                .formatted(
-                    asked.network().isEmpty() ? asked.station() : asked,
-                    edit.change() instanceof Change.Describe
-                        ? ", or write a new one as NETWORK/ID"
-                        : ""));
-      }
-      if (!created) {
-        warnings.add("station " + asked + " is new");
+      if (!created.contains(asked)) {
+        create(edit);
       }
       return asked;
     }
@@ -171,12 +206,37 @@ public final class EditPlan {
     return key;
   }
 
-  private static Change.Sensor named(Change.Sensor sensor) {
+  /** Only a name or a position makes a new station, so that a misspelt one is not retired. */
+  private void create(Edit edit) {
+    StationKey asked = edit.station();
+    if (asked.network().isEmpty()
+        || !(edit.change() instanceof Change.Describe fields)
+        || (fields.values().get(Field.NAME) + fields.values().get(Field.LATITUDE)).isEmpty()) {
+      throw new ApiException(
+          Reason.NOT_FOUND,
+          "station '%.140s' is not known; see 'mesohub stations'%s"
+              .formatted(
+                  asked.network().isEmpty() ? asked.station() : asked,
+                  edit.change() instanceof Change.Describe
+                      ? ", or write a new one as NETWORK/ID and give its name or position"
+                      : ""));
+    }
+    created.add(asked);
+    warnings.add("station " + asked + " is new");
+  }
+
+  private Change.Sensor named(Change.Sensor sensor) {
     List<Target> targets = RuleNames.resolve(sensor.variable());
-    return targets.size() != 1
-        ? sensor
-        : new Change.Sensor(
-            targets.get(0).toString(), sensor.height(), sensor.model(), sensor.serial());
+    if (targets.size() == 1 && !isKnown(targets.get(0))) {
+      warnings.add(
+          "the sensor's variable '%.64s' is not in the dictionary; check its spelling"
+              .formatted(sensor.variable()));
+    }
+    return new Change.Sensor(
+        targets.size() == 1 ? targets.get(0).toString() : sensor.variable(),
+        plain(sensor.height()),
+        sensor.model(),
+        sensor.serial());
   }
 
   private static List<Edit> named(Edit edit, Change.Rule rule) {
@@ -223,9 +283,7 @@ public final class EditPlan {
   private static void check(Edit edit, Target target, List<Column> stored) {
     List<Column> covered = stored.stream().filter(target::covers).toList();
     String name = target.variable();
-    if (!name.equals(Target.ALL)
-        && VariableDictionary.variable(name).isEmpty()
-        && stored.stream().noneMatch(column -> column.variable().equals(name))) {
+    if (!isKnown(target) && stored.stream().noneMatch(column -> column.variable().equals(name))) {
       throw invalid(edit.station() + ": " + RuleNames.unknown(name, stored));
     }
     if (!(edit.change() instanceof Change.Adjust adjust) || name.equals(Target.ALL)) {

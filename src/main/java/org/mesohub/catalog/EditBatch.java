@@ -27,6 +27,11 @@ public record EditBatch(Stamp stamp, List<Edit> inline, List<ChunkId> pages, int
     return new EditBatch(other, inline, pages, size);
   }
 
+  /** What it adds to a snapshot. */
+  long bytes() {
+    return toProto().getSerializedSize();
+  }
+
   public StoredEdits toProto() {
     var stored = StoredEdits.newBuilder().setStamp(EditCodec.write(stamp)).setSize(size);
     inline.forEach(edit -> stored.addInline(EditCodec.unstamped(edit)));

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.EditsDelta;
@@ -23,20 +22,20 @@ import org.mesohub.station.Stamp;
 public final class Edits {
   public static final Edits NONE = new Edits(List.of(), 0, 0);
 
-  /** Of the inline edits, which are in every snapshot. */
+  /** Of {@link #bytes}. Withdrawals are accepted beyond it. */
   public static final int BYTES_MAX = 32 << 20;
 
   private record Index(Ledger ledger, Rules rules) {}
 
   private final List<EditBatch> batches;
-  private final long commit;
   private final long bytes;
+  private final long listBytes;
   private volatile @Nullable Index index;
 
-  private Edits(List<EditBatch> batches, long commit, long bytes) {
+  private Edits(List<EditBatch> batches, long bytes, long listBytes) {
     this.batches = batches;
-    this.commit = commit;
     this.bytes = bytes;
+    this.listBytes = listBytes;
   }
 
   /** In the order of their commits. */
@@ -50,7 +49,26 @@ public final class Edits {
 
   /** The commit of the last change; 0 for none. */
   public long commit() {
-    return commit;
+    return batches.isEmpty() ? 0 : batches.get(batches.size() - 1).stamp().commit();
+  }
+
+  /** What they add to every snapshot: all but the content of pages. */
+  public long bytes() {
+    return bytes;
+  }
+
+  /** The share of station lists in {@link #bytes}. */
+  public long listBytes() {
+    return listBytes;
+  }
+
+  /** The time of a new batch, which is later than all others whatever their clocks said. */
+  public long nextTime(long nowMicros) {
+    long next = nowMicros;
+    for (EditBatch batch : batches) {
+      next = Math.max(next, batch.stamp().timeMicros() + 1);
+    }
+    return next;
   }
 
   /** The inline edits, which include all rules, renames and withdrawals. */
@@ -64,7 +82,7 @@ public final class Edits {
 
   /** The rules in force after a commit. */
   public Rules rulesAsOf(long asOf) {
-    return asOf >= commit ? rules() : Rules.of(ledger().asOf(asOf));
+    return asOf >= commit() ? rules() : Rules.of(ledger().asOf(asOf));
   }
 
   /** Whether {@link #ledger} and {@link #rules} take no time. */
@@ -83,12 +101,17 @@ public final class Edits {
 
   /** The stored pages of all batches. */
   public Set<ChunkId> pages() {
-    return batches.stream().flatMap(one -> one.pages().stream()).collect(Collectors.toSet());
+    var pages = new HashSet<ChunkId>();
+    batches.forEach(batch -> pages.addAll(batch.pages()));
+    return pages;
   }
 
   /** Why a change cannot be applied; null if it can. */
   @Nullable String refusal(EditsDelta delta) {
-    long more = delta.getBatchesList().stream().mapToLong(Edits::bytes).sum();
+    if (delta.getBatchesCount() == 0) {
+      return "a change of station records has no edits; nothing was changed";
+    }
+    long more = delta.getBatchesList().stream().mapToLong(StoredEdits::getSerializedSize).sum();
     boolean onlyWithdraws =
         delta.getBatchesList().stream()
             .flatMap(batch -> batch.getInlineList().stream())
@@ -99,65 +122,61 @@ public final class Edits {
             .formatted(BYTES_MAX >> 20);
   }
 
-  private static long bytes(StoredEdits batch) {
-    return batch.toBuilder().clearStamp().build().getSerializedSize();
-  }
-
-  /**
-   * Applies a change as a commit. A batch without a time is new, and is stamped later than all
-   * others, whatever the clocks of their clusters said.
-   */
+  /** Applies a change as a commit. A batch without a time is new, and gets {@link #nextTime}. */
   Edits with(EditsDelta delta, long number, long timeMicros) {
     var shortened = new HashSet<String>();
     delta.getShortenedList().forEach(batch -> shortened.add(batch.getStamp().getBatch()));
-    var next = new ArrayList<EditBatch>();
-    long size = bytes;
-    long latest = timeMicros - 1;
-    for (EditBatch batch : batches) {
-      latest = Math.max(latest, batch.stamp().timeMicros());
-      if (shortened.contains(batch.stamp().batch())) {
-        size -= bytes(batch.toProto());
-      } else {
-        next.add(batch);
-      }
-    }
+    var added = new ArrayList<EditBatch>();
     for (StoredEdits stored : delta.getShortenedList()) {
       if (stored.getSize() > 0) {
-        next.add(EditBatch.fromProto(stored));
-        size += bytes(stored);
+        added.add(EditBatch.fromProto(stored));
       }
     }
+    long next = nextTime(timeMicros);
     for (StoredEdits stored : delta.getBatchesList()) {
       EditBatch batch = EditBatch.fromProto(stored);
       long time = batch.stamp().timeMicros();
       boolean isNew = time == Stamp.NONE.timeMicros();
-      next.add(batch.stamped(batch.stamp().committed(number, isNew ? ++latest : time)));
-      size += bytes(stored);
+      added.add(batch.stamped(batch.stamp().committed(number, isNew ? next++ : time)));
     }
+    return replacing(shortened, added);
+  }
+
+  private Edits replacing(Set<String> ids, List<EditBatch> added) {
+    var next = new ArrayList<EditBatch>(batches.size() + added.size());
+    var removed = new ArrayList<EditBatch>();
+    batches.forEach(batch -> (ids.contains(batch.stamp().batch()) ? removed : next).add(batch));
+    next.addAll(added);
     next.sort(Comparator.comparingLong(batch -> batch.stamp().commit()));
-    return new Edits(List.copyOf(next), number, size);
+    return new Edits(
+        List.copyOf(next),
+        bytes + bytes(added, false) - bytes(removed, false),
+        listBytes + bytes(added, true) - bytes(removed, true));
+  }
+
+  private static long bytes(List<EditBatch> batches, boolean onlyLists) {
+    return batches.stream()
+        .filter(batch -> !onlyLists || batch.stamp().isOfList())
+        .mapToLong(EditBatch::bytes)
+        .sum();
   }
 
   static Edits fromProto(List<StoredEdits> stored) {
-    List<EditBatch> batches = stored.stream().map(EditBatch::fromProto).toList();
-    return batches.isEmpty()
+    return stored.isEmpty()
         ? NONE
-        : new Edits(
-            batches,
-            batches.get(batches.size() - 1).stamp().commit(),
-            stored.stream().mapToLong(Edits::bytes).sum());
+        : NONE.replacing(Set.of(), stored.stream().map(EditBatch::fromProto).toList());
   }
 
   @Override
   public boolean equals(@Nullable Object other) {
     return other == this
         || (other instanceof Edits edits
-            && commit == edits.commit
+            && commit() == edits.commit()
             && batches.equals(edits.batches));
   }
 
   @Override
   public int hashCode() {
-    return Long.hashCode(commit);
+    return Long.hashCode(commit());
   }
 }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -106,11 +107,10 @@ public final class RestoreOverlay {
             .at(Math.max(here.timeMicros(), backup.timeMicros()))
             .committedAs(Math.max(here.commit(), backup.commit()) + 1);
     next = Catalogue.withRun(next, rows).withStationPages(stationPages);
-    if (!here.edits().isEmpty()) {
-      var edits = EditsDelta.newBuilder();
-      here.edits().batches().forEach(batch -> edits.addBatches(batch.toProto()));
+    EditsDelta edits = newEdits(here.edits(), backup.edits());
+    if (edits.getBatchesCount() > 0) {
       // Pages that a repair has dropped must not return.
-      next = next.withEdits(edits.build()).withStationPages(stationPages);
+      next = next.withEdits(edits).withStationPages(stationPages);
     }
     TreePMap<Day, DayEntry> days = next.days();
     // Caches identify a day by its version, which both catalogues may have used.
@@ -133,6 +133,18 @@ public final class RestoreOverlay {
     return next.withDays(days)
         .withTokens(next.tokens().expire(next.timeMicros()).plusAbsent(here.tokens()))
         .withRetention(next.retention().recorded(record));
+  }
+
+  /** Both have a batch if the catalogue was restored from an earlier generation of the backup. */
+  private static EditsDelta newEdits(Edits here, Edits backup) {
+    UnaryOperator<EditBatch> uncommitted =
+        batch -> batch.stamped(batch.stamp().committed(0, batch.stamp().timeMicros()));
+    Set<EditBatch> known = backup.batches().stream().map(uncommitted).collect(Collectors.toSet());
+    var delta = EditsDelta.newBuilder();
+    here.batches().stream()
+        .filter(batch -> !known.contains(uncommitted.apply(batch)))
+        .forEach(batch -> delta.addBatches(batch.toProto()));
+    return delta.build();
   }
 
   /** The entry that lets a snapshot replace a catalogue until its next commit. */

@@ -159,6 +159,38 @@ public final class Ingest implements AutoCloseable {
       Settings settings,
       Space space,
       LongSupplier clockMicros) {
+    this(
+        vertx,
+        workers,
+        catalogue,
+        engine,
+        store,
+        new StationRegister(store),
+        rejects,
+        leases,
+        pins,
+        settings,
+        space,
+        clockMicros);
+  }
+
+  /**
+   * @param stations that of the readers, so that writers compare with what those see
+   */
+  @Internal(shared = true)
+  public Ingest(
+      Vertx vertx,
+      WorkerExecutor workers,
+      CatalogueLog catalogue,
+      QueryEngine engine,
+      ChunkStore store,
+      StationRegister stations,
+      RejectStore rejects,
+      Leases leases,
+      Pins pins,
+      Settings settings,
+      Space space,
+      LongSupplier clockMicros) {
     this.vertx = vertx;
     this.workers = workers;
     this.catalogue = catalogue;
@@ -195,8 +227,7 @@ public final class Ingest implements AutoCloseable {
             new PutGroupCommit(catalogue, drafter, pins, rejects, space),
             settings.limits.waitingPutsMax());
     this.editWriter =
-        new EditWriter(
-            catalogue, new StationRegister(store), store, leases, pins, committer::featureLevel);
+        new EditWriter(catalogue, stations, store, leases, pins, committer::featureLevel);
     this.stationPut = new StationPut(editWriter, rejects);
     this.understudy = new FollowerCacheWarmer(committer, drafter, engine, pins, catalogue::state);
     this.standby =

@@ -371,6 +371,7 @@ public final class Node {
         engine.catalogue,
         engine.queries,
         engine.chunkStore,
+        engine.stations,
         engine.rejects,
         engine.leases,
         engine.pins,
@@ -435,6 +436,7 @@ public final class Node {
     registry.measureFreshness(
         engine.chunks, () -> engine.pins.pin(engine.catalogue::rows), clockMicros);
     metrics.tiles(started(tiles));
+    metrics.edits(engine.catalogue);
     metrics.damage(started(damage));
     metrics.recovery(started(guard));
     return new LocalNode(

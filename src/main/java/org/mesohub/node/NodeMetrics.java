@@ -24,6 +24,8 @@ import org.mesohub.api.FederationApi.PeerState;
 import org.mesohub.backup.LocalBackups;
 import org.mesohub.bus.BusWatchdog;
 import org.mesohub.cache.ResultCache;
+import org.mesohub.catalog.EditBatch;
+import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.RatisLog;
 import org.mesohub.coordination.MemberClockSkew;
 import org.mesohub.coordination.RepairScheduler;
@@ -74,6 +76,14 @@ final class NodeMetrics {
   void recovery(LogGuard guard) {
     gauge("mesohub.checkpoint.lag.seconds", guard, LogGuard::checkpointLagSeconds);
     gauge("mesohub.set.aside.logs", guard, g -> g.setAside().size());
+  }
+
+  void edits(CatalogueLog catalogue) {
+    gauge(
+        "mesohub.station.edits",
+        catalogue,
+        c -> c.state().edits().batches().stream().mapToLong(EditBatch::size).sum());
+    gauge("mesohub.station.edits.bytes", catalogue, c -> c.state().edits().bytes());
   }
 
   void tiles(TileCache tiles) {

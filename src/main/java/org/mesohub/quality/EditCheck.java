@@ -24,6 +24,7 @@ public final class EditCheck {
   public static final int ATTRIBUTES_MAX = 256;
 
   private static final int NOTE_BYTES_MAX = 8_192;
+  private static final int DIGITS_MAX = 18;
   private static final Pattern NUMBER = Pattern.compile("-?[0-9]{1,9}(\\.[0-9]{1,18})?");
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
@@ -147,10 +148,11 @@ public final class EditCheck {
   private static void number(String what, String text, int magnitudeMax) {
     if (!text.isEmpty()
         && !(NUMBER.matcher(text).matches()
+            && new BigDecimal(text).precision() <= DIGITS_MAX
             && Math.abs(Double.parseDouble(text)) <= magnitudeMax)) {
       throw new IllegalArgumentException(
-          "%s '%.40s' is not a decimal number from -%d to %3$d"
-              .formatted(what, text, magnitudeMax));
+          "%s '%.40s' is not a decimal number from -%d to %3$d with at most %4$d digits"
+              .formatted(what, text, magnitudeMax, DIGITS_MAX));
     }
   }
 

@@ -18,6 +18,7 @@ import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
 import org.mesohub.station.History;
 import org.mesohub.station.Ledger;
+import org.mesohub.station.Stamp;
 
 /**
  * Matches descriptions and edits to stations, whatever the letter case of their networks and by any
@@ -71,6 +72,11 @@ public final class DescribedStations {
   /** The stations with a description, as they are stored: by former ids too. */
   public SortedSet<StationKey> keys() {
     return keys;
+  }
+
+  /** Whether a station has a description, under any of its spellings and ids. */
+  public boolean describes(StationKey key) {
+    return spellings(key).stream().anyMatch(keys::contains);
   }
 
   public SortedMap<StationKey, StationDescription> undated() {
@@ -130,8 +136,7 @@ public final class DescribedStations {
 
   /** The history that a station would have with other entries. */
   public History history(StationKey key, List<Edit> edits) {
-    StationDescription base = undated(key);
-    History history = base == null ? History.NONE : History.of(base.description());
+    History history = base(undated(key));
     for (Edit edit : edits) {
       history = history.with(edit);
     }
@@ -139,18 +144,46 @@ public final class DescribedStations {
         ledger.renames().idsOf(key).stream().skip(1).map(StationKey::station).toList());
   }
 
-  /** The source name of the last list that described a station; empty without a description. */
+  /**
+   * What a station has under exactly this spelling of its network, less what later lines of the
+   * others contradict; null if there are no others.
+   */
+  public @Nullable History ownHistory(StationKey key) {
+    if (networks.of(key.network()).stream().allMatch(key.network()::equals)) {
+      return null;
+    }
+    History history = base(undated.get(key));
+    for (Edit edit : entries(key)) {
+      if (edit.station().network().equals(key.network())) {
+        history = history.with(edit);
+      } else if (edit.change() instanceof Change.Describe other && !history.isDetailed()) {
+        history =
+            History.of(history.periods().get(0).description().withoutChangesOf(other.values()));
+      }
+    }
+    return history;
+  }
+
+  private static History base(@Nullable StationDescription undated) {
+    return undated == null ? History.NONE : History.of(undated.description());
+  }
+
+  /** The source name of the last list that changed a station; empty without a description. */
   String source(StationKey key) {
     StationDescription base = undated(key);
-    String source = base == null ? "" : base.source();
-    for (Edit edit : entries(key)) {
-      String own = edit.stamp().source();
-      source =
-          edit.change() instanceof Change.Remove
-              ? ""
-              : !own.isEmpty() ? own : source.isEmpty() ? EDITED : source;
+    String source = base == null ? null : base.source();
+    History history = base(base);
+    List<Edit> edits = entries(key);
+    for (Edit edit : edits) {
+      History before = history;
+      history = base == null && edits.size() == 1 ? before : before.with(edit);
+      if (edit.change() instanceof Change.Remove) {
+        source = null;
+      } else if (source == null || (edit.stamp().isOfList() && !history.equals(before))) {
+        source = edit.stamp().isOfList() ? edit.stamp().source() : EDITED;
+      }
     }
-    return source;
+    return source == null || source.equals(Stamp.UNNAMED) ? "" : source;
   }
 
   /** The description under which a station is listed at a time. */

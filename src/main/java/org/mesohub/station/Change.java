@@ -132,5 +132,11 @@ public sealed interface Change {
    * @param target see {@link Edit#isNamedBy}
    */
   @Internal(shared = true)
-  record Withdraw(String target) implements Change {}
+  record Withdraw(String target) implements Change {
+    /** The batch of its target. */
+    public String batch() {
+      int dot = target.indexOf('.');
+      return dot < 0 ? target : target.substring(0, dot);
+    }
+  }
 }

@@ -39,7 +39,8 @@ public record Edit(
 
   /** Whether a text is its id or that of its batch. */
   public boolean isNamedBy(String target) {
-    return target.equals(stamp.batch()) || target.equals(id());
+    return target.startsWith(stamp.batch())
+        && (target.equals(stamp.batch()) || target.equals(id()));
   }
 
   public boolean overlaps(TimeRange range) {

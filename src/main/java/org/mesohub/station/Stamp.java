@@ -17,6 +17,14 @@ public record Stamp(
   /** Of an edit that is not committed. It applies after all others. */
   public static final Stamp NONE = new Stamp("", "", 0, Long.MAX_VALUE, "", "");
 
+  /** The source of a list whose put names none. */
+  public static final String UNNAMED = "(station list)";
+
+  /** Whether it is that of a station list, not of a command. */
+  public boolean isOfList() {
+    return !source.isEmpty();
+  }
+
   public Stamp committed(long number, long micros) {
     return new Stamp(batch, cluster, number, micros, author, source);
   }

@@ -61,7 +61,7 @@ class ConfigFileTest {
             security:
               tokens:
                 - {principal: feed, tokenFile: feed.token, rights: [put]}
-                - {principal: boss, token: boss-secret-1, rights: [read, put, delete, peer, admin]}
+                - {principal: boss, token: boss-secret-1, rights: [read, put, delete, peer, admin, curate]}
             history: 30d
             networks: {default: "8", aliases: {KSL: "8"}, licences: {"8": CC0-1.0}}
             owner: {"8": utah}

@@ -36,6 +36,7 @@ import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StatusResponse;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;
@@ -101,6 +102,30 @@ class ClusterIT {
   private NodeFixture follower() throws InterruptedException {
     NodeFixture leader = leader();
     return running.stream().filter(node -> node != leader).findFirst().orElseThrow();
+  }
+
+  @Test
+  void records_and_rules_pass_through_a_follower_and_outlast_the_leader() throws Exception {
+    start();
+    NodeFixture first = leader();
+    var follower = new StationCalls(follower());
+    follower.node().put(file("A", 3, "50"));
+    // Refused until the leader knows the feature levels of the others.
+    long flag =
+        eventually("a flag", () -> follower.edit(StationCalls.flag("1/A", "BAD"))).getCommit();
+    long list = follower.list("long.csv", StationCalls.longList("1", "Old")).getCommit();
+    follower.edit("station: 'S7' from_us: 5 describe {name: 'New'}");
+    List<StationEdit> edits = follower.edits("");
+
+    running.remove(first);
+    first.close();
+
+    var other = new StationCalls(follower());
+    assertThat(eventually("a new leader", () -> other.edits(""))).isEqualTo(edits);
+    assertThat(other.names("S7")).containsExactly("Old", "New");
+    assertThat(other.revert("commit: " + flag).getEdits()).isOne();
+    other.revert("commit: " + list);
+    assertThat(other.edits("")).containsExactly(edits.get(edits.size() - 1));
   }
 
   private static byte[] file(String station, int rows, String value) {

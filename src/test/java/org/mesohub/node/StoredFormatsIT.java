@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.proto.v1.StationPeriod;
 
 /** Data that earlier releases wrote opens whole; {@code deploy/fixture.sh} makes the fixtures. */
 class StoredFormatsIT {
@@ -39,6 +41,23 @@ class StoredFormatsIT {
     assertReads(node, "history.csv", "get", "--history", "-f", "csv");
     assertReads(node, "stations.csv", "stations", "-f", "csv");
     assertReads(node, "object.txt", "get", "--object", "notes/object.txt");
+    // From feature level 13 on.
+    if (Files.exists(folder.resolve("expected/raw.csv"))) {
+      assertReads(node, "raw.csv", "get", "--raw", "-f", "csv");
+      assertReads(node, "marked.csv", "get", "--qc", "mark", "-f", "csv");
+      assertEdits(new StationCalls(node));
+    }
+  }
+
+  private static void assertEdits(StationCalls calls) {
+    assertThat(calls.edits("kinds: ['rename', 'flag', 'adjust', 'withdraw'] withdrawn: true"))
+        .map(edit -> edit.getChangeCase() + (edit.getWithdrawnBy().isEmpty() ? "" : " withdrawn"))
+        .containsExactly("RENAME", "FLAG", "ADJUST", "FLAG withdrawn", "WITHDRAW");
+    assertThat(calls.periods("MAST"))
+        .map(period -> period.getFields().getElevationM())
+        .containsExactly("", "1500", "1600");
+    assertThat(calls.edits("networks: 'paged'")).hasSize(400);
+    assertThat(calls.names("paged/P400")).containsExactly("Paged 400");
   }
 
   private void assertReads(NodeFixture node, String expected, String... command)
@@ -70,6 +89,29 @@ class StoredFormatsIT {
     unpack(release);
     try (var node = new NodeFixture(folder.resolve("empty"))) {
       RecoveryRig.run(node, "restore", folder.resolve("backup").toString()).succeeded();
+      assertWhole(node);
+    }
+  }
+
+  /** The oldest and the newest format with undated descriptions. */
+  @ParameterizedTest
+  @ValueSource(strings = {"f50ea64", "b0d75a20"})
+  void stations_of_earlier_lists_can_be_moved_corrected_and_reverted(String release)
+      throws IOException {
+    unpack(release);
+    try (var node = RecoveryRig.start(RecoveryRig.configure(folder.resolve("graceful"), ""))) {
+      var calls = new StationCalls(node);
+      long move = calls.edit("station: 'ROOF' from_us: 5 describe {latitude: '41'}").getCommit();
+      long list = calls.list("new.csv", "lab,ROOF,Top,40.5,-111.5\n").getCommit();
+      node.compact();
+      node.restart();
+      assertThat(calls.periods("ROOF"))
+          .map(StationPeriod::getFields)
+          .map(at -> at.getName() + " " + at.getLatitude() + " " + at.getElevationM())
+          .containsExactly("Top 40.5 1400", "Top 41 1400");
+
+      calls.revert("commit: " + move);
+      calls.revert("commit: " + list);
       assertWhole(node);
     }
   }

@@ -87,6 +87,7 @@ public final class PutCollector implements RowSink {
   private final SpillWriter spills;
   private final Map<Column, Set<Column>> moves = new HashMap<>();
   private int moveCount;
+  private int listLines;
   private @Nullable WholeReports reports;
   private boolean replacesSource;
   private NetworkScope scope = NetworkScope.ALL;
@@ -309,7 +310,8 @@ public final class PutCollector implements RowSink {
 
   @Override
   public void stations(List<StationRecord> read) {
-    if (described.size() + read.size() > IngestLimits.STATIONS_MAX) {
+    listLines += read.size();
+    if (listLines > IngestLimits.STATIONS_MAX) {
       throw new FormatException(
           "the list has more than " + IngestLimits.STATIONS_MAX + " stations; put it in parts", 0);
     }

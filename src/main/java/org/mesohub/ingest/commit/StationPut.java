@@ -33,6 +33,7 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
+import org.mesohub.station.Stamp;
 import org.mesohub.store.RejectStore;
 
 /**
@@ -42,9 +43,6 @@ import org.mesohub.store.RejectStore;
 public record StationPut(EditWriter writer, RejectStore rejects) {
   /** Longest wait for the store to keep rejects, milliseconds. */
   private static final long REJECTS_TIMEOUT_MS = 30_000;
-
-  /** The source of a list whose put names none: only commands have no source. */
-  private static final String UNNAMED = "(station list)";
 
   public PutOutcome commit(PutInfo info, List<Edit> list) {
     var rejectsStored = new AtomicBoolean(info.options().dryRun() || info.firstRejects().isEmpty());
@@ -94,8 +92,10 @@ public record StationPut(EditWriter writer, RejectStore rejects) {
             ? writer.commit(
                 state,
                 EditWriter.batch(
-                    diff.edits(), info.options().principal(), source.isEmpty() ? UNNAMED : source),
-                diff.shortened(ListDiff.SURPLUS_MAX),
+                    diff.edits(),
+                    info.options().principal(),
+                    source.isEmpty() ? Stamp.UNNAMED : source),
+                diff.shortened(ListDiff.surplusMax(state.edits())),
                 command,
                 record)
             : writer.propose(

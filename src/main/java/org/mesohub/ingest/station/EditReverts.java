@@ -1,6 +1,7 @@
 package org.mesohub.ingest.station;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,16 +31,7 @@ public record EditReverts(EditWriter writer) {
   /** Null if the request names no edits. */
   public Commits.@Nullable Reverted revert(Commits.Revert request) {
     Set<Stamp> stamps = targets(writer.catalogue().confirmed(), request);
-    if (stamps.isEmpty()) {
-      return null;
-    }
-    if (stamps.stream().anyMatch(stamp -> !stamp.cluster().isEmpty())) {
-      throw refusal(
-          request,
-          Reason.INVALID,
-          "it was replicated from another cluster; revert it at that cluster");
-    }
-    return writer.retrying(state -> attempt(state, request, stamps));
+    return stamps.isEmpty() ? null : writer.retrying(state -> attempt(state, request, stamps));
   }
 
   private static Set<Stamp> targets(CatalogueState state, Commits.Revert request) {
@@ -56,19 +48,11 @@ public record EditReverts(EditWriter writer) {
           ? Set.of()
           : all.stream().filter(stamp -> stamp.commit() == commit).collect(Collectors.toSet());
     }
-    Set<Stamp> lists =
-        all.stream()
-            .filter(stamp -> request.commit() == 0 && request.putId().isEmpty())
-            .filter(stamp -> stamp.cluster().isEmpty() && stamp.source().equals(request.source()))
-            .filter(stamp -> request.upTo() == 0 || stamp.commit() <= request.upTo())
-            .collect(Collectors.toSet());
-    if (!lists.isEmpty() && journal.all().anyMatch(record -> hasRowsOf(record, request.source()))) {
-      throw refusal(
-          request,
-          Reason.INVALID,
-          "it has both rows and station lists; revert their commits, see mesohub commits");
-    }
-    return lists;
+    return all.stream()
+        .filter(stamp -> request.commit() == 0 && request.putId().isEmpty())
+        .filter(stamp -> stamp.cluster().isEmpty() && stamp.source().equals(request.source()))
+        .filter(stamp -> request.upTo() == 0 || stamp.commit() <= request.upTo())
+        .collect(Collectors.toSet());
   }
 
   private static long commitOfPut(Journal journal, Commits.Revert request) {
@@ -79,15 +63,9 @@ public record EditReverts(EditWriter writer) {
         .orElse(0);
   }
 
-  private static boolean hasRowsOf(CommitRecord record, String source) {
-    return record.getKind() == CommitRecord.Kind.PUT
-        && record.getPutsList().stream()
-            .anyMatch(put -> Journal.source(record, put).equals(source));
-  }
-
   private Commits.@Nullable Reverted attempt(
       CatalogueState state, Commits.Revert request, Set<Stamp> stamps) {
-    Ledger ledger = writer.described(state).ledger();
+    Ledger ledger = writer.ledger(state, stamps::contains);
     List<Edit> named = ledger.all().stream().filter(edit -> stamps.contains(edit.stamp())).toList();
     Set<String> networks =
         named.stream().map(edit -> edit.station().network()).collect(Collectors.toSet());
@@ -97,7 +75,13 @@ public record EditReverts(EditWriter writer) {
           Reason.FORBIDDEN,
           "it concerns a network that this token may not change; use a token for all its networks");
     }
-    if (!request.curates() && stamps.stream().anyMatch(stamp -> stamp.source().isEmpty())) {
+    if (stamps.stream().anyMatch(stamp -> !stamp.cluster().isEmpty())) {
+      throw refusal(
+          request,
+          Reason.INVALID,
+          "it was replicated from another cluster; revert it at that cluster");
+    }
+    if (!request.curates() && !concernOnlyLists(state, stamps)) {
       throw refusal(
           request, Reason.FORBIDDEN, "it needs the right 'curate'; use a token that has it");
     }
@@ -136,6 +120,26 @@ public record EditReverts(EditWriter writer) {
         List.of(),
         new Commits.Repeated(0, List.of(), List.of(), true),
         inForce.size());
+  }
+
+  /** Whether batches are station lists, or reverts of such, or reverts of those. */
+  private static boolean concernOnlyLists(CatalogueState state, Set<Stamp> stamps) {
+    Set<String> ids =
+        stamps.stream().map(Stamp::batch).collect(Collectors.toCollection(HashSet::new));
+    List<Edit> inline = state.edits().ledger().all();
+    for (int i = inline.size() - 1; i >= 0; i--) {
+      Edit edit = inline.get(i);
+      if (edit.change() instanceof Change.Withdraw one && ids.contains(edit.stamp().batch())) {
+        ids.add(one.batch());
+      }
+    }
+    return state.edits().batches().stream()
+        .filter(batch -> ids.contains(batch.stamp().batch()) && !batch.stamp().isOfList())
+        .allMatch(
+            batch ->
+                batch.pages().isEmpty()
+                    && batch.inline().stream()
+                        .allMatch(edit -> edit.change() instanceof Change.Withdraw));
   }
 
   /** By commit, the commit of the withdrawal that undoes its batch now. */

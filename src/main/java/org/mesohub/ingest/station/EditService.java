@@ -100,8 +100,16 @@ public record EditService(Vertx vertx, EditWriter writer, Executor changes, Netw
           var described = commit < state.edits().commit() ? latest.asOf(commit) : latest;
           Renames renames = described.ledger().renames();
           SortedMap<StationKey, History> found = new TreeMap<>();
-          Stream.concat(described.keys().stream(), renames.renamed().stream())
-              .filter(selected(filter, renames))
+          Predicate<StationKey> selected = selected(filter, renames);
+          // A station may be described under another spelling of its network.
+          Stream<StationKey> spelt =
+              networks.canonical(filter.selection()).stations().stream()
+                  .filter(named -> !named.network().isEmpty())
+                  .map(named -> new StationKey(named.network(), named.station()))
+                  .filter(described::describes);
+          Stream.of(described.keys().stream(), renames.renamed().stream(), spelt)
+              .flatMap(keys -> keys)
+              .filter(selected)
               .forEach(key -> found.computeIfAbsent(renames.current(key), described::history));
           return found;
         });

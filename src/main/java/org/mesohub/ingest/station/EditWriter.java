@@ -1,6 +1,7 @@
 package org.mesohub.ingest.station;
 
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toList;
 
 import java.security.SecureRandom;
@@ -9,9 +10,11 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -36,6 +39,7 @@ import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
 import org.mesohub.station.Stamp;
 import org.mesohub.store.ChunkStore;
 
@@ -55,7 +59,7 @@ public record EditWriter(
   /** More networks might not fit into a log entry. */
   private static final int RECORDED_NETWORKS_MAX = 4_096;
 
-  /** A longer batch of entries is stored in pages. */
+  /** Longer entries of a batch are stored in pages. */
   private static final int INLINE_BYTES_MAX = 16 << 10;
 
   /** Without vowels and look-alikes, so that an id is neither a word nor misread. */
@@ -64,8 +68,11 @@ public record EditWriter(
   private static final int ID_LENGTH = 11;
   private static final SecureRandom RANDOM = new SecureRandom();
 
-  /** Runs attempts on the current state until one does not return null for a conflict. */
-  public <T> T retrying(Function<CatalogueState, @Nullable T> attempt) {
+  /**
+   * Runs attempts on the current state until one does not return null for a conflict. Writers take
+   * turns, so that a series of flags cannot starve a long list.
+   */
+  public synchronized <T> T retrying(Function<CatalogueState, @Nullable T> attempt) {
     return Optimistic.<T>retry(
             Optimistic.ATTEMPTS_MAX,
             number -> {
@@ -82,6 +89,14 @@ public record EditWriter(
 
   public DescribedStations described(CatalogueState state) {
     return register.described(state);
+  }
+
+  /** A ledger with all edits of some batches. Pages are read only if those have any. */
+  Ledger ledger(CatalogueState state, Predicate<Stamp> batches) {
+    return state.edits().batches().stream()
+            .anyMatch(batch -> !batch.pages().isEmpty() && batches.test(batch.stamp()))
+        ? described(state).ledger()
+        : state.edits().ledger();
   }
 
   /** Whether the stations are still as in a state; a deposed leader may not know of changes. */
@@ -153,14 +168,16 @@ public record EditWriter(
   }
 
   private static EditBatch stored(Stamp stamp, List<Edit> edits, RunUpload upload) {
-    boolean paged =
-        edits.stream().allMatch(edit -> edit.change() instanceof Change.Entry)
-            && (edits.size() > INLINE_BYTES_MAX / 16
-                || new EditBatch(stamp, edits, List.of(), 0).toProto().getSerializedSize()
-                    > INLINE_BYTES_MAX);
-    List<ChunkId> pages =
-        paged ? StationPages.encodeEdits(edits).stream().map(upload::addPage).toList() : List.of();
-    return new EditBatch(stamp, paged ? List.of() : edits, pages, edits.size());
+    Map<Boolean, List<Edit>> byEntry =
+        edits.stream().collect(partitioningBy(edit -> edit.change() instanceof Change.Entry));
+    List<Edit> entries = Objects.requireNonNull(byEntry.get(true));
+    if (entries.size() <= INLINE_BYTES_MAX / 16
+        && new EditBatch(stamp, entries, List.of(), 0).toProto().getSerializedSize()
+            <= INLINE_BYTES_MAX) {
+      return new EditBatch(stamp, edits, List.of(), edits.size());
+    }
+    List<ChunkId> pages = StationPages.encodeEdits(entries).stream().map(upload::addPage).toList();
+    return new EditBatch(stamp, Objects.requireNonNull(byEntry.get(false)), pages, edits.size());
   }
 
   /** Proposes an entry once the pages that it has added are durable; null on a conflict. */

@@ -3,6 +3,7 @@ package org.mesohub.ingest.station;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,10 +37,14 @@ final class Editor {
   private final CatalogueState state;
   private final Request request;
   private final List<Edit> added = new ArrayList<>();
-  private final List<Edit> withdrawn = new ArrayList<>();
-  private final List<String> warnings = new ArrayList<>();
+  private final Set<Edit> withdrawn = new LinkedHashSet<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
   private final Map<StationKey, History> histories = new HashMap<>();
-  private final Set<Edit> seen = new HashSet<>();
+  private final Map<StationKey, List<Edit>> addedRules = new HashMap<>();
+
+  /** The edits of the request that are still to come, without their reasons. */
+  private final Map<Edit, Integer> pending = new HashMap<>();
+
   private int unchanged;
 
   Editor(EditWriter writer, CatalogueState state, Request request) {
@@ -51,14 +56,16 @@ final class Editor {
   /** Null on a conflict. */
   @Nullable Outcome run() {
     writer.requireSupport(state);
+    request.edits().forEach(edit -> pending.merge(content(edit), 1, Integer::sum));
     for (Edit edit : request.edits()) {
+      pending.computeIfPresent(content(edit), (same, count) -> count == 1 ? null : count - 1);
       boolean changes =
-          seen.add(edit)
-              && (edit.change() instanceof Change.Withdraw withdraw
-                  ? withdraw(withdraw.target(), edit.reason())
-                  : add(edit));
+          edit.change() instanceof Change.Withdraw withdraw
+              ? withdraw(withdraw, edit.reason())
+              : add(edit);
       unchanged += changes ? 0 : 1;
     }
+    dropEntriesWithoutEffect();
     if (added.isEmpty() || request.dryRun()) {
       return writer.isCurrent(state) ? outcome(0, added) : null;
     }
@@ -67,9 +74,38 @@ final class Editor {
     if (done == null) {
       return null;
     }
-    var stamp = batch.get(0).stamp().committed(done.getCommit(), done.getTimeUs());
+    var stamp =
+        batch.get(0).stamp().committed(done.getCommit(), state.edits().nextTime(done.getTimeUs()));
     return outcome(
         done.getCommit(), batch.stream().map(edit -> edit.stamped(stamp, edit.index())).toList());
+  }
+
+  private Edit content(Edit edit) {
+    StationKey station = state.edits().ledger().renames().current(edit.station());
+    return new Edit(station, edit.period(), edit.change(), "");
+  }
+
+  /** Entries that override each other change something one by one, also when they are repeated. */
+  private void dropEntriesWithoutEffect() {
+    var same = new HashSet<StationKey>();
+    histories.forEach(
+        (station, after) -> {
+          if (after.equals(writer.described(state).history(station))) {
+            same.add(station);
+          }
+        });
+    for (Edit edit : added) {
+      // These change something that a history does not show.
+      if (edit.change() instanceof Change.Remove || edit.change() instanceof Change.Rename) {
+        same.remove(edit.station());
+      }
+    }
+    int before = added.size();
+    if (withdrawn.isEmpty()) {
+      added.removeIf(
+          edit -> edit.change() instanceof Change.Entry && same.contains(edit.station()));
+    }
+    unchanged += before - added.size();
   }
 
   private Outcome outcome(long commit, List<Edit> edits) {
@@ -106,13 +142,10 @@ final class Editor {
         .addPuts(RecordedPut.newBuilder().setStored(stored).setDeleted(withdrawn.size()));
   }
 
-  private boolean withdraw(String target, String reason) {
-    Ledger inline = state.edits().ledger();
-    boolean isPaged =
-        state.edits().batches().stream()
-            .anyMatch(
-                batch -> !batch.pages().isEmpty() && target.startsWith(batch.stamp().batch()));
-    Ledger ledger = isPaged ? writer.described(state).ledger() : inline;
+  private boolean withdraw(Change.Withdraw withdrawal, String reason) {
+    String target = withdrawal.target();
+    String batch = withdrawal.batch();
+    Ledger ledger = writer.ledger(state, stamp -> stamp.batch().equals(batch));
     List<Edit> named =
         ledger.all().stream()
             .filter(
@@ -124,7 +157,10 @@ final class Editor {
           "there is no edit '%.64s' to withdraw; 'mesohub flag --list' and 'mesohub adjust --list' show the ids"
               .formatted(target));
     }
-    List<Edit> inForce = named.stream().filter(edit -> ledger.withdrawalOf(edit) == null).toList();
+    List<Edit> inForce =
+        named.stream()
+            .filter(edit -> ledger.withdrawalOf(edit) == null && !withdrawn.contains(edit))
+            .toList();
     withdrawn.addAll(inForce);
     inForce.stream()
         .map(edit -> edit.station().network())
@@ -157,12 +193,19 @@ final class Editor {
       changes = !rename.id().equals(station.station());
     } else if (edit.change() instanceof Change.Rule rule) {
       changes = isNewRule(edit, rule);
+      if (changes) {
+        addedRules.computeIfAbsent(station, absent -> new ArrayList<>()).add(edit);
+      }
     } else {
       History before = histories.computeIfAbsent(station, writer.described(state)::history);
       History after = before.with(edit);
       histories.put(station, after);
+      // A list may name a station and say nothing else about it.
       changes =
-          !after.equals(before) || (edit.change() instanceof Change.Remove && isRemovable(station));
+          !after.equals(before)
+              || !withdrawn.isEmpty()
+              || (edit.change() instanceof Change.Remove
+                  && writer.described(state).describes(station));
     }
     if (changes) {
       added.add(edit);
@@ -170,41 +213,57 @@ final class Editor {
     return changes;
   }
 
-  /** A list may name a station and say nothing else about it. */
-  private boolean isRemovable(StationKey station) {
-    return state.edits().ledger().renames().idsOf(station).stream()
-        .anyMatch(writer.described(state).keys()::contains);
-  }
-
-  /** A repeated rule is new only if it is a flag that a later one contradicts. */
+  /**
+   * A repeated rule is new only if it is a flag that a later one contradicts, which the request
+   * does not repeat afterwards.
+   */
   private boolean isNewRule(Edit edit, Change.Rule rule) {
     var station = new StationSelector(edit.station().network(), edit.station().station());
-    Target target = Objects.requireNonNull(Target.parse(rule.variable()));
+    Target target = target(rule);
+    var others =
+        new ArrayList<>(
+            state.edits().rules().select(edit.period(), List.of(station), Set.of()).edits());
+    others.removeIf(withdrawn::contains);
+    int committed = others.size();
+    addedRules.getOrDefault(edit.station(), List.of()).stream()
+        .filter(other -> other.overlaps(edit.period()))
+        .forEach(others::add);
     boolean repeated = false;
-    var overlapping = new ArrayList<String>();
-    for (Edit other :
-        state.edits().rules().select(edit.period(), List.of(station), Set.of()).edits()) {
+    var overlapping = new ArrayList<Edit>();
+    for (int i = 0; i < others.size(); i++) {
+      Edit other = others.get(i);
       var known = (Change.Rule) other.change();
       if (known.equals(rule) && other.period().equals(edit.period())) {
         repeated = true;
-      } else if (target.overlaps(Objects.requireNonNull(Target.parse(known.variable())))) {
-        if (rule instanceof Change.Adjust && known instanceof Change.Adjust) {
-          overlapping.add(
-              "adjustment %s of %s overlaps this one, and both apply; withdraw it if this one replaces it"
-                  .formatted(other.id(), other.station()));
-        } else if (rule instanceof Change.Flag flag
-            && known instanceof Change.Flag earlier
-            && flag.grade() != earlier.grade()) {
-          repeated = false;
-          overlapping.add(
-              "flag %s of %s (%s) is overridden where the periods overlap"
-                  .formatted(other.id(), other.station(), earlier.grade()));
+      } else if (conflict(rule, known) && target.overlaps(target(known))) {
+        repeated &=
+            rule instanceof Change.Adjust || (i < committed && pending.containsKey(content(other)));
+        if (i < committed) {
+          overlapping.add(other);
         }
       }
     }
     if (!repeated) {
-      warnings.addAll(overlapping);
+      overlapping.stream().limit(WARNINGS_MAX).map(Editor::warning).forEach(warnings::add);
     }
     return !repeated;
+  }
+
+  private static Target target(Change.Rule rule) {
+    return Objects.requireNonNull(Target.parse(rule.variable()));
+  }
+
+  private static boolean conflict(Change.Rule a, Change.Rule b) {
+    return a instanceof Change.Flag flag
+        ? b instanceof Change.Flag other && flag.grade() != other.grade()
+        : b instanceof Change.Adjust;
+  }
+
+  private static String warning(Edit overlapped) {
+    return overlapped.change() instanceof Change.Flag flag
+        ? "flag %s of %s (%s) is overridden where the periods overlap"
+            .formatted(overlapped.id(), overlapped.station(), flag.grade())
+        : "adjustment %s of %s overlaps this one, and both apply; withdraw it if this one replaces it"
+            .formatted(overlapped.id(), overlapped.station());
   }
 }

@@ -6,11 +6,12 @@ import static java.util.stream.Collectors.toList;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import org.mesohub.catalog.Edits;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.retrieval.DescribedStations;
@@ -21,16 +22,22 @@ import org.mesohub.station.Stamp;
 
 /** Compares a station list with the stored histories. */
 public final class ListDiff {
-  /** Lines of lists that are kept of every station, so that the latest list can be reverted. */
-  private static final int LINES_KEPT = 2;
-
-  /** Edits beyond those lines, above which superseded lines are dropped. */
+  /** Edits beyond two a station, above which superseded lines are dropped. */
   public static final int SURPLUS_MAX = 100_000;
+
+  /** Of lists in the catalogue, and of their pages; above either, superseded lines are dropped. */
+  private static final int LIST_BYTES_MAX = 2 << 20;
+
+  private static final int PAGES_MAX = 512;
+
+  /** What remains of so many batches fits into one log entry. */
+  static final int SHORTENED_MAX = 32;
 
   private static final int NAMED_MAX = 5;
 
   private final DescribedStations described;
   private final List<Edit> edits = new ArrayList<>();
+  private final List<StationKey> named = new ArrayList<>();
   private final List<StationKey> overruled = new ArrayList<>();
   private long newStations;
   private long stored;
@@ -54,31 +61,41 @@ public final class ListDiff {
     boolean isNew = !described.keys().contains(key);
     History before = described.history(key, known);
     History after = before;
-    long changing = 0;
+    History ownBefore = described.ownHistory(key);
+    History own = ownBefore;
+    boolean isDated = lines.stream().anyMatch(ListDiff::isDated);
     long count = 0;
+    long first = 0;
+    long changing = 0;
     for (Edit line : lines) {
-      History next = after;
+      boolean changes = false;
       if (!wouldUndoCommand(line, known)) {
         edits.add(line);
-        next = after.with(line);
+        History next = after.with(line);
+        History ownNext = own == null ? null : own.with(line);
+        changes = !next.equals(after) || !Objects.equals(ownNext, own);
+        after = next;
+        own = ownNext;
       }
       if (line.change() instanceof Change.Describe) {
+        if (isNew && (isDated || count == 0)) {
+          first++;
+        } else if (changes) {
+          changing++;
+        }
         count++;
-        changing += next.equals(after) ? 0 : 1;
       }
-      after = next;
     }
     if (isNew) {
-      long dated = lines.stream().anyMatch(ListDiff::isDated) ? count : 1;
       newStations++;
-      stored += dated;
-      corrected += Math.max(0, changing - dated);
-      unchanged += count - Math.max(changing, dated);
     } else {
-      long changed = after.equals(before) ? 0 : Math.min(count, Math.max(1, changing));
-      corrected += changed;
-      unchanged += count - changed;
+      boolean changed = !after.equals(before) || !Objects.equals(own, ownBefore);
+      changing = changed ? Math.min(count, Math.max(1, changing)) : 0;
     }
+    stored += first;
+    corrected += changing;
+    unchanged += count - first - changing;
+    named.add(key);
     if (after.periods().size() > 1 && isOverruled(lines, after)) {
       overruled.add(key);
     }
@@ -97,14 +114,10 @@ public final class ListDiff {
         repeated = false;
         edited = false;
       }
-      edited |= repeated && !isListed(edit);
+      edited |= repeated && !edit.stamp().isOfList();
       repeated |= edit.period().equals(line.period()) && edit.change().equals(line.change());
     }
     return edited;
-  }
-
-  private static boolean isListed(Edit edit) {
-    return !edit.stamp().source().isEmpty();
   }
 
   /** Whether an undated line says something that holds in no period. */
@@ -157,63 +170,46 @@ public final class ListDiff {
                         : ""));
   }
 
+  /** The argument of {@link #shortened} for a catalogue. */
+  public static int surplusMax(Edits stored) {
+    return stored.listBytes() > LIST_BYTES_MAX || stored.pages().size() > PAGES_MAX
+        ? -1
+        : SURPLUS_MAX;
+  }
+
   /**
-   * Bounds the edits of lists that are put again and again: what remains of the batches with lines
-   * that no longer matter, even if the last list of their station is reverted. Empty unless there
-   * are more than {@code surplusMax} edits beyond {@link #LINES_KEPT} a station.
+   * Bounds the edits of lists that are put again and again: what remains of the oldest batches that
+   * have {@link SupersededLines} of this list's stations.
+   *
+   * @param surplusMax the result is empty up to so many edits beyond the lines that are kept of
+   *     every station; negative for no such allowance
    */
   public Map<Stamp, List<Edit>> shortened(int surplusMax) {
     List<Edit> all = described.ledger().all();
-    if (all.size() <= (long) LINES_KEPT * described.keys().size() + surplusMax) {
+    long kept = (long) SupersededLines.LISTS_KEPT * described.keys().size();
+    if (surplusMax >= 0 && all.size() <= kept + surplusMax) {
       return Map.of();
     }
-    Set<String> dropped = new HashSet<>();
-    for (StationKey key : described.keys()) {
-      List<Edit> entries = described.entries(key);
-      List<String> lists =
-          entries.stream()
-              .filter(ListDiff::isListed)
-              .map(edit -> edit.stamp().batch())
-              .distinct()
-              .toList();
-      if (lists.size() <= LINES_KEPT) {
-        continue;
-      }
-      // The first list may be the only record of the site before a move.
-      for (int from = 0; from < 2; from++) {
-        Set<String> old = Set.copyOf(lists.subList(from, lists.size() - LINES_KEPT));
-        if (isRedundant(key, entries, old)
-            && isRedundant(key, without(entries, Set.of(lists.get(lists.size() - 1))), old)) {
-          entries.stream()
-              .filter(edit -> edit.station().equals(key) && old.contains(edit.stamp().batch()))
-              .forEach(edit -> dropped.add(edit.id()));
-          break;
-        }
-      }
+    Set<Edit> dropped = SupersededLines.of(described, named, any -> true);
+    List<String> touched =
+        all.stream()
+            .filter(dropped::contains)
+            .map(edit -> edit.stamp().batch())
+            .distinct()
+            .toList();
+    Set<String> oldest = Set.copyOf(touched.subList(0, Math.min(SHORTENED_MAX, touched.size())));
+    if (oldest.size() < touched.size()) {
+      dropped = SupersededLines.of(described, named, oldest::contains);
     }
-    Set<String> touched = new HashSet<>();
-    all.stream()
-        .filter(edit -> dropped.contains(edit.id()))
-        .forEach(edit -> touched.add(edit.stamp().batch()));
     var remaining = new LinkedHashMap<Stamp, List<Edit>>();
     for (Edit edit : all) {
-      if (touched.contains(edit.stamp().batch())) {
+      if (oldest.contains(edit.stamp().batch())) {
         List<Edit> own = remaining.computeIfAbsent(edit.stamp(), absent -> new ArrayList<>());
-        if (!dropped.contains(edit.id())) {
+        if (!dropped.contains(edit)) {
           own.add(edit);
         }
       }
     }
     return remaining;
-  }
-
-  private boolean isRedundant(StationKey key, List<Edit> entries, Set<String> batches) {
-    return described
-        .history(key, entries)
-        .equals(described.history(key, without(entries, batches)));
-  }
-
-  private static List<Edit> without(List<Edit> entries, Set<String> batches) {
-    return entries.stream().filter(edit -> !batches.contains(edit.stamp().batch())).toList();
   }
 }

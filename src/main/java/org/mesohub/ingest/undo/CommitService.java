@@ -2,9 +2,12 @@ package org.mesohub.ingest.undo;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Commits;
 import org.mesohub.catalog.Snapshots;
@@ -50,7 +53,55 @@ public record CommitService(
   }
 
   private Reverted run(Revert request) {
-    Reverted withdrawn = edits.revert(request);
-    return withdrawn != null ? withdrawn : reverter.revert(request);
+    if (request.source().isEmpty()) {
+      Reverted withdrawn = edits.revert(request);
+      return withdrawn != null ? withdrawn : reverter.revert(request);
+    }
+    Reverted lists = edits.revert(dryRun(request));
+    if (lists == null || lists.alreadyReverted()) {
+      return revertRows(request, lists);
+    }
+    // A source with both takes two commits. The response names that of the rows.
+    Reverted rows = revertRows(request, lists);
+    Reverted withdrawn =
+        request.dryRun() ? lists : Objects.requireNonNullElse(edits.revert(request), lists);
+    if (rows == lists || rows.alreadyReverted()) {
+      return withdrawn;
+    }
+    return new Reverted(
+        rows.commit(),
+        rows.basis(),
+        false,
+        rows.counts(),
+        rows.droppedDays(),
+        rows.rows(),
+        rows.copies(),
+        rows.repeated(),
+        withdrawn.edits());
+  }
+
+  /** Returns {@code lists}, unless that is null, for a source without rows. */
+  private Reverted revertRows(Revert request, @Nullable Reverted lists) {
+    try {
+      return reverter.revert(request);
+    } catch (ApiException e) {
+      if (lists == null || e.reason() != Reason.NOT_FOUND) {
+        throw e;
+      }
+      return lists;
+    }
+  }
+
+  private static Revert dryRun(Revert of) {
+    return new Revert(
+        of.commit(),
+        of.putId(),
+        of.source(),
+        of.upTo(),
+        true,
+        of.principal(),
+        of.networks(),
+        of.allSources(),
+        of.curates());
   }
 }

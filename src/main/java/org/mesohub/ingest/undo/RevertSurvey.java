@@ -125,8 +125,8 @@ final class RevertSurvey {
       throw target.onlyPuts() && target.days() == 0
           ? refuse.because(
               Reason.NOT_FOUND,
-              "no stored row was put by it at this cluster; see mesohub commits. Station lists,"
-                  + " objects, copies and rows past retention cannot be reverted")
+              "no stored row was put by it at this cluster; see mesohub commits. Objects, copies,"
+                  + " rows past retention and station lists of earlier releases cannot be reverted")
           : refuse.because(
               Reason.HISTORY_EXPIRED,
               "retention, a purge or a repair has dropped its rows; only a backup has them");

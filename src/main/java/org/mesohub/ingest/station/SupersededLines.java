@@ -1,0 +1,101 @@
+package org.mesohub.ingest.station;
+
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.mesohub.observation.StationKey;
+import org.mesohub.retrieval.DescribedStations;
+import org.mesohub.station.Edit;
+import org.mesohub.station.History;
+
+/**
+ * Finds the lines of a station's earlier lists without which its history is the same: now, after a
+ * revert of its last list, after one of all its commands, and after one of its renames.
+ */
+final class SupersededLines {
+  /** The latest lists of a station, which keep their lines. */
+  static final int LISTS_KEPT = 2;
+
+  private final DescribedStations described;
+  private final StationKey key;
+  private final Set<Edit> found;
+
+  /** The histories that must stay, by the entries that make them. */
+  private final Map<List<Edit>, History> expected = new IdentityHashMap<>();
+
+  private SupersededLines(DescribedStations described, StationKey key, Set<Edit> found) {
+    this.described = described;
+    this.key = key;
+    this.found = found;
+  }
+
+  /**
+   * @param batches the ids of the batches that may lose lines
+   * @return a set by identity of edits of the ledger, which may be dropped together
+   */
+  static Set<Edit> of(
+      DescribedStations described, List<StationKey> stations, Predicate<String> batches) {
+    Set<Edit> found = Collections.newSetFromMap(new IdentityHashMap<>());
+    stations.forEach(key -> new SupersededLines(described, key, found).search(batches));
+    return found;
+  }
+
+  private void search(Predicate<String> batches) {
+    List<Edit> entries = described.entries(key);
+    List<List<Edit>> lists =
+        List.copyOf(
+            entries.stream()
+                .filter(edit -> edit.stamp().isOfList() && edit.station().equals(key))
+                .collect(groupingBy(SupersededLines::batch, LinkedHashMap::new, toList()))
+                .values());
+    if (lists.size() <= LISTS_KEPT) {
+      return;
+    }
+    String last = batch(lists.get(lists.size() - 1).get(0));
+    expected.put(entries, history(entries));
+    for (Predicate<Edit> stays :
+        List.<Predicate<Edit>>of(
+            edit -> !batch(edit).equals(last),
+            edit -> edit.stamp().isOfList(),
+            edit -> edit.station().equals(key))) {
+      List<Edit> rest = entries.stream().filter(stays).toList();
+      if (rest.size() < entries.size()) {
+        expected.put(rest, history(rest));
+      }
+    }
+    bisect(
+        lists.subList(0, lists.size() - LISTS_KEPT).stream()
+            .filter(lines -> batches.test(batch(lines.get(0))))
+            .toList());
+  }
+
+  /** Few lists are needed, such as the last one before a move, or the only one with a field. */
+  private void bisect(List<List<Edit>> lists) {
+    lists.forEach(found::addAll);
+    if (lists.isEmpty()
+        || expected.entrySet().stream()
+            .allMatch(one -> history(one.getKey()).equals(one.getValue()))) {
+      return;
+    }
+    lists.forEach(lines -> lines.forEach(found::remove));
+    if (lists.size() > 1) {
+      bisect(lists.subList(0, lists.size() / 2));
+      bisect(lists.subList(lists.size() / 2, lists.size()));
+    }
+  }
+
+  private History history(List<Edit> entries) {
+    return described.history(key, entries.stream().filter(edit -> !found.contains(edit)).toList());
+  }
+
+  private static String batch(Edit edit) {
+    return edit.stamp().batch();
+  }
+}
