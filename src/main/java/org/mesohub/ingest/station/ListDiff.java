@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -179,7 +180,7 @@ public final class ListDiff {
 
   /**
    * Bounds the edits of lists that are put again and again: what remains of the oldest batches that
-   * have {@link SupersededLines} of this list's stations.
+   * have {@link SupersededLines} of this list's stations, or of any station if it is empty.
    *
    * @param surplusMax the result is empty up to so many edits beyond the lines that are kept of
    *     every station; negative for no such allowance
@@ -190,7 +191,8 @@ public final class ListDiff {
     if (surplusMax >= 0 && all.size() <= kept + surplusMax) {
       return Map.of();
     }
-    Set<Edit> dropped = SupersededLines.of(described, named, any -> true);
+    Collection<StationKey> stations = named.isEmpty() ? described.keys() : named;
+    Set<Edit> dropped = SupersededLines.of(described, stations, any -> true);
     List<String> touched =
         all.stream()
             .filter(dropped::contains)
@@ -199,7 +201,7 @@ public final class ListDiff {
             .toList();
     Set<String> oldest = Set.copyOf(touched.subList(0, Math.min(SHORTENED_MAX, touched.size())));
     if (oldest.size() < touched.size()) {
-      dropped = SupersededLines.of(described, named, oldest::contains);
+      dropped = SupersededLines.of(described, stations, oldest::contains);
     }
     var remaining = new LinkedHashMap<Stamp, List<Edit>>();
     for (Edit edit : all) {

@@ -3,6 +3,7 @@ package org.mesohub.ingest.station;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -41,7 +42,7 @@ final class SupersededLines {
    * @return a set by identity of edits of the ledger, which may be dropped together
    */
   static Set<Edit> of(
-      DescribedStations described, List<StationKey> stations, Predicate<String> batches) {
+      DescribedStations described, Collection<StationKey> stations, Predicate<String> batches) {
     Set<Edit> found = Collections.newSetFromMap(new IdentityHashMap<>());
     stations.forEach(key -> new SupersededLines(described, key, found).search(batches));
     return found;
