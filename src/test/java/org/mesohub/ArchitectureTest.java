@@ -75,13 +75,13 @@ class ArchitectureTest {
       backup: proto concurrent segment catalog query routing store cluster api retrieval
           ingest upkeep;
       http: hash observation station format catalog query statistics web routing store api access admission analysis cache;
-      grpc: proto hash observation station format segment placement catalog query statistics routing tls store api access admission analysis cache http;
-      forward: proto concurrent observation station format segment catalog query routing tls store api
+      grpc: proto hash observation station quality format segment placement catalog query statistics routing tls store api access admission analysis cache http;
+      forward: proto concurrent observation station quality format segment catalog query routing tls store api
           grpc;
       recovery: concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
       host: placement tls store cluster config ingest recovery;
-      service: proto observation segment catalog query routing tls store replication cluster
+      service: proto observation station segment catalog query routing tls store replication cluster
           api config retrieval ingest objects upkeep deletion grpc forward host;
       coordination: concurrent proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;
@@ -167,6 +167,8 @@ class ArchitectureTest {
           "FilteredResult.count/0",
           "RedirectedResult.count/0",
           "SummedResult.count/0",
+          // Computed from its list.
+          "EditService.digest/3",
           // Not a decorator: it holds the opposite end of its connection.
           "TunnelServer$Line.refuse/1",
           "TunnelServer$Line.reset/0");

@@ -5,6 +5,7 @@ import io.vertx.core.Promise;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -49,6 +50,12 @@ record DayContent(long version, String fingerprint) {
                 Future.<Void>future(done -> drain(result, add, done))
                     .andThen(done -> result.close()))
         .compose(done -> rules(local, hasher.network))
+        .compose(
+            owners ->
+                local
+                    .edits()
+                    .digest(day.range(), commit, hasher.networks::contains)
+                    .map(owners::concat))
         .map(hasher::finish);
   }
 
@@ -85,6 +92,7 @@ record DayContent(long version, String fingerprint) {
     private final ByteBuffer numbers = ByteBuffer.allocate(3 * Long.BYTES);
     private @Nullable StationKey station;
     private Set<String> network = Set.of();
+    private final Set<String> networks = new HashSet<>();
     private long version;
 
     boolean add(AnswerBatch batch) {
@@ -94,6 +102,7 @@ record DayContent(long version, String fingerprint) {
         if (!key.equals(station)) {
           station = key;
           network = Set.of(key.network());
+          networks.add(key.network());
           digest.update(
               (key.network() + "\n" + key.station() + "\n").getBytes(StandardCharsets.UTF_8));
         }

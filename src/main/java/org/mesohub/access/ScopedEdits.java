@@ -3,29 +3,45 @@ package org.mesohub.access;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.SortedMap;
-import org.mesohub.api.NetworkScope;
+import java.util.function.Predicate;
 import org.mesohub.api.StationEdits;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.station.History;
 
-/** The edits of a token's networks. Anonymous readers see none: they name principals. */
-record ScopedEdits(StationEdits edits, NetworkScope scope) implements StationEdits {
+/** The edits of a token's networks. Anonymous readers see only histories, without authors. */
+record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits {
   @Override
   public Future<Outcome> edit(Request request) {
-    return scope.publicOnly() ? forbidden() : edits.edit(request.withNetworks(scope::permits));
+    return view.scope().publicOnly()
+        ? forbidden()
+        : edits.edit(request.withNetworks(view.scope()::permits));
   }
 
   @Override
   public Future<List<Entry>> list(Filter filter) {
-    return scope.publicOnly() ? forbidden() : edits.list(filter.withNetworks(scope::permits));
+    return view.scope().publicOnly()
+        ? forbidden()
+        : edits.list(filter.withNetworks(view.scope()::permits));
   }
 
   @Override
   public Future<SortedMap<StationKey, History>> histories(Filter filter) {
-    return scope.publicOnly() ? forbidden() : edits.histories(filter.withNetworks(scope::permits));
+    return edits
+        .histories(filter.withNetworks(view::shows))
+        .map(
+            all -> {
+              all.replaceAll((station, history) -> view.history(history));
+              return all;
+            });
+  }
+
+  @Override
+  public Future<String> digest(TimeRange range, long asOfCommit, Predicate<String> networks) {
+    return edits.digest(range, asOfCommit, networks.and(view.scope()::permits));
   }
 
   private <T> Future<T> forbidden() {
-    return Future.failedFuture(scope.forbidden("the edits of stations"));
+    return Future.failedFuture(view.scope().forbidden("the edits of stations"));
   }
 }

@@ -308,7 +308,7 @@ public final class ScopedNode implements NodeApi {
   @Override
   @Internal(shared = true)
   public StationEdits edits() {
-    return new ScopedEdits(node.edits(), scope());
+    return new ScopedEdits(node.edits(), view());
   }
 
   @Override

@@ -54,6 +54,7 @@ import org.mesohub.ingest.session.PutTarget;
 import org.mesohub.ingest.session.ReplacingPut;
 import org.mesohub.ingest.session.StationDictionaryPool;
 import org.mesohub.ingest.session.StreamingPutSession;
+import org.mesohub.ingest.station.EditCopies;
 import org.mesohub.ingest.station.EditReverts;
 import org.mesohub.ingest.station.EditService;
 import org.mesohub.ingest.station.EditWriter;
@@ -367,6 +368,18 @@ public final class Ingest implements AutoCloseable {
   @Internal(shared = true)
   public StationEdits edits() {
     return new EditService(vertx, editWriter, editors, settings.networks);
+  }
+
+  /** The edits that were committed after a commit, for other clusters. Blocks. */
+  @Internal(shared = true)
+  public List<Edit> editsAfter(long commit) {
+    return new EditCopies(editWriter).after(commit);
+  }
+
+  /** Stores edits that another cluster has sent; false if some member cannot. Blocks. */
+  @Internal(shared = true)
+  public boolean takeEdits(List<Edit> edits, String from) {
+    return new EditCopies(editWriter).store(edits, from);
   }
 
   @Internal
