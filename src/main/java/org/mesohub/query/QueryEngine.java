@@ -184,7 +184,7 @@ public final class QueryEngine {
     long commit = commit(state, asked.asOfCommit());
     DeletedHistory deleted = asked.deletions() ? DeletedHistory.of(state, asked, commit) : null;
     CatalogueState at = deleted == null ? state : deleted.state();
-    RenamedIds renamed = RenamedIds.of(at, commit, asked.selection());
+    RenamedIds renamed = RenamedIds.of(at, asked);
     Query query = asked.selecting(renamed.selection());
     if (query.limit() < 0) {
       throw new InvalidQueryException("limit " + query.limit() + ": use 0 for no limit");
@@ -202,7 +202,6 @@ public final class QueryEngine {
         shape(
             at,
             query,
-            renamed,
             plan,
             scope,
             stated,
@@ -264,7 +263,6 @@ public final class QueryEngine {
         shape(
             at,
             query,
-            renamed,
             columns,
             scope,
             predicate,
@@ -404,7 +402,6 @@ public final class QueryEngine {
   private Shape shape(
       CatalogueState at,
       Query query,
-      RenamedIds renamed,
       QueryPlan plan,
       KeyScope scope,
       RowPredicate predicate,
@@ -422,14 +419,12 @@ public final class QueryEngine {
     columns.addAll(predicate.columns());
     columns.addAll(plan.counterparts(columns));
     BoundingBoxPredicate box = predicate.box();
-    ScanContext keys =
-        scan(at, scope, plan, RowPredicate.TRUE, Set.of(), at.commit(), false, false);
     return new Shape(
         predicate.exempting(versions),
         Projection.identity(List.copyOf(columns)),
         new VersionRead.Context(
-                new RenamedRead(this, at, renamed, keys).deletions(),
-                box == null ? Set.of() : box.listed())
+                VisibilityFilter.of(Long.MAX_VALUE, at.tombstones(), scope).tombstones(),
+                box == null ? InsideStations.NONE : box.inside())
             .within(query.selection().networks()));
   }
 
@@ -440,7 +435,7 @@ public final class QueryEngine {
    * @param latest the latest row of each station instead of all rows
    */
   public String fingerprint(CatalogueState at, Query query, boolean latest) {
-    RenamedIds renamed = RenamedIds.of(at, query.asOfCommit(), query.selection());
+    RenamedIds renamed = RenamedIds.of(at, query);
     return ResultFingerprint.of(at, query, latest, rank.owned(), runNames, renamed);
   }
 
@@ -454,7 +449,8 @@ public final class QueryEngine {
    * renames do not apply. Decodes only the columns that conditions need.
    */
   public long count(CatalogueState at, Selection selection, long asOfCommit) {
-    return count(at, Query.builder(selection).asOfCommit(asOfCommit).build(), Renames.NONE);
+    Query query = Query.builder(selection).asOfCommit(asOfCommit).build();
+    return count(at, query, RenamedIds.of(Renames.NONE, selection));
   }
 
   /** The number of rows that a query with a quality returns. */
@@ -465,12 +461,11 @@ public final class QueryEngine {
   /** The number of keys that a query returns, whatever its limit. */
   @Internal(shared = true)
   public long count(CatalogueState at, Query query) {
-    return count(at, query, RenamedIds.of(at, query.asOfCommit(), query.selection()).renames());
+    return count(at, query, RenamedIds.of(at, query));
   }
 
-  private long count(CatalogueState at, Query query, Renames renames) {
+  private long count(CatalogueState at, Query query, RenamedIds renamed) {
     long commit = commit(at, query.asOfCommit());
-    RenamedIds renamed = RenamedIds.of(renames, query.selection());
     KeyScope scope = KeyScope.of(renamed.selection());
     QueryPlan plan = planner.plan(at, scope);
     RowPredicate predicate = predicate(at, query.selecting(renamed.selection()), plan);
@@ -490,7 +485,7 @@ public final class QueryEngine {
   /** A selection that names every id of the renamed stations that it names by one. */
   @Internal(shared = true)
   public static Selection withAllIds(CatalogueState at, Selection selection) {
-    return RenamedIds.of(at, 0, selection).selection();
+    return selection.withAllIds(at.edits().ledger().renames());
   }
 
   /** The latest row of each station among those selected, in order of (network, station). */
@@ -502,7 +497,7 @@ public final class QueryEngine {
   /** The same of a query without history; its limit does not count. */
   public Answer latest(CatalogueState at, Query asked) {
     long commit = commit(at, asked.asOfCommit());
-    RenamedIds renamed = RenamedIds.of(at, commit, asked.selection());
+    RenamedIds renamed = RenamedIds.of(at, asked);
     Selection selection = renamed.selection();
     Query query = asked.selecting(selection);
     KeyScope scope = KeyScope.of(selection);
@@ -520,7 +515,6 @@ public final class QueryEngine {
           shape(
               at,
               unlimited,
-              renamed,
               plan,
               scope,
               predicate,
@@ -546,7 +540,7 @@ public final class QueryEngine {
           return emptyColumns(
               at, unlimited, renamed, planner.plan(at, found), found, predicate, some);
         };
-    Shape shape = shape(at, unlimited, renamed, plan, scope, predicate, empty);
+    Shape shape = shape(at, unlimited, plan, scope, predicate, empty);
     return new LatestResultCursor(
         shape.header(commit),
         () -> keys,

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.plan.DayWindows;
 import org.mesohub.query.plan.KeyScope;
@@ -34,7 +32,6 @@ import org.mesohub.query.scan.RetainedVersionCursor;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.scan.ScanTask;
 import org.mesohub.segment.HistoryTrim;
-import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
@@ -275,58 +272,5 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
       scopes.add(KeyScope.of(SortedKeys.of(keys)));
     }
     return task(scopes, UnaryOperator.identity());
-  }
-
-  /**
-   * Restates the deletions of the scan for versions under current ids. One that covers only some
-   * ids of a station covers its current id, unless that would hide a version that exists here.
-   */
-  List<Tombstone> deletions() {
-    var restated = new ArrayList<Tombstone>();
-    for (Tombstone deletion : scan.existence().tombstones()) {
-      var stations = new ArrayList<>(deletion.stations());
-      for (StationKey station : stations.isEmpty() ? List.<StationKey>of() : ids.stations()) {
-        List<StationKey> all = ids.renames().idsOf(station);
-        List<StationKey> spared = all.stream().filter(id -> !deletion.covers(id)).toList();
-        if (spared.isEmpty() || spared.size() == all.size()) {
-          continue;
-        }
-        if (wouldHide(deletion, spared)) {
-          remove(station, stations, deletion.networks());
-        } else if (spared.contains(station)) {
-          stations.add(new StationSelector(station.network(), station.station()));
-        }
-      }
-      if (stations.isEmpty() == deletion.stations().isEmpty()) {
-        restated.add(
-            new Tombstone(
-                deletion.commit(),
-                deletion.range(),
-                deletion.networks(),
-                List.copyOf(stations),
-                deletion.author()));
-      }
-    }
-    return restated;
-  }
-
-  private boolean wouldHide(Tombstone deletion, List<StationKey> spared) {
-    VersionCursor cursor = existing(ids.part(spared).scope().within(deletion.range()));
-    for (VersionBatch batch; (batch = cursor.next()) != null; ) {
-      for (int row = 0; row < batch.rows().rows(); row++) {
-        if (deletion.hides(batch.origins().get(batch.origin()[row]))) {
-          return true;
-        }
-      }
-    }
-    return false;
-  }
-
-  /** A selector without a network is replaced by those of the other networks. */
-  private static void remove(StationKey id, List<StationSelector> from, Set<String> networks) {
-    if (from.contains(new StationSelector("", id.station()))) {
-      networks.stream().sorted().forEach(one -> from.add(new StationSelector(one, id.station())));
-    }
-    from.removeIf(one -> one.matches(id));
   }
 }

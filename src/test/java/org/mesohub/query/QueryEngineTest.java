@@ -26,7 +26,6 @@ import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.segment.Fold;
 import org.mesohub.segment.FoldedBatch;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.PutDiff;
@@ -122,25 +121,7 @@ public class QueryEngineTest {
             .as("latest, %s", what)
             .isEqualTo(oracle.latest(query));
       }
-      Query raw =
-          Query.builder(query.selection().filteredBy(null, List.of())).rules(RuleMode.RAW).build();
-      assertThat(folded(engine.open(at, raw.asVersions(VersionRead.UNFILTERED)), owned))
-          .as("versions, %s", what)
-          .isEqualTo(oracle.query(raw));
     }
-  }
-
-  /** The rows that a version read makes, after the deletions of its context. */
-  private static List<OracleRow> folded(Answer versions, Set<String> owned) {
-    var all = new ArrayList<Version>();
-    rows(versions).forEach(row -> all.add(new Version(row.key(), row.cells(), row.origin())));
-    if (all.isEmpty()) {
-      return List.of();
-    }
-    FoldedBatch rows =
-        new Fold(Long.MAX_VALUE, versions.header().context().deletions(), owned)
-            .fold(Version.batch(all));
-    return OracleRow.of(new AnswerBatch(rows.rows(), rows.flags(), List.of(), null));
   }
 
   @Test

@@ -66,18 +66,15 @@ class RenamedStationsTest {
   }
 
   @Test
-  void aDeletionUnderAFormerIdCoversCopiesUnderTheCurrentOne() {
+  void aVersionReadKeepsTheStoredIds() {
     world.put(new RowKey(OLD, DAY));
-    delete(OLD);
     world.put(new RowKey(NEW, DAY));
     rename();
+    Query query = Query.of(of(OLD)).asVersions(VersionRead.UNFILTERED);
 
-    try (Answer versions =
-        engine.open(world.state(), Query.of(of(NEW)).asVersions(VersionRead.UNFILTERED))) {
-      assertThat(versions.header().context().deletions())
-          .singleElement()
-          .matches(one -> one.covers(OLD) && one.covers(NEW));
-    }
+    assertThat(QueryEngineTest.rows(engine.open(world.state(), query)))
+        .extracting(row -> row.key().station())
+        .containsExactly(OLD);
   }
 
   @Test

@@ -12,6 +12,7 @@ import org.mesohub.catalog.Edits;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.result.StationSubset;
 import org.mesohub.station.Ledger;
@@ -31,14 +32,18 @@ public record RenamedIds(Renames renames, Selection selection, List<StationKey> 
     }
   }
 
-  /**
-   * @param asOfCommit 0 for the latest
-   */
-  public static RenamedIds of(CatalogueState at, long asOfCommit, Selection selection) {
+  /** As of the query's commit. A version read keeps the stored ids, which deletions name. */
+  public static RenamedIds of(CatalogueState at, Query query) {
+    return of(
+        query.versions() == null ? renames(at, query.asOfCommit()) : Renames.NONE,
+        query.selection());
+  }
+
+  private static Renames renames(CatalogueState at, long asOfCommit) {
     Edits edits = at.edits();
     Ledger ledger = edits.ledger();
     boolean isPast = asOfCommit != 0 && asOfCommit < edits.commit();
-    return of((isPast ? ledger.asOf(asOfCommit) : ledger).renames(), selection);
+    return (isPast ? ledger.asOf(asOfCommit) : ledger).renames();
   }
 
   public static RenamedIds of(Renames renames, Selection selection) {

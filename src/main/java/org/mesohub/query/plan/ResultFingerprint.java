@@ -91,7 +91,7 @@ public final class ResultFingerprint {
     int runs = at.tombstones().size() + query.selection().stations().size();
     runs += at.edits().rules().stations();
     if (runs <= QUICK_RUNS_MAX) {
-      runs += RenamedIds.of(at, 0, query.selection()).stations().size();
+      runs += RenamedIds.of(at, query).stations().size();
     }
     if (!range.isEmpty()) {
       for (DayEntry day :

@@ -17,6 +17,7 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.quality.Coverage;
 import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.GaugeRules;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RowSources;
@@ -54,7 +55,9 @@ public record Projection(
     if (query.quality().marks(query.variables())) {
       targets.put(Quality.FAILED_CHECKS, List.of());
     }
-    Review own = review.covering(returned);
+    Review own = review.covering(GaugeRules.reviewed(query, returned));
+    GaugeRules.columns(query, returned, own.rules())
+        .forEach(column -> targets.putIfAbsent(column, List.of()));
     if (!own.rules().isEmpty() && returned.stream().anyMatch(own.rules()::adjusts)) {
       targets.putIfAbsent(Quality.ADJUSTED, List.of());
     }
@@ -67,6 +70,9 @@ public record Projection(
       return new LinkedHashSet<>(stored);
     }
     var columns = new LinkedHashSet<Column>();
+    if (stored.contains(GaugeRules.COLUMN)) {
+      columns.add(GaugeRules.COLUMN); // merges and derivations pass it on
+    }
     for (String name : variables) {
       // What a source called it counts where the dictionary does not know it.
       Named named =
@@ -184,6 +190,9 @@ public record Projection(
     int rows = hits.count();
     if (target.equals(Quality.FAILED_CHECKS)) {
       return ValueChecks.marks(hits, coverage, columns, this.sources, rows);
+    }
+    if (target.equals(GaugeRules.COLUMN)) {
+      return GaugeRules.cells(hits, review.rules());
     }
     if (sources.isEmpty()) {
       return ValueChecks.adjusted(hits, coverage, columns, this.sources, rows);
