@@ -42,15 +42,24 @@ final class SelectedStations {
     return node.listStations(named)
         .compose(
             listed ->
-                timelines(node, named, asOfCommit, listed.items())
+                timelines(node, named, asOfCommit, candidates(listed, selection.bbox(), asOfCommit))
                     .map(all -> new Listed<>(inside(all, selection.bbox()), listed.peers())));
   }
 
+  /** Spares the timelines of the many stations that never were inside a box. */
+  private static Stream<StationInfo> candidates(
+      Listed<StationInfo> listed, @Nullable BoundingBox box, long asOfCommit) {
+    return listed.items().stream()
+        .filter(
+            one ->
+                box == null || asOfCommit != 0 || one.history().hasMoved() || isInside(one, box));
+  }
+
   private static Future<Stream<Entry>> timelines(
-      NodeApi node, Selection named, long asOfCommit, List<StationInfo> stations) {
+      NodeApi node, Selection named, long asOfCommit, Stream<StationInfo> stations) {
     if (asOfCommit == 0) {
       return Future.succeededFuture(
-          stations.stream().map(one -> entry(one, one.history(), one.description())));
+          stations.map(one -> entry(one, one.history(), one.description())));
     }
     return node.edits()
         .histories(new StationEdits.Filter(named, Set.of(), false, asOfCommit, network -> true))
@@ -59,7 +68,7 @@ final class SelectedStations {
               var byKey = new HashMap<StationKey, History>();
               histories.forEach((key, history) -> byKey.put(folded(key), history));
               byKey.putAll(histories);
-              return stations.stream().map(one -> earlier(one, byKey));
+              return stations.map(one -> earlier(one, byKey));
             });
   }
 

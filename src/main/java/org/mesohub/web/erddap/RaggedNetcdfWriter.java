@@ -76,7 +76,12 @@ final class RaggedNetcdfWriter implements TableWriter {
     Rows rows = sorted.finish();
     int[] starts = starts(rows);
     int stations = starts.length - 1;
-    String coordinates = coordinates(rows, starts);
+    List<String> precise = precise(rows, starts);
+    String coordinates =
+        Stream.concat(
+                COORDINATES.stream().filter(name -> index(name) >= 0),
+                precise.stream().map(name -> PRECISE + name))
+            .collect(Collectors.joining(" "));
     Dataset subset = new Coverage(columns).add(rows).of(dataset);
     var variables = new ArrayList<Variable>();
     for (int i = 0; i < columns.size(); i++) {
@@ -86,7 +91,8 @@ final class RaggedNetcdfWriter implements TableWriter {
       if (column.name().equals("station")) {
         variables.addAll(ids(rows.gather(starts, stations), attributes));
       } else if (OF_STATIONS.contains(column.name())) {
-        variables.addAll(perStation(column, attributes, cells, starts));
+        variables.addAll(
+            perStation(column, attributes, cells, starts, precise.contains(column.name())));
       } else {
         if (!COORDINATES.contains(column.name())) {
           attributes.put("coordinates", coordinates);
@@ -110,23 +116,30 @@ final class RaggedNetcdfWriter implements TableWriter {
     NetcdfFile.write(out, global, Map.of("timeseries", stations, "obs", rows.count()), variables);
   }
 
-  /** The nominal coordinates, then the precise ones. */
-  private String coordinates(Rows rows, int[] starts) {
-    List<String> nominal = COORDINATES.stream().filter(name -> index(name) >= 0).toList();
-    Stream<String> precise =
-        nominal.stream()
-            .filter(
-                name -> OF_STATIONS.contains(name) && moves(rows.cells().get(index(name)), starts))
-            .map(name -> PRECISE + name);
-    return Stream.concat(nominal.stream(), precise).collect(Collectors.joining(" "));
+  /**
+   * The coordinates that need a value per row. Once a station has moved, a row without a value
+   * cannot be assumed to have the nominal one.
+   */
+  private List<String> precise(Rows rows, int[] starts) {
+    List<String> position =
+        COORDINATES.stream()
+            .filter(name -> OF_STATIONS.contains(name) && index(name) >= 0)
+            .toList();
+    boolean moved =
+        position.stream().anyMatch(name -> varies(rows.cells().get(index(name)), starts, false));
+    return position.stream()
+        .filter(name -> moved && varies(rows.cells().get(index(name)), starts, true))
+        .toList();
   }
 
-  /** Whether some station has two values. */
-  private static boolean moves(Cells cells, int[] starts) {
+  /** Whether some station has two values; with {@code gaps}, a missing one counts. */
+  private static boolean varies(Cells cells, int[] starts, boolean gaps) {
     int[] first = firstRows(cells, starts);
     for (int i = 0; i < starts.length - 1; i++) {
-      for (int row = first[i]; row < starts[i + 1]; row++) {
-        if (cells.has(row) && Double.compare(cells.number(row), cells.number(first[i])) != 0) {
+      for (int row = starts[i]; row < starts[i + 1] && cells.has(first[i]); row++) {
+        if (cells.has(row)
+            ? Double.compare(cells.number(row), cells.number(first[i])) != 0
+            : gaps) {
           return true;
         }
       }
@@ -170,12 +183,16 @@ final class RaggedNetcdfWriter implements TableWriter {
 
   /** The first value of each station; if a station moves, every row's too (CF H.2.3). */
   private static List<Variable> perStation(
-      TableColumn column, Map<String, Object> attributes, Cells cells, int[] starts) {
+      TableColumn column,
+      Map<String, Object> attributes,
+      Cells cells,
+      int[] starts,
+      boolean moves) {
     int stations = starts.length - 1;
     int[] first = firstRows(cells, starts);
     Variable nominal =
         Variable.of(column, attributes, "timeseries", cells.gather(first, stations), stations);
-    if (!moves(cells, starts)) {
+    if (!moves) {
       return List.of(nominal);
     }
     var precise = new LinkedHashMap<>(attributes);

@@ -1,0 +1,49 @@
+package org.mesohub.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.api.NodeApi.ListedPlace;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Change;
+import org.mesohub.station.Description;
+import org.mesohub.station.Edit;
+import org.mesohub.station.History;
+import org.mesohub.station.Stamp;
+
+class NetworkViewTest {
+  private static StationInfo withNote(String network) {
+    var key = new StationKey(network, "ROOF");
+    Edit note =
+        new Edit(key, TimeRange.ALL, new Change.Note("mowed at " + network), "")
+            .stamped(new Stamp("b", "", 1, 1, "alice", ""), 0);
+    return new StationInfo(
+        key,
+        Description.NONE,
+        0,
+        0,
+        0,
+        "",
+        List.of(),
+        List.of(),
+        ListedPlace.NONE,
+        History.NONE.with(note));
+  }
+
+  @Test
+  void anonymousReadersSeeNeitherAuthorsNorTheNotesOfRestrictedNetworks() {
+    List<StationInfo> all = List.of(withNote("open"), withNote("closed"));
+    var anonymous = new NetworkView(NetworkScope.PUBLIC, new TreeSet<>(Set.of("closed")));
+
+    assertThat(anonymous.stations(all).toString())
+        .contains("mowed at open")
+        .doesNotContain("closed", "alice");
+    assertThat(NetworkView.ALL.stations(all)).isSameAs(all);
+  }
+}
