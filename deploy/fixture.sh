@@ -72,6 +72,25 @@ share_commit() {
   return 1
 }
 
+# Stores a dated list, a list that needs a page, a rename, a flag, an adjustment and a withdrawal.
+edit_stations() {
+  local flag=(flag -s lab/TOWER -v air_temperature --reason test --from '2018-03-18 01:00')
+  printf '%s\n' network,station,from,name,latitude,longitude,elevation_m \
+    lab,MAST,2018-01-01,Mast,40.1,-111.1,1500 lab,MAST,2018-03-18,Mast,40.2,-111.2,1600 >dated.csv
+  { echo network,station,name,latitude,longitude; seq 400 | sed 's/.*/paged,P&,Paged &,41.&,-112.&/'; } >paged.csv
+  { echo 'network,station,time,air_temperature (degC)'; seq 0 5 | sed 's/.*/lab,MAST,2018-03-18T0&:00:00Z,&.5/'; } >mast.csv
+  mesohub put dated.csv
+  mesohub put paged.csv
+  mesohub put mast.csv
+  mesohub station rename lab/MAST TOWER
+  mesohub "${flag[@]}" --to '2018-03-18 02:00' --as bad
+  mesohub adjust -s lab/TOWER -v air_temperature --from '2018-03-18 03:00' --offset '-1.2 Cel' --reason drift
+  mesohub "${flag[@]}" --as suspect
+  mesohub revert --commit "$(mesohub commits -f csv | sed -n '2s/,.*//p')" --yes
+  mesohub get --raw -f csv >fixture/expected/raw.csv
+  mesohub get --qc mark -f csv >fixture/expected/marked.csv
+}
+
 mesohub generate -q --stations 6 --networks 2 --interval 60 --days 2 --daily -o first
 mesohub generate -q --stations 6 --networks 2 --interval 60 --days 1 --daily --from 2018-03-18 -o second
 printf '# id,name,mesonet,lat,lon,elevation,agl,cit,state,country,active\nROOF,Roof,lab,40.5,-111.5,1400,2,null,UT,US,true\n' >stations.csv
@@ -98,6 +117,9 @@ if mesohub --help | grep -w revert >/dev/null; then
     share_commit
   fi
   mesohub revert --source wrong.csv --yes
+fi
+if mesohub --help | grep -w adjust >/dev/null; then
+  edit_stations
 fi
 mesohub backup fixture/backup
 mesohub get -f csv >fixture/expected/get.csv

@@ -78,7 +78,7 @@ data:
       authority: /etc/mesohub/tls/current/authority.pem
     security:
       tokens:
-        - {principal: client, tokenFile: /etc/mesohub/token/client.token, rights: [read, put, delete, admin]}
+        - {principal: client, tokenFile: /etc/mesohub/token/client.token, rights: [read, put, delete, curate, admin]}
 ---
 apiVersion: apps/v1
 kind: StatefulSet

@@ -13,7 +13,7 @@ security:
   tokens:
     - principal: operator
       tokenFile: secrets/idaho/operator.token
-      rights: [read, put, delete, admin]
+      rights: [read, put, delete, curate, admin]
 peers:
   - cluster: utah
     # The host must be named in utah's certificate.

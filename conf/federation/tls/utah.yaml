@@ -13,7 +13,7 @@ security:
   tokens:
     - principal: operator
       tokenFile: secrets/utah/operator.token
-      rights: [read, put, delete, admin]
+      rights: [read, put, delete, curate, admin]
 peers:
   - cluster: idaho
     # The host must be named in idaho's certificate.

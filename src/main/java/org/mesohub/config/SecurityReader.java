@@ -32,7 +32,7 @@ final class SecurityReader {
           true);
   private static final ValueSyntax<Right> RIGHT =
       new ValueSyntax<>(
-          "one of read, put, delete, peer, admin, curate",
+          "one of read, put, delete, curate, peer, admin",
           text -> Arrays.stream(Right.values()).filter(r -> r.toString().equals(text)).findAny());
   private static final ValueSyntax<String> ANONYMOUS_RIGHT =
       new ValueSyntax<>(
