@@ -43,12 +43,12 @@ class ArchitectureTest {
       observation:;
       station: observation;
       quality: observation station;
-      format: observation station;
+      format: observation station quality;
       segment: hash observation;
       placement: segment;
       catalog: proto observation station quality segment placement;
       query: hash observation station quality segment catalog;
-      statistics: observation query;
+      statistics: observation station query;
       web: hash observation station format segment query statistics;
       export: hash observation format;
       routing: hash;
@@ -101,6 +101,7 @@ class ArchitectureTest {
           "format.profile",
           "http.spool",
           "node.oom",
+          "quality.check",
           "query.aggregate",
           "query.derived",
           "query.grid",
@@ -167,8 +168,6 @@ class ArchitectureTest {
           "FilteredResult.count/0",
           "RedirectedResult.count/0",
           "SummedResult.count/0",
-          // Computed from its list.
-          "EditService.digest/3",
           // Not a decorator: it holds the opposite end of its connection.
           "TunnelServer$Line.refuse/1",
           "TunnelServer$Line.reset/0");

@@ -19,6 +19,7 @@ import org.mesohub.retrieval.DescribedStations;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.History;
+import org.mesohub.station.Period;
 import org.mesohub.station.Stamp;
 
 /** Compares a station list with the stored histories. */
@@ -70,7 +71,7 @@ public final class ListDiff {
     long changing = 0;
     for (Edit line : lines) {
       boolean changes = false;
-      if (!wouldUndoCommand(line, known)) {
+      if (!wouldUndoCommand(line, known) && !wouldUndoSwap(line, before)) {
         edits.add(line);
         History next = after.with(line);
         History ownNext = own == null ? null : own.with(line);
@@ -121,16 +122,36 @@ public final class ListDiff {
     return edited;
   }
 
+  /** Whether an undated line names a sensor of a variable whose sensors differ over time. */
+  private static boolean wouldUndoSwap(Edit line, History history) {
+    return !isDated(line)
+        && line.change() instanceof Change.Sensor listed
+        && history.periods().stream()
+                .map(
+                    period ->
+                        period.sensors().stream()
+                            .filter(sensor -> sensor.variable().equals(listed.variable()))
+                            .toList())
+                .distinct()
+                .count()
+            > 1;
+  }
+
   /** Whether an undated line says something that holds in no period. */
   private static boolean isOverruled(List<Edit> lines, History history) {
     return lines.stream()
         .anyMatch(
             line ->
-                line.change() instanceof Change.Describe describe
-                    && describe.keepsHistory()
+                !isDated(line)
                     && history.periods().stream()
-                        .map(period -> period.description())
-                        .noneMatch(known -> known.updatedBy(describe.values()).equals(known)));
+                        .noneMatch(period -> holds(line.change(), period)));
+  }
+
+  private static boolean holds(Change change, Period period) {
+    if (change instanceof Change.Describe describe && describe.keepsHistory()) {
+      return period.description().updatedBy(describe.values()).equals(period.description());
+    }
+    return !(change instanceof Change.Sensor sensor) || period.sensors().contains(sensor);
   }
 
   /** Also those of unchanged lines, which then stay if an earlier list is reverted. */

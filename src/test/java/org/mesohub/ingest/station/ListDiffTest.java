@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -152,6 +153,22 @@ class ListDiffTest {
     assertThat(described().history(key).periods())
         .map(period -> period.latitude())
         .containsExactly("", "1", "3", "4");
+  }
+
+  @Test
+  void an_undated_sensor_does_not_undo_a_swap() {
+    var key = new StationKey("net", "A");
+    Edit line = line(key, Description.NONE);
+    Function<String, Change> sensor = serial -> new Change.Sensor("mine", "", "", serial);
+    put(List.of(line, line.with(sensor.apply("old"))));
+    commit(List.of(dated(key, 5, Description.NONE).with(sensor.apply("new"))), "", Map.of());
+
+    for (String serial : List.of("old", "new", "other")) {
+      var diff = new ListDiff(described(), List.of(line, line.with(sensor.apply(serial))));
+      assertThat(diff.edits()).containsExactly(line);
+      assertThat(diff.unchanged()).isOne();
+      assertThat(diff.warnings()).hasSize(serial.equals("other") ? 1 : 0);
+    }
   }
 
   /** The oracle applies every edit that was ever committed. */
