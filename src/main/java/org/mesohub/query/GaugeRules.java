@@ -83,8 +83,12 @@ public final class GaugeRules {
     return states.size() == 1;
   }
 
-  public @Nullable Grade grade(long time) {
-    return at(time).grade;
+  public boolean isBad(long time) {
+    return at(time).grade == Grade.BAD;
+  }
+
+  public boolean isGood(long time) {
+    return at(time).grade == Grade.GOOD;
   }
 
   public double gain(long time) {

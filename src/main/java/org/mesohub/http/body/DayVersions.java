@@ -12,35 +12,60 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 
 /**
- * Hashes the versions of the days in a range, for entity tags. Long ranges are memoized until the
- * data changes. Thread-safe.
+ * Hashes the versions of the days in a range and their rules, for entity tags. Long ranges are
+ * memoized until the data changes, and rules until an edit. Thread-safe.
  */
 public final class DayVersions {
-  /** Hashing so many days costs less than asking for the data version. */
+  /** Shorter ranges are cheap to hash, and not memoized. */
   private static final int SHORT_DAYS = 64;
 
   private static final int RANGES_MAX = 256;
 
-  private record Key(NetworkView view, long epoch, Day first, Day last) {}
+  private record Key(NetworkView view, Object version, Day first, Day last) {
+    TimeRange range() {
+      return new TimeRange(first.startMicros(), last.endMicros());
+    }
+  }
 
   private final Cache<Key, Long> hashes =
       Caffeine.newBuilder().maximumSize(RANGES_MAX).executor(Runnable::run).build();
 
-  /** Days without a network in the view do not count: a tag would reveal their changes. */
-  Future<Long> of(NodeApi node, NetworkView view, TimeRange range) {
+  private final Cache<Key, String> digests =
+      Caffeine.newBuilder().maximumSize(RANGES_MAX).executor(Runnable::run).build();
+
+  /** Networks outside the view do not count: a tag would reveal their changes. */
+  Future<String> of(NodeApi node, NetworkView view, TimeRange range) {
     TimeRange valid = range.intersect(TimeRange.ALL);
-    if (valid.isEmpty() || valid.lastDay().epochDay() - valid.firstDay().epochDay() < SHORT_DAYS) {
-      return node.days(range).map(DayVersions::hash);
+    if (valid.isEmpty()) {
+      return Future.succeededFuture("");
     }
     return node.version()
         .compose(
             now -> {
-              var key = new Key(view, now.epoch(), valid.firstDay(), valid.lastDay());
-              Long cached = hashes.getIfPresent(key);
-              return cached != null
-                  ? Future.succeededFuture(cached)
-                  : node.days(range).map(days -> hashes.get(key, absent -> hash(days)));
+              var ofRows = new Key(view, now.epoch(), valid.firstDay(), valid.lastDay());
+              var ofRules = new Key(view, now.lists(), valid.firstDay(), valid.lastDay());
+              return Future.all(days(node, ofRows), rules(node, ofRules))
+                  .map(both -> both.list().toString());
             });
+  }
+
+  private Future<Long> days(NodeApi node, Key key) {
+    if (key.last.epochDay() - key.first.epochDay() < SHORT_DAYS) {
+      return node.days(key.range()).map(DayVersions::hash);
+    }
+    Long cached = hashes.getIfPresent(key);
+    return cached != null
+        ? Future.succeededFuture(cached)
+        : node.days(key.range()).map(days -> hashes.get(key, absent -> hash(days)));
+  }
+
+  private Future<String> rules(NodeApi node, Key key) {
+    String cached = digests.getIfPresent(key);
+    return cached != null
+        ? Future.succeededFuture(cached)
+        : node.edits()
+            .digest(key.range(), 0, key.view::shows)
+            .onSuccess(digest -> digests.put(key, digest));
   }
 
   private static long hash(List<Map.Entry<Day, DayEntry>> days) {

@@ -9,7 +9,6 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.GaugeRules;
-import org.mesohub.station.Change.Grade;
 import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
@@ -81,7 +80,7 @@ public final class Gauge {
       rules = cell.isEmpty() ? rules : new GaugeRules(cell, kind);
     }
     if (!rules.isEmpty()
-        && (rules.grade(rowTime) == Grade.BAD
+        && (rules.isBad(rowTime)
             || (!counts && interval > 0 && includesBad(rowTime - interval, rowTime)))) {
       return false;
     }
@@ -133,13 +132,13 @@ public final class Gauge {
 
   /** A flag's end is exclusive, so a report of up to an hour at that very time is a good one. */
   private boolean includesBad(long start, long end) {
-    return (end - start > Micros.HOUR || rules.grade(end - 1) != Grade.BAD)
+    return (end - start > Micros.HOUR || !rules.isBad(end - 1))
         && rules.hasBad(Math.min(start + SLACK, end), end);
   }
 
   /** Whether a flag exempts the report that ends an amount from the range check. */
   public boolean isGood(long end) {
-    return !rules.isEmpty() && rules.grade(counts ? end : lastRow) == Grade.GOOD;
+    return !rules.isEmpty() && rules.isGood(counts ? end : lastRow);
   }
 
   /** After the last report. */
