@@ -11,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.SharedData;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.ValueFlag.Grade;
 import org.tukaani.xz.XZInputStream;
 
 /** Statistics of stations' files against NOAA's own figures. */
@@ -111,6 +113,34 @@ class OfficialValuesIT {
                 .getJsonObject("OBSERVATIONS")
                 .getDouble("total_precip_value_1"))
         .isEqualTo(8.01);
+  }
+
+  /** The reports of JFK repeat the rain of 10 July 2020 in groups of 3, 6 and 24 hours. */
+  @Test
+  void noReportOfJfkRestoresTheRainOfABadPeriod() throws IOException {
+    put(
+        "zone=UTC&network=flagged",
+        official("jfk_iem_asos_2020.csv.xz")
+            .lines()
+            .filter(line -> !line.startsWith("JFK") || line.startsWith("JFK,2020-07"))
+            .collect(Collectors.joining("\n", "", "\n"))
+            .replace("\nJFK,", "\nWET,"));
+    String days = "network=flagged&from=2020-07-09&to=2020-07-13&var=precipitation";
+    Map<String, NamedCsvRecord> before = stats(days);
+    assertThat(number(before.get("2020-07-10"), "sum")).isGreaterThan(2);
+
+    new Curator(node, "WET")
+        .flag(
+            "precipitation",
+            Instant.parse("2020-07-10T06:00:00Z"),
+            Instant.parse("2020-07-11T00:00:00Z"),
+            Grade.BAD);
+    Map<String, NamedCsvRecord> after = stats(days);
+    assertThat(number(after.get("2020-07-10"), "sum")).isZero();
+    assertThat(number(after.get("2020-07-10"), "coverage")).isBetween(0.2, 0.3);
+    for (String day : List.of("2020-07-09", "2020-07-11", "2020-07-12")) {
+      assertThat(number(after.get(day), "sum")).as(day).isEqualTo(number(before.get(day), "sum"));
+    }
   }
 
   @Test

@@ -33,10 +33,13 @@ import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsResponse;
 import org.mesohub.proto.v1.StatsRow;
+import org.mesohub.proto.v1.ValueAdjustment;
+import org.mesohub.proto.v1.ValueFlag.Grade;
 
 /**
  * Asks for daily statistics through every interface, on seeded data with mixed units, flags, calms,
- * opposing winds, intervals, traces and gaps. Each answer must be that of a plain oracle.
+ * opposing winds, intervals, traces, gaps, and rules that are applied, withdrawn or ignored. Each
+ * answer must be that of a plain oracle.
  */
 class OneMeaningIT {
   private static final long START = Instant.parse("2021-06-01T00:00:00Z").getEpochSecond();
@@ -62,6 +65,7 @@ class OneMeaningIT {
 
   /**
    * @param hourly whether a value is of the hour before its time, and not of an instant
+   * @param raw whether it is asked without flags and adjustments
    * @param values those that count, by time in seconds; NaN for a calm
    */
   private record Question(
@@ -70,10 +74,15 @@ class OneMeaningIT {
       String synoptic,
       Kind kind,
       boolean hourly,
+      boolean raw,
       Map<Long, Double> values) {
+    String rawOption(String text) {
+      return raw ? text : "";
+    }
+
     @Override
     public String toString() {
-      return station + " " + variable;
+      return station + " " + variable + rawOption(" raw");
     }
   }
 
@@ -97,9 +106,31 @@ class OneMeaningIT {
     node = new NodeFixture(folder);
     http = new HttpProbe(node.port());
     for (int seed = 0; seed < SEEDS; seed++) {
-      put("INSTANTS" + seed, false, new Random(seed));
-      put("LOGGER" + seed, true, new Random(SEEDS + seed));
+      put("INSTANTS" + seed, false, false, new Random(seed));
+      put("LOGGER" + seed, true, false, new Random(SEEDS + seed));
     }
+    put("RULED", true, true, new Random(2 * SEEDS));
+    var curator = new Curator(node, "RULED");
+    curator.adjust(
+        "temp", hour(10), hour(60), ValueAdjustment.newBuilder().setOffset("-1.5").setUnit("Cel"));
+    curator.flag("temp", hour(30), hour(40), Grade.BAD);
+    curator.flag("temp", hour(40), hour(50), Grade.SUSPECT);
+    curator.flag("temp", hour(70), hour(115), Grade.GOOD);
+    curator.adjust("vane", hour(0), hour(48), ValueAdjustment.newBuilder().setRotate("20"));
+    curator.adjust(
+        "precipitation", hour(20), hour(70), ValueAdjustment.newBuilder().setGain("1.5"));
+    curator.flag("precipitation", hour(50), hour(55), Grade.BAD);
+    curator.withdraw(curator.flag("all", hour(0), hour(90), Grade.BAD));
+    curator.withdraw(
+        curator.adjust("temp", hour(0), hour(90), ValueAdjustment.newBuilder().setGain("2")));
+  }
+
+  private static Instant hour(long hour) {
+    return Instant.ofEpochSecond(START + hour * HOUR);
+  }
+
+  private static boolean in(int hour, int from, int to) {
+    return hour >= from && hour < to;
   }
 
   @AfterAll
@@ -108,18 +139,27 @@ class OneMeaningIT {
   }
 
   private static Map<Long, Double> ask(
-      String station, String variable, String synoptic, Kind kind, boolean hourly) {
-    var question = new Question(station, variable, synoptic, kind, hourly, new TreeMap<>());
+      String station, String variable, String synoptic, Kind kind, boolean hourly, boolean raw) {
+    var question = new Question(station, variable, synoptic, kind, hourly, raw, new TreeMap<>());
     QUESTIONS.add(question);
     return question.values;
   }
 
-  private static void put(String station, boolean hourly, Random random) {
-    var celsius = ask(station, "air_temperature", "air_temp", Kind.NUMBER, hourly);
-    var wind = ask(station, "wind_from_direction", "wind_direction", Kind.DIRECTION, hourly);
-    var vane = ask(station, "vane", "vane", Kind.DIRECTION, false);
-    var sigma = ask(station, "sigma_theta", "sigma_theta", Kind.NUMBER, false);
-    var rain = ask(station, AMOUNT + "_1h", "", Kind.AMOUNT, true);
+  /**
+   * @param ruled whether the station gets the rules of {@link #start}
+   */
+  private static void put(String station, boolean hourly, boolean ruled, Random random) {
+    var celsius = ask(station, "air_temperature", "air_temp", Kind.NUMBER, hourly, ruled);
+    var wind = ask(station, "wind_from_direction", "wind_direction", Kind.DIRECTION, hourly, false);
+    var vane = ask(station, "vane", "vane", Kind.DIRECTION, false, ruled);
+    var sigma = ask(station, "sigma_theta", "sigma_theta", Kind.NUMBER, false, false);
+    var rain = ask(station, AMOUNT + "_1h", "", Kind.AMOUNT, true, ruled);
+    var reviewed = new ArrayList<Map<Long, Double>>();
+    if (ruled) {
+      reviewed.add(ask(station, "air_temperature", "air_temp", Kind.NUMBER, hourly, false));
+      reviewed.add(ask(station, "vane", "vane", Kind.DIRECTION, false, false));
+      reviewed.add(ask(station, AMOUNT + "_1h", "", Kind.AMOUNT, true, false));
+    }
     var csv =
         new StringBuilder(
             ("network,station,time,air_temperature[Cel]@,air_temperature[[degF]]@,"
@@ -166,6 +206,15 @@ class OneMeaningIT {
       vane.put(time, (double) own);
       sigma.put(time, (double) spread);
       rain.put(time, amount);
+      if (ruled) {
+        if (in(hour, 70, 115) || (!impossible && !fails && !in(hour, 30, 40))) {
+          reviewed.get(0).put(time, stored - (in(hour, 10, 60) ? 1.5 : 0));
+        }
+        reviewed.get(1).put(time, (double) own + (in(hour, 0, 48) ? 20 : 0));
+        if (!in(hour, 50, 55)) {
+          reviewed.get(2).put(time, amount * (in(hour, 20, 70) && amount != TRACE ? 1.5 : 1));
+        }
+      }
     }
     node.put(csv.toString().getBytes(UTF_8));
   }
@@ -248,9 +297,10 @@ class OneMeaningIT {
     String command =
         "stats -s %s -v %s --stat %s --units metric"
             .formatted(question.station, variable, statistics);
-    assertAnswer(question, ofCsv(command(command), all), all);
+    assertAnswer(question, ofCsv(command(command + question.rawOption(" --raw")), all), all);
 
-    String url = "/stats.csv?station=%s&var=%s&stat=%s&units=metric";
+    String url =
+        "/stats.csv?station=%s&var=%s&stat=%s&units=metric" + question.rawOption("&raw=true");
     assertAnswer(
         question, ofCsv(get(url.formatted(question.station, variable, statistics)), all), all);
 
@@ -260,6 +310,7 @@ class OneMeaningIT {
             .setSelection(Selection.newBuilder().addStations(question.station))
             .addVariables(variable)
             .addAllStatistics(names)
+            .setRaw(question.raw)
             .setUnits("metric");
     var answer = new Answer();
     for (StatsResponse response :
@@ -293,7 +344,10 @@ class OneMeaningIT {
                   name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1),
                   question.hourly ? ":1" : "",
                   extreme ? "," + question.variable : "");
-      for (Object row : new JsonObject(get(url)).getJsonObject("table").getJsonArray("rows")) {
+      for (Object row :
+          new JsonObject(get(url + question.rawOption("&.raw=true")))
+              .getJsonObject("table")
+              .getJsonArray("rows")) {
         Instant time = Instant.parse(((JsonArray) row).getString(0));
         answer.put(
             time.minusSeconds(question.hourly ? 1 : 0).toString(),
@@ -316,19 +370,25 @@ class OneMeaningIT {
     long expected = question.values.values().stream().filter(celsius -> celsius <= 10).count();
     assertThat(expected).isStrictlyBetween(0L, (long) question.values.size());
     String station = question.station;
-    String options = " -s " + station + " -w air_temperature<=50.4 --units english --qc remove";
+    String options =
+        " -s "
+            + station
+            + " -w air_temperature<=50.4 --units english --qc remove"
+            + question.rawOption(" --raw");
 
     assertThat(command("get --count" + options)).isEqualTo(expected + "\n");
     assertThat(command("get -v air_temperature" + options).lines().skip(1)).hasSize((int) expected);
     assertThat(total(command("stats -v temp --stat count" + options))).isEqualTo(expected);
     String url = "/stats.csv?var=temp&stat=count&units=english&where=temp%3C=50.4&station=";
-    assertThat(total(get(url + station))).isEqualTo(expected);
+    assertThat(total(get(url + station + question.rawOption("&raw")))).isEqualTo(expected);
     String table =
-        "/erddap/tabledap/observations.csv0?time&air_temperature%3C=50.4&.units=english&.qc=remove";
+        "/erddap/tabledap/observations.csv0?time&air_temperature%3C=50.4&.units=english&.qc=remove"
+            + question.rawOption("&.raw");
     assertThat(get(table + "&station=%22" + station + "%22")).hasLineCount((int) expected);
 
     var request = StatsRequest.newBuilder().addVariables("air_temperature").addStatistics("count");
     request
+        .setRaw(question.raw)
         .setUnits("english")
         .getSelectionBuilder()
         .addStations(station)
@@ -365,7 +425,9 @@ class OneMeaningIT {
     var answer = new Answer();
     String all = question.kind.statistics + ",coverage";
     if (question.kind == Kind.AMOUNT) {
-      String request = "precip?pmode=intervals&interval=day&start=202106010000&end=202106060000";
+      String request =
+          "precip?pmode=intervals&interval=day&start=202106010000&end=202106060000"
+              + question.rawOption("&raw=1");
       for (Object one :
           synoptic(question.station, request)
               .getJsonObject("OBSERVATIONS")
@@ -376,7 +438,10 @@ class OneMeaningIT {
         answer.put(day, "coverage", total.getValue("coverage"));
       }
     } else {
-      String request = "statistics?start=20210601&end=20210605&vars=" + question.synoptic;
+      String request =
+          "statistics?start=20210601&end=20210605&vars="
+              + question.synoptic
+              + question.rawOption("&raw=1");
       for (Object one :
           synoptic(question.station, request)
               .getJsonObject("STATISTICS")
@@ -399,7 +464,8 @@ class OneMeaningIT {
         new JsonObject(
             get(
                 "/pages/series?to=2021-06-06T00:00Z&hours=120&units=metric&station=one/"
-                    + question.station));
+                    + question.station
+                    + question.rawOption("&raw=true")));
     JsonObject column =
         series.getJsonArray("columns").stream()
             .map(JsonObject.class::cast)
