@@ -22,6 +22,7 @@ import org.mesohub.query.AnswerSources;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.Channels;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.StationTimeline;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
 
@@ -38,6 +39,10 @@ public final class MesonetAnswer {
 
   private final MesonetRequest request;
   private final Map<StationKey, Found> sites = new LinkedHashMap<>();
+
+  /** Stations that the request selects for a part of its range only. */
+  private final Map<StationKey, StationTimeline> partial;
+
   private final Set<StationKey> told = new HashSet<>();
   private final Map<String, String> units = new TreeMap<>();
   private final Map<String, Column> named = new HashMap<>();
@@ -87,6 +92,7 @@ public final class MesonetAnswer {
     this.request = request;
     this.json = new StationJson(request, found);
     this.emptyVariables = new EmptyVariables(request, named);
+    this.partial = Sitings.partial(found, request.range());
     this.remaining = found.iterator();
     this.quality = new QualitySummary(request.checks());
     this.isOfEach = request.latestOfEach(found).size() > 1;
@@ -174,6 +180,9 @@ public final class MesonetAnswer {
         continue;
       }
       StationKey key = batch.stationAt(row);
+      if (!partial.isEmpty() && isElsewhere(key, batch.timeMicros()[row])) {
+        continue;
+      }
       Series series = held.get(key);
       if (series == null) {
         if (byStation) {
@@ -207,6 +216,13 @@ public final class MesonetAnswer {
           "this response is too large to buffer; request fewer days, stations or vars");
     }
     return row;
+  }
+
+  private boolean isElsewhere(StationKey key, long timeMicros) {
+    StationTimeline timeline = partial.get(key);
+    return timeline != null
+        && request.range().contains(timeMicros)
+        && !timeline.isSelected(timeMicros);
   }
 
   /** The stations that have rows and are not written yet. */

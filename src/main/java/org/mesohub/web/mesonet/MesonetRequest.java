@@ -230,7 +230,8 @@ public record MesonetRequest(
   /** Those among which a limit chooses the first that have rows; else as {@link #stations}. */
   public List<Found> candidates(List<Site> all) {
     wanted.demandKnown(all);
-    List<Found> found = filter.apply(all, kind == Kind.METADATA ? this::isTold : this::counts);
+    List<Found> found =
+        filter.apply(this, all, kind == Kind.METADATA ? this::isTold : this::counts);
     if (options.order() != null) {
       found.sort(options.order());
     }
@@ -252,7 +253,7 @@ public record MesonetRequest(
   public boolean resolvesIn(List<Site> all) {
     try {
       wanted.demandKnown(all);
-      filter.centre(all);
+      filter.centre(this, all);
       return true;
     } catch (InvalidQueryException e) {
       return false;
@@ -264,7 +265,7 @@ public record MesonetRequest(
     if (!resolvesIn(all)) {
       return false;
     }
-    Stream<Found> reporting = filter.matching(all, site -> site.rows() > 0 && isTold(site));
+    Stream<Found> reporting = filter.matching(this, all, site -> site.rows() > 0 && isTold(site));
     if (!filter.namesStations()) {
       return reporting.findAny().isPresent();
     }

@@ -96,8 +96,8 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
         var json = new JsonMembers();
         json.text("sensor", sensor.name() + "_qc_" + sensor.number());
         json.json("qc_flag", segment.flag.id);
-        json.text("start", request.times().text(segment.start, site.timeZone()));
-        json.text("end", request.times().text(segment.end, site.timeZone()));
+        json.text("start", request.times().text(segment.start, site));
+        json.text("end", request.times().text(segment.end, site));
         json.json("is_open", segment.end == last);
         json.json(
             "is_truncated",

@@ -17,6 +17,7 @@ import org.mesohub.format.DecimalText;
 import org.mesohub.format.JsonText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.StationTimeline;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.MesonetRequest.Kind;
 import org.mesohub.web.mesonet.StationFilter.Found;
@@ -90,13 +91,13 @@ final class StationJson {
       return;
     }
     out.append('{');
-    attributes.append(found, ids.assign(site.key()), out);
+    attributes.append(found, ids.assign(site), out);
     if (request.kind() == Kind.METADATA && request.showSensors()) {
       out.append(",\"SENSOR_VARIABLES\":");
       out.append(sensors.computeIfAbsent(site.variables(), StationJson::sensors));
     }
     if (request.product() instanceof Product.Summary) {
-      summarized(series, out);
+      summarized(series, site, out);
     } else if (request.kind() != Kind.METADATA) {
       observations(series, site, out);
       boolean flagged = false;
@@ -124,7 +125,7 @@ final class StationJson {
     out.append("{\"type\":\"Feature\",\"geometry\":{\"type\":\"Point\",\"coordinates\":[");
     out.append(Double.parseDouble(site.longitude()) + "," + Double.parseDouble(site.latitude()));
     out.append("]},\"properties\":{");
-    attributes.append(found, ids.assign(site.key()), out);
+    attributes.append(found, ids.assign(site), out);
     if (request.showSensors()) {
       out.append(",\"sensor_variables\":");
       out.append(sensors.computeIfAbsent(site.variables(), StationJson::sensors));
@@ -181,13 +182,13 @@ final class StationJson {
         .collect(Collectors.joining(",", "{", "}"));
   }
 
-  private void summarized(@Nullable Series series, ByteBuilder out) {
+  private void summarized(@Nullable Series series, Site site, ByteBuilder out) {
     out.append(",\"SENSOR_VARIABLES\":{");
     if (series != null) {
       List<Integer> shown = present(series);
       shown.removeIf(i -> !request.product().shows(series.sensors.get(i)));
       if (!shown.isEmpty()) {
-        sensors(series, shown, out);
+        sensors(series, shown, site, out);
       }
     }
     out.append('}');
@@ -197,7 +198,7 @@ final class StationJson {
     List<Integer> present = series == null ? List.of() : shown(series);
     out.append(",\"SENSOR_VARIABLES\":{");
     if (series != null && !present.isEmpty()) {
-      sensors(series, present, out);
+      sensors(series, present, site, out);
     }
     out.append("},\"OBSERVATIONS\":{");
     if (series != null && !present.isEmpty()) {
@@ -210,7 +211,7 @@ final class StationJson {
     out.append('}');
   }
 
-  private void sensors(Series series, List<Integer> present, ByteBuilder out) {
+  private void sensors(Series series, List<Integer> present, Site site, ByteBuilder out) {
     String open = "";
     if (request.kind() == Kind.TIMESERIES) {
       out.append("\"date_time\":{\"date_time\":{}}");
@@ -226,7 +227,7 @@ final class StationJson {
         out.append(',');
       }
       out.append(name(sensor));
-      out.append(":{\"position\":\"" + sensor.column().level() + "\"");
+      out.append(":{\"position\":\"" + position(sensor, series, site) + "\"");
       if (series.isAdjusted(i, TimeRange.ALL)) {
         out.append(",\"adjusted\":true");
       }
@@ -238,6 +239,21 @@ final class StationJson {
       out.append('}');
     }
     out.append('}');
+  }
+
+  /** The level of a column, else the recorded height of its variable's only sensor. */
+  private static String position(Sensor sensor, Series series, Site site) {
+    Column column = sensor.column();
+    if (!column.level().isEmpty()
+        || sensor.derived()
+        || site.timeline().equals(StationTimeline.NONE)) {
+      return column.level();
+    }
+    long sensors =
+        present(series).stream()
+            .filter(i -> series.sensors.get(i).column().variable().equals(column.variable()))
+            .count();
+    return sensors > 1 ? "" : site.timeline().sensorHeight(column.variable());
   }
 
   private void series(Series series, List<Integer> present, Site site, ByteBuilder out) {
@@ -369,7 +385,7 @@ final class StationJson {
     if (row < 0) {
       out.append(NULL);
     } else {
-      request.times().append(out, series.time[row], site.timeZone());
+      request.times().append(out, series.time[row], site);
     }
   }
 }
