@@ -347,8 +347,8 @@ public final class Exchange {
    * @param key all that the body depends on beside its reads, the URL and the caller's view, such
    *     as times resolved by the clock and station metadata; part of the cache key and of the ETag
    * @param days null to derive the ETag from the names of the prepared reads. Otherwise it derives
-   *     from the versions of these days, without preparing anything; the reads must then depend on
-   *     nothing but those days and the key
+   *     from the versions and rules of these days, without preparing anything; the reads must then
+   *     depend on nothing but those days and the key
    * @param prepare receives the node to prepare the reads on, and must not begin them
    */
   public void serve(

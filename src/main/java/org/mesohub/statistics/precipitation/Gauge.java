@@ -84,21 +84,21 @@ public final class Gauge {
             || (!counts && interval > 0 && includesBad(rowTime - interval, rowTime)))) {
       return false;
     }
+    if (counts && lastRow == NEVER) {
+      first = time;
+    } else if (counts && !rules.isEmpty() && rules.hasBad(lastRow, rowTime)) {
+      decoder.finish();
+      decoder = ReportDecoder.of(kind, periods, this::emit);
+      first = time;
+    }
     decoder.add(time, counts ? reading(time, millimetres) : millimetres);
     lastRow = rowTime;
     lastTime = time;
     return true;
   }
 
-  /** The value of a counter without its gain. Replaces the decoder after a bad period. */
+  /** The value of a counter without its gain. */
   private double reading(long time, double millimetres) {
-    if (lastRow == NEVER) {
-      first = time;
-    } else if (!rules.isEmpty() && rules.hasBad(lastRow, time)) {
-      decoder.finish();
-      decoder = ReportDecoder.of(kind, periods, this::emit);
-      first = time;
-    }
     double current = cell.isEmpty() ? 1 : rules.gain(time);
     if (current != gain) {
       gain = current;

@@ -133,7 +133,7 @@ class OfficialValuesIT {
         .flag(
             "precipitation",
             Instant.parse("2020-07-10T06:00:00Z"),
-            Instant.parse("2020-07-11T00:00:00Z"),
+            Instant.parse("2020-07-10T23:00:00Z"),
             Grade.BAD);
     Map<String, NamedCsvRecord> after = stats(days);
     assertThat(number(after.get("2020-07-10"), "sum")).isZero();
