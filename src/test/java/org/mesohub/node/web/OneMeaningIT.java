@@ -30,6 +30,7 @@ import org.mesohub.node.RecoveryRig;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Selection;
+import org.mesohub.proto.v1.StationFields;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsResponse;
 import org.mesohub.proto.v1.StatsRow;
@@ -38,8 +39,8 @@ import org.mesohub.proto.v1.ValueFlag.Grade;
 
 /**
  * Asks for daily statistics through every interface, on seeded data with mixed units, flags, calms,
- * opposing winds, intervals, traces, gaps, and rules that are applied, withdrawn or ignored. Each
- * answer must be that of a plain oracle.
+ * opposing winds, intervals, traces, gaps, and rules that are applied, withdrawn or ignored at a
+ * station that is then renamed. Each answer must be that of a plain oracle.
  */
 class OneMeaningIT {
   private static final long START = Instant.parse("2021-06-01T00:00:00Z").getEpochSecond();
@@ -120,6 +121,7 @@ class OneMeaningIT {
     curator.adjust(
         "precipitation", hour(20), hour(70), ValueAdjustment.newBuilder().setGain("1.5"));
     curator.flag("precipitation", hour(50), hour(55), Grade.BAD);
+    curator.commit(curator.always().setRename("RENAMED"));
     curator.withdraw(curator.flag("all", hour(0), hour(90), Grade.BAD));
     curator.withdraw(
         curator.adjust("temp", hour(0), hour(90), ValueAdjustment.newBuilder().setGain("2")));
@@ -480,6 +482,48 @@ class OneMeaningIT {
         .forEach(
             row -> values.put(times.getLong(row), column.getJsonArray("values").getDouble(row)));
     assertAnswer(question, oracle(question, values), question.kind.statistics);
+  }
+
+  @Test
+  void aRenamedStationThatMovedIsOneStationInTwoPlaces() {
+    String rows = "network,station,time,air_temperature[Cel]\nmoves,%s,2021-06-0%dT12:00Z,%2$d\n";
+    node.put(rows.formatted("OLD", 1).getBytes(UTF_8));
+    var curator = new Curator(node, "OLD");
+    var position = StationFields.newBuilder().setLongitude("10");
+    curator.commit(curator.always().setDescribe(position.setLatitude("50")));
+    curator.commit(curator.during(hour(24), hour(240)).setDescribe(position.setLatitude("60")));
+    curator.commit(curator.always().setRename("NEW"));
+    node.put(rows.formatted("NEW", 2).getBytes(UTF_8));
+    node.put(rows.formatted("OLD", 3).getBytes(UTF_8));
+
+    for (String id : List.of("OLD", "NEW")) {
+      assertThat(command("get -v temp -s " + id).lines().skip(1))
+          .hasSize(3)
+          .allMatch(line -> line.contains("NEW"));
+      assertThat(command("stats -v temp --stat mean --every all -s " + id))
+          .contains("moves,NEW,", "Cel,2.0,");
+      assertThat(get("/stats.csv?var=temp&stat=mean&every=all&station=" + id))
+          .contains("moves,NEW,", "Cel,2.0,");
+      assertThat(
+              get("/erddap/tabledap/observations.csv0?station,latitude,air_temperature&station=%22"
+                      + id
+                      + "%22")
+                  .lines())
+          .containsExactly("NEW,50,1", "NEW,60,2", "NEW,60,3");
+      JsonObject first = synoptic(id, "timeseries?start=202106010000&end=202106012300");
+      assertThat(first.getString("STID")).isEqualTo("NEW");
+      assertThat(Double.valueOf(first.getString("LATITUDE"))).isEqualTo(50);
+      assertThat(synoptic(id, "timeseries?start=202106010000&end=202106040000").encode())
+          .contains("[1.0,2.0,3.0]");
+      assertThat(get("/pages/series?to=2021-06-04&hours=72&station=moves/" + id))
+          .contains("\"values\":[1,2,3]");
+    }
+    assertThat(command("get --count --bbox 9,59,11,61")).isEqualTo("2\n");
+    assertThat(total(get("/stats.csv?var=temp&stat=count&bbox=9,59,11,61"))).isEqualTo(2);
+    assertThat(get("/erddap/tabledap/observations.csv0?air_temperature&latitude%3E59"))
+        .hasLineCount(2);
+    String box = "/v2/stations/timeseries?bbox=9,59,11,61&start=202106010000&end=202106040000";
+    assertThat(get(box)).contains("[2.0,3.0]");
   }
 
   @Test

@@ -269,8 +269,11 @@ class RulesOverHttpIT {
   void statisticsCountBadValuesAndNameAdjustedPeriods() {
     thermometer("STATS");
     for (String qc : List.of("keep", "remove")) {
-      assertThat(get("/stats.json?station=STATS&var=temp&qc=" + qc))
-          .containsPattern("mesohub_removed_values\": ?\"1\"");
+      assertThat(
+              RecoveryRig.run(node, "stats", "-s", "STATS", "-v", "temp", "--qc", qc)
+                  .succeeded()
+                  .err())
+          .contains("removed 1 ");
     }
     assertThat(
             get("/stats.ndjson?station=STATS&var=temp&every=hour")
