@@ -12,6 +12,7 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import org.mesohub.proto.v1.ColumnBatch;
 import org.mesohub.proto.v1.FollowRequest;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Selection;
+import org.mesohub.proto.v1.ValueAdjustment;
 
 /** New rows as server-sent events and over gRPC, heard by clients that come and go. */
 @Timeout(120)
@@ -85,6 +87,11 @@ class EventsIT {
   /** Rows of a round as numbers of rows by station, and the commit to go on from. */
   private static Map<String, Long> follow(Vertx vertx, NodeFixture node, long after)
       throws Exception {
+    return follow(vertx, node, after, false);
+  }
+
+  private static Map<String, Long> follow(Vertx vertx, NodeFixture node, long after, boolean raw)
+      throws Exception {
     GrpcClient client = GrpcClient.client(vertx);
     Map<String, Long> heard = new TreeMap<>();
     Promise<Void> ended = Promise.promise();
@@ -100,6 +107,11 @@ class EventsIT {
                     message -> {
                       heard.computeIfAbsent("commit", none -> message.getHeader().getCommit());
                       ColumnBatch batch = message.getBatch();
+                      batch
+                          .getColumnsList()
+                          .forEach(
+                              cells ->
+                                  cells.getDictionaryList().forEach(text -> heard.put(text, 0L)));
                       for (int row = 0; row < batch.getRows(); row++) {
                         heard.merge(
                             batch.getStations(batch.getStation(row)).getId(), 1L, Long::sum);
@@ -113,6 +125,7 @@ class EventsIT {
         FollowRequest.newBuilder()
             .setSelection(Selection.newBuilder().addNetworks("1"))
             .setAfterCommit(after)
+            .setRaw(raw)
             .build());
     NodeFixture.await(ended.future());
     call.cancel();
@@ -130,6 +143,15 @@ class EventsIT {
 
       node.put(row("1", "KPVU", "2018-03-16T22:00:00Z", "32.0"));
       assertThat(follow(vertx, node, first.get("commit"))).hasSize(2).containsEntry("KPVU", 1L);
+
+      new Curator(node, "KSLC")
+          .adjust(
+              "temp",
+              Instant.EPOCH,
+              Instant.parse("2019-01-01T00:00:00Z"),
+              ValueAdjustment.newBuilder().setGain("2"));
+      assertThat(follow(vertx, node, 0)).containsKey("TMPF");
+      assertThat(follow(vertx, node, 0, true)).containsKey("KSLC").doesNotContainKey("TMPF");
     } finally {
       NodeFixture.await(vertx.close());
     }

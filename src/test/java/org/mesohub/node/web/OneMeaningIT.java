@@ -509,7 +509,7 @@ class OneMeaningIT {
                       + id
                       + "%22")
                   .lines())
-          .containsExactly("NEW,50,1", "NEW,60,2", "NEW,60,3");
+          .containsExactly("NEW,50.0,1.0", "NEW,60.0,2.0", "NEW,60.0,3.0");
       JsonObject first = synoptic(id, "timeseries?start=202106010000&end=202106012300");
       assertThat(first.getString("STID")).isEqualTo("NEW");
       assertThat(Double.valueOf(first.getString("LATITUDE"))).isEqualTo(50);

@@ -25,6 +25,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
+import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
+import org.mesohub.proto.contract.GetRequest;
+import org.mesohub.proto.contract.QueryParams;
+import org.mesohub.proto.contract.Request;
 import org.mesohub.proto.v1.ValueAdjustment;
 import org.mesohub.proto.v1.ValueFlag.Grade;
 
@@ -234,26 +238,26 @@ class RulesOverHttpIT {
   void tablesMarkValuesAndAggregateNoBadOne() throws Exception {
     thermometer("TABLE");
     String table = "/erddap/tabledap/observations.%s&station=%%22TABLE%%22";
-    assertThat(get(table.formatted("csv0?air_temperature"))).isEqualTo("10\n11\n15\n40\n");
+    assertThat(get(table.formatted("csv0?air_temperature"))).isEqualTo("10.0\n11.0\n15.0\n40.0\n");
     assertThat(get(table.formatted("csv0?air_temperature,adjusted&.qc=mark")).lines())
         .containsExactly(
-            "10,,",
-            "11,air_temperature,",
-            "15,,air_temperature:suspect",
-            "40,,air_temperature:bad");
+            "10.0,,",
+            "11.0,air_temperature,",
+            "15.0,,air_temperature:suspect",
+            "40.0,,air_temperature:bad");
     assertThat(get(table.formatted("csv0?air_temperature,adjusted&.raw=true")).lines())
-        .containsExactly("10,", "12,", "15,", "40,");
+        .containsExactly("10.0,", "12.0,", "15.0,", "40.0,");
     assertThat(get(table.formatted("csv?")).lines().findFirst().orElseThrow())
         .endsWith(",adjusted");
     assertThat(new String(http.get(table.formatted("nc?time,air_temperature")).bytes(), ISO_8859_1))
         .contains("mesohub_adjusted");
 
     String call = "csv0?station,air_temperature&orderBy%s(%%22station%s%%22)";
-    assertThat(get(table.formatted(call.formatted("Sum", "")))).isEqualTo("TABLE,36\n");
+    assertThat(get(table.formatted(call.formatted("Sum", "")))).isEqualTo("TABLE,36.0\n");
     assertThat(get(table.formatted(call.formatted("Mean", "")))).startsWith("TABLE,12");
     assertThat(get(table.formatted(call.formatted("Count", "")))).isEqualTo("TABLE,3\n");
     assertThat(get(table.formatted(call.formatted("MinMax", ",air_temperature"))))
-        .isEqualTo("TABLE,10\nTABLE,15\n");
+        .isEqualTo("TABLE,10.0\nTABLE,15.0\n");
 
     try (var events =
         new BufferedReader(
@@ -261,7 +265,7 @@ class RulesOverHttpIT {
                 http.open("/events?air_temperature&station=%22TABLE%22&.since=0&.raw=true"),
                 UTF_8))) {
       assertThat(events.lines().filter(line -> line.startsWith("data: ")).skip(1).findFirst())
-          .contains("data: {\"air_temperature\":12}");
+          .contains("data: {\"air_temperature\":12.0}");
     }
   }
 
@@ -312,6 +316,25 @@ class RulesOverHttpIT {
         .contains("\"maximum\":15");
     assertThat(synoptic("V2", "qcsegments?qc_checks=flagged_bad&" + range).encode())
         .contains("\"qc_flag\":1002,\"start\":\"2021-06-01T04:00:00Z\"");
+  }
+
+  @Test
+  void theContractOf2018HasAdjustedValuesInItsUsualShape() {
+    var time = Instant.parse("2018-03-16T12:00:00Z");
+    put("LEGACY", "TMPF", List.of(time + ",50"))
+        .adjust("temp", time, START, ValueAdjustment.newBuilder().setOffset("-1").setUnit("Cel"));
+    var range =
+        QueryParams.newBuilder().setFromUtc("2018-03-16 00:00:00").setToUtc("2018-03-17 00:00:00");
+    var request =
+        Request.newBuilder()
+            .setFromSender("a cluster")
+            .setGetRequest(GetRequest.newBuilder().setQueryParams(range))
+            .build();
+    var responses =
+        NodeFixture.await(node.call(CommunicationServiceGrpcClient.getHandler, List.of(request)));
+    assertThat(responses.get(0).getDatFragment().getData().toStringUtf8())
+        .contains(",48.2")
+        .doesNotContain("TMPF");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -11,6 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.Federation;
+import org.mesohub.proto.v1.ValueAdjustment;
+import org.mesohub.proto.v1.ValueFlag.Grade;
 
 /** {@code /v2} returns the rows of all clusters, or fails visibly. */
 class SynopticFederationIT {
@@ -63,6 +66,31 @@ class SynopticFederationIT {
     String nearest = "nearesttime?radius=40,-111,20&limit=1&within=5&attime=20180316";
     assertThat(get(nearest + "1100").ids()).containsExactly("FAR");
     assertThat(get(nearest + "1200").ids()).containsExactly("BOTH");
+  }
+
+  @Test
+  void aTotalHasTheRulesOfThePeerThatHoldsTheGauge() throws Exception {
+    start();
+    var csv = new StringBuilder("network,station,time,precipitation_gauge_total[mm]\n");
+    for (int hour = 0; hour < 8; hour++) {
+      csv.append("1,FAR,2018-03-10T0%d:00Z,%d\n".formatted(hour, 100 + hour + (hour > 2 ? 30 : 0)));
+    }
+    clusters.at("b").put(csv.toString().getBytes(UTF_8));
+    var curator = new Curator(clusters.at("b"), "FAR");
+    Instant start = Instant.parse("2018-03-10T00:00:00Z");
+    curator.flag("precipitation", start.plusSeconds(8_000), start.plusSeconds(9_000), Grade.BAD);
+    curator.adjust(
+        "precipitation",
+        start.plusSeconds(6 * 3_600),
+        start.plusSeconds(86_400),
+        ValueAdjustment.newBuilder().setGain("2"));
+    clusters.settle();
+
+    String total = "precip?stid=far&start=201803100000&end=201803110000";
+    assertThat(get(total).body()).contains("\"total_precip_value_1\":8.0");
+    assertThat(get(total + "&raw=1").body()).contains("\"total_precip_value_1\":37.0");
+    assertThat(clusters.at("a").page("/stats.csv?station=FAR&var=precipitation&stat=sum"))
+        .contains("mm,8.0,");
   }
 
   @Test
