@@ -373,6 +373,7 @@ public final class StatisticsRequest {
             units.system(),
             new TreeMap<>(units.byVariable()),
             quality,
+            rules,
             derive,
             minCoverage,
             cadence,

@@ -155,9 +155,9 @@ class StatisticsTest {
 
   @Test
   void everyOptionIsInTheCacheKey() {
-    assertThat(StatisticsOptions.class.getFields()).hasSize(21); // the read's name covers two
+    assertThat(StatisticsOptions.class.getFields()).hasSize(22); // the read's name covers two
     String options =
-        "qc=remove from=2001 to=2002 var=DWPF stat=min every=month zone=solar day-starts=07:00 from-start units=metric derive"
+        "qc=remove from=2001 to=2002 var=DWPF stat=min every=month zone=solar day-starts=07:00 from-start units=metric derive raw"
             + " min-coverage=1 cadence=1h empty normals base=1 cap=2 sectors=4 speeds=1";
     assertThat(
             Stream.of(options.split(" ", -1))

@@ -28,7 +28,7 @@ public final class OptionNames {
           .toList();
 
   /** ERDDAP's own options that resemble one of those above. */
-  private static final Set<String> OF_GRAPHS = Set.of("size");
+  private static final Set<String> OF_GRAPHS = Set.of("draw", "size");
 
   private OptionNames() {}
 

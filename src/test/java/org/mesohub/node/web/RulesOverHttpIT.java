@@ -255,7 +255,7 @@ class RulesOverHttpIT {
     String call = "csv0?station,air_temperature&orderBy%s(%%22station%s%%22)";
     assertThat(get(table.formatted(call.formatted("Sum", "")))).isEqualTo("TABLE,36.0\n");
     assertThat(get(table.formatted(call.formatted("Mean", "")))).startsWith("TABLE,12");
-    assertThat(get(table.formatted(call.formatted("Count", "")))).isEqualTo("TABLE,3\n");
+    assertThat(get(table.formatted(call.formatted("Count", "")))).isEqualTo("TABLE,3.0\n");
     assertThat(get(table.formatted(call.formatted("MinMax", ",air_temperature"))))
         .isEqualTo("TABLE,10.0\nTABLE,15.0\n");
 
