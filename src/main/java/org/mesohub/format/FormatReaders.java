@@ -1,5 +1,6 @@
 package org.mesohub.format;
 
+import org.mesohub.format.detect.AdjustedCheck;
 import org.mesohub.format.detect.ContextSkipper;
 import org.mesohub.format.detect.DetectingReader;
 import org.mesohub.format.detect.OptionCheck;
@@ -26,6 +27,7 @@ public final class FormatReaders {
   }
 
   private static FormatReader open(ReaderOptions options, RowSink sink) {
-    return new OptionCheck(options, sink, checked -> new DetectingReader(options, checked));
+    return new OptionCheck(
+        options, new AdjustedCheck(sink), checked -> new DetectingReader(options, checked));
   }
 }

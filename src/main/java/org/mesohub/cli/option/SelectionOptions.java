@@ -2,7 +2,6 @@ package org.mesohub.cli.option;
 
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.Selection;
 import picocli.CommandLine.Mixin;
@@ -57,17 +56,8 @@ public final class SelectionOptions {
   public Selection.Builder selection(ZoneId in, long nowMicros) {
     var selection = stations.selection();
     if (from != null || to != null) {
-      long first =
-          from == null
-              ? TimeRange.TIME_MIN_MICROS
-              : TimeArgument.bound("--from", from, in, nowMicros);
-      long end =
-          to == null ? TimeRange.TIME_END_MICROS : TimeArgument.bound("--to", to, in, nowMicros);
-      if (first >= end) {
-        throw CliException.usage(
-            "--from " + from + " --to " + to + ": --to is exclusive and must be later than --from");
-      }
-      selection.setFromUs(first).setToUs(end);
+      TimeRange range = TimeArgument.range(from, to, in, nowMicros);
+      selection.setFromUs(range.fromMicros()).setToUs(range.toMicros());
     }
     return selection;
   }

@@ -2,8 +2,10 @@ package org.mesohub.cli.option;
 
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.statistics.RequestZone;
 
@@ -44,7 +46,22 @@ public final class TimeArgument {
     return bound(option, text, ZoneOffset.UTC, nowMicros);
   }
 
-  static ZoneId zone(String text) {
+  /** The range of {@code --from} and {@code --to}; null is an open end. */
+  public static TimeRange range(
+      @Nullable String from, @Nullable String to, ZoneId zone, long nowMicros) {
+    var range =
+        new TimeRange(
+            from == null ? TimeRange.TIME_MIN_MICROS : bound("--from", from, zone, nowMicros),
+            to == null ? TimeRange.TIME_END_MICROS : bound("--to", to, zone, nowMicros));
+    if (range.isEmpty()) {
+      throw CliException.usage(
+          "--from " + from + " --to " + to + ": --to is exclusive and must be later than --from");
+    }
+    return range;
+  }
+
+  /** UTC for an empty text. */
+  public static ZoneId zone(String text) {
     try {
       return RequestZone.parse(text);
     } catch (InvalidQueryException e) {

@@ -2,7 +2,9 @@ package org.mesohub.cli.read;
 
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +14,7 @@ import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FormulaGuardOption;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
+import org.mesohub.cli.station.CommitEdits;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListOutput;
@@ -29,7 +32,7 @@ import picocli.CommandLine.Option;
     name = "commits",
     description =
         "List commits, newest first, with time, principal, source and row counts. Each put of a"
-            + " shared commit has its own line.")
+            + " shared commit has its own line. Commits of stations, flags and adjustments count edits.")
 public final class CommitsCommand implements Callable<Integer> {
   /** Named as on the command line. */
   enum Format {
@@ -102,10 +105,12 @@ public final class CommitsCommand implements Callable<Integer> {
     CommitsRequest request = request();
     List<CommitInfo> commits = new ArrayList<>();
     CommitsResponse last;
+    Map<Long, String> edits;
     try (NodeClient client = connection.connect(console)) {
       last = CommitPages.read(client, request, wanted == 0 ? Long.MAX_VALUE : wanted, commits::add);
+      edits = chosen == Format.table ? CommitEdits.describe(client, commits) : Map.of();
     }
-    console.print(render(commits, chosen));
+    console.print(render(commits, chosen, edits));
     if (last.getNextCommit() > 0) {
       console.message("earlier commits match too; --limit 0 lists all");
     } else if (last.getRecordedFrom() > Math.max(1, request.getFirstCommit())) {
@@ -145,7 +150,7 @@ public final class CommitsCommand implements Callable<Integer> {
     return request.build();
   }
 
-  private String render(List<CommitInfo> commits, Format chosen) {
+  private String render(List<CommitInfo> commits, Format chosen, Map<Long, String> edits) {
     if (chosen == Format.json) {
       return commits.stream()
           .map(CommitsCommand::json)
@@ -154,22 +159,26 @@ public final class CommitsCommand implements Callable<Integer> {
     if (chosen == Format.ndjson) {
       return commits.stream().map(one -> json(one) + "\n").collect(Collectors.joining());
     }
-    var list = new ListOutput(console, chosen.name(), HEADING.split(",", -1));
+    String[] heading = (HEADING + (edits.isEmpty() ? "" : ",edits")).split(",", -1);
+    var list = new ListOutput(console, chosen.name(), heading);
     for (CommitInfo one : commits) {
-      list.row(
-          Long.toString(one.getCommit()),
-          Timestamps.format(one.getTimeUs()),
-          one.getKind(),
-          one.getPrincipal(),
-          one.getSource(),
-          Long.toString(one.getStored()),
-          Long.toString(one.getCorrected()),
-          Long.toString(one.getUnchanged()),
-          Long.toString(one.getRejected()),
-          Long.toString(one.getDeleted()),
-          one.getPutId(),
-          one.getReverts(),
-          one.getRevertedBy() == 0 ? "" : Long.toString(one.getRevertedBy()));
+      String[] cells = {
+        Long.toString(one.getCommit()),
+        Timestamps.format(one.getTimeUs()),
+        one.getKind(),
+        one.getPrincipal(),
+        one.getSource(),
+        Long.toString(one.getStored()),
+        Long.toString(one.getCorrected()),
+        Long.toString(one.getUnchanged()),
+        Long.toString(one.getRejected()),
+        Long.toString(one.getDeleted()),
+        one.getPutId(),
+        one.getReverts(),
+        one.getRevertedBy() == 0 ? "" : Long.toString(one.getRevertedBy()),
+        edits.getOrDefault(one.getCommit(), "")
+      };
+      list.row(Arrays.copyOf(cells, heading.length));
     }
     return list.render(guard.value());
   }

@@ -22,6 +22,10 @@ public record ReadNotices(
    * @return the exit code
    */
   public int print(QueryEnd end, ResultContents contents, String unexplained) {
+    if (contents.hidesAdjustments) {
+      console.message(
+          "some values are adjusted, which this format cannot mark; --raw returns the originals, as needed for a file that is put again");
+    }
     if (!quiet) {
       LicenceNotes.lines(end).forEach(console::message);
       // What a failed peer would have contributed is unknown.

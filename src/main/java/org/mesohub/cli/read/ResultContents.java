@@ -23,6 +23,9 @@ public final class ResultContents {
   private final boolean tracksVariables;
   private volatile long rows;
 
+  /** Whether values are adjusted, and the output does not mark them. */
+  boolean hidesAdjustments;
+
   public ResultContents(QueryRequest request) {
     tracksStations =
         request.getSelection().getStationsCount() + request.getSelection().getNetworksCount() > 0;

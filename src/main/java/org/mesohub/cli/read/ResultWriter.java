@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.client.CallException;
@@ -23,6 +24,7 @@ import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.HistoryColumns;
+import org.mesohub.query.Quality;
 
 /**
  * Writes a query result in an output format. Decoding and formatting run on the calling thread
@@ -92,6 +94,7 @@ public final class ResultWriter {
         }
         flush();
         contents.add(batch.rows());
+        contents.hidesAdjustments |= format == ResultFormat.mesowest && isAdjusted(batch.rows());
       }
       writer.tail(buffer);
       flush();
@@ -105,6 +108,12 @@ public final class ResultWriter {
       throw new CliException(
           ExitCode.REFUSED, "--format " + format + ": " + e.getMessage() + "; try --format csv");
     }
+  }
+
+  private static boolean isAdjusted(ObservationBatch rows) {
+    return rows.indexOf(Quality.ADJUSTED).stream()
+        .mapToObj(rows.columns()::get)
+        .anyMatch(marks -> IntStream.range(0, rows.rows()).anyMatch(marks::isPresent));
   }
 
   /** The commit times of a history are texts, so the writers do not convert them. */

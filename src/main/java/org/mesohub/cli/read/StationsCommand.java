@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -19,6 +20,7 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.Csv;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListOutput;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.Circle;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
@@ -27,6 +29,9 @@ import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationPlace;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
+import org.mesohub.station.Description.Field;
+import org.mesohub.station.History;
+import org.mesohub.station.Period;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -190,11 +195,16 @@ public final class StationsCommand implements Callable<Integer> {
   private int list(NodeClient client, StationsRequest request, ListOutput listing) {
     try (var answer = ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request)) {
       List<PeerOutcome> peers = List.of();
+      var changes = new StationChanges();
       for (StationsResponse some = answer.next(); some != null; some = answer.next()) {
         some.getStationsList().forEach(station -> add(listing, station));
+        some.getStationsList().forEach(changes::add);
         peers = some.getPeersList();
       }
       console.print(listing.render(guard.value()));
+      if (!moves) {
+        changes.notices().forEach(console::message);
+      }
       if (listing.isEmpty() && !PeerOutcomeText.isIncomplete(peers)) {
         explainEmpty(client, request);
       }
@@ -246,6 +256,29 @@ public final class StationsCommand implements Callable<Integer> {
           Csv.time(place.getSinceUs()),
           Double.toString(place.getLatitude()),
           Double.toString(place.getLongitude()));
+    }
+    if (station.getPlacesCount() == 0 && station.hasHistory()) {
+      addRecordedMoves(listing, station);
+    }
+  }
+
+  private static void addRecordedMoves(ListOutput listing, StationInfo station) {
+    History history = EditCodec.read(station.getHistory());
+    List<String> previous = List.of();
+    for (Period period : history.hasMoved() ? history.periods() : List.<Period>of()) {
+      List<String> site =
+          List.of(
+              period.description().get(Field.LATITUDE), period.description().get(Field.LONGITUDE));
+      long since = period.range().fromMicros();
+      if (period.hasPosition() && !site.equals(previous)) {
+        listing.row(
+            station.getStation().getNetwork(),
+            station.getStation().getId(),
+            since == TimeRange.TIME_MIN_MICROS ? "" : Csv.time(since),
+            site.get(0),
+            site.get(1));
+      }
+      previous = site;
     }
   }
 

@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
     name = "revert",
     description =
         "Undo a commit, a put or all puts of a source with one new commit: remove the rows that it"
-            + " added and restore the values that it changed or deleted. Later changes stay.")
+            + " added and restore the values that it changed or deleted. Later changes stay."
+            + " Station lists, station edits, flags and adjustments are withdrawn.")
 public final class RevertCommand implements Callable<Integer> {
   /** The node sends nothing while it reads, as at the end of a put. */
   private static final int TIMEOUTS = 60;
@@ -57,7 +58,7 @@ public final class RevertCommand implements Callable<Integer> {
       description = "Do not prompt for confirmation.")
   boolean yes;
 
-  @Option(names = "--dry-run", description = "Only count the rows that would change.")
+  @Option(names = "--dry-run", description = "Only count what would change.")
   boolean dryRun;
 
   @Option(
@@ -90,7 +91,9 @@ public final class RevertCommand implements Callable<Integer> {
           "reverting "
               + target()
               + " would "
-              + counts("remove %s rows, restore %s and correct %s", preview);
+              + (preview.getEdits() > 0
+                  ? "undo " + edits(preview)
+                  : counts("remove %s rows, restore %s and correct %s", preview));
       if (dryRun) {
         console.line(plan);
       } else if (yes || ConfirmationPrompt.ask(console, plan + "; continue?")) {
@@ -188,8 +191,16 @@ public final class RevertCommand implements Callable<Integer> {
             : "reverted %s: %s, commit %d"
                 .formatted(
                     target(),
-                    counts("%s rows removed, %s restored, %s corrected", done),
+                    done.getEdits() > 0
+                        ? edits(done) + " undone"
+                        : counts("%s rows removed, %s restored, %s corrected", done),
                     done.getCommit()));
+  }
+
+  private static String edits(RevertResponse outcome) {
+    return Numbers.grouped(outcome.getEdits())
+        + (outcome.getEdits() == 1 ? " edit" : " edits")
+        + " of station records, flags or adjustments";
   }
 
   private static String counts(String template, RevertResponse outcome) {

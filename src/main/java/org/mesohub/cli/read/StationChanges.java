@@ -1,0 +1,56 @@
+package org.mesohub.cli.read;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.mesohub.catalog.EditCodec;
+import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.proto.v1.StationInfo;
+import org.mesohub.station.Description.Field;
+import org.mesohub.station.History;
+
+/** Names the stations whose history one line of a listing does not show. */
+final class StationChanges {
+  private static final int NAMED_MAX = 3;
+
+  private final List<String> moved = new ArrayList<>();
+  private final List<String> renamed = new ArrayList<>();
+  private final List<String> retired = new ArrayList<>();
+
+  void add(StationInfo station) {
+    if (!station.hasHistory()) {
+      return;
+    }
+    History history = EditCodec.read(station.getHistory());
+    String id = station.getStation().getNetwork() + "/" + station.getStation().getId();
+    if (history.hasMoved()) {
+      moved.add(id);
+    }
+    if (!history.formerIds().isEmpty()) {
+      renamed.add(id + " (formerly " + String.join(", ", history.formerIds()) + ")");
+    }
+    if (history.varies(Field.STATUS) && station.getStatus().equals("INACTIVE")) {
+      retired.add(id);
+    }
+  }
+
+  List<String> notices() {
+    return Stream.of(
+            notice("the position depends on the time, and is the current one, for ", moved),
+            notice("renamed: ", renamed),
+            notice("retired: ", retired))
+        .flatMap(lines -> lines)
+        .toList();
+  }
+
+  private static Stream<String> notice(String lead, List<String> ids) {
+    int more = ids.size() - NAMED_MAX;
+    return ids.isEmpty()
+        ? Stream.empty()
+        : Stream.of(
+            lead
+                + String.join(", ", ids.subList(0, Math.min(ids.size(), NAMED_MAX)))
+                + (more > 0 ? " and " + Numbers.grouped(more) + " more" : "")
+                + "; see 'mesohub station show'");
+  }
+}

@@ -1,0 +1,50 @@
+package org.mesohub.cli.station;
+
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.mesohub.catalog.EditCodec;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.StationCalls;
+import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.proto.v1.CommitInfo;
+import org.mesohub.proto.v1.ListEditsRequest;
+import org.mesohub.proto.v1.StationEdit;
+
+/** Describes the commits of {@code station}, {@code flag} and {@code adjust}. */
+public final class CommitEdits {
+  private CommitEdits() {}
+
+  /** By commit, its first edit in plain words; empty, and no call, if none of them has edits. */
+  public static Map<Long, String> describe(NodeClient client, List<CommitInfo> commits) {
+    var request = ListEditsRequest.newBuilder().setWithdrawn(true);
+    commits.stream()
+        .filter(commit -> commit.getSource().isEmpty() && commit.getPutId().isEmpty())
+        .flatMap(commit -> kinds(commit.getKind()).stream())
+        .distinct()
+        .forEach(request::addKinds);
+    if (request.getKindsCount() == 0) {
+      return Map.of();
+    }
+    return StationCalls.list(client, request.build()).stream()
+        .filter(edit -> edit.getStamp().getSource().isEmpty())
+        .collect(
+            Collectors.groupingBy(
+                edit -> edit.getStamp().getCommit(),
+                Collectors.collectingAndThen(Collectors.toList(), CommitEdits::summary)));
+  }
+
+  private static List<String> kinds(String commitKind) {
+    return switch (commitKind) {
+      case "flag", "adjust" -> List.of(commitKind);
+      case "stations" -> List.of("describe", "sensor", "note", "rename", "remove");
+      default -> List.of();
+    };
+  }
+
+  private static String summary(List<StationEdit> edits) {
+    return new EditText(ZoneOffset.UTC).of(EditCodec.read(edits.get(0)))
+        + (edits.size() == 1 ? "" : "; and " + Numbers.grouped(edits.size() - 1) + " more");
+  }
+}

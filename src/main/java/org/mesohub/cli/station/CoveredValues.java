@@ -1,0 +1,133 @@
+package org.mesohub.cli.station;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.mesohub.cli.client.CallException;
+import org.mesohub.cli.client.QueryResultReader;
+import org.mesohub.cli.option.PeerOutcomeText;
+import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.Variable;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.quality.InapplicableRuleException;
+import org.mesohub.quality.Rules;
+import org.mesohub.quality.Target;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
+
+/** Counts the stored values that a rule covers, and finds one that an adjustment changes. */
+final class CoveredValues {
+  private final Edit edit;
+  private final Target target;
+  private final Rules rules;
+  private final EditText text;
+  private final Set<String> variables = new LinkedHashSet<>();
+  private long count;
+  private String example = "";
+
+  private CoveredValues(Edit edit, EditText text) {
+    this.edit = edit;
+    this.target = Objects.requireNonNull(Target.parse(((Change.Rule) edit.change()).variable()));
+    this.rules = Rules.of(new Ledger(List.of(edit)));
+    this.text = text;
+  }
+
+  /** A read that fails is only reported, because the rule may be committed. */
+  static void report(EditRun run, Edit edit) {
+    var request = QueryRequest.newBuilder().setRaw(true).setUnits("source");
+    request
+        .getSelectionBuilder()
+        .addStations(StationArguments.selector(edit.station()))
+        .setFromUs(edit.period().fromMicros())
+        .setToUs(edit.period().toMicros());
+    var covered = new CoveredValues(edit, run.text());
+    try (var result =
+        QueryResultReader.open(run.client(), ObservationServiceGrpcClient.Query, request.build())) {
+      for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
+        covered.add(batch.rows());
+      }
+      run.report(covered.summary(PeerOutcomeText.isIncomplete(result.peers())));
+      if (covered.multipliesTemperature(result.columns())) {
+        run.report("  a gain multiplies temperatures in degrees Celsius, whatever their unit");
+      }
+    } catch (CallException | InapplicableRuleException e) {
+      run.console().message("the values that it covers cannot be counted: " + e.getMessage());
+    }
+  }
+
+  private void add(ObservationBatch batch) {
+    for (ColumnVector cells : batch.columns()) {
+      if (!target.covers(cells.column())) {
+        continue;
+      }
+      long before = count;
+      for (int row = 0; row < batch.rows(); row++) {
+        count += cells.isPresent(row) ? 1 : 0;
+      }
+      if (count > before) {
+        variables.add(cells.column().variable());
+        if (example.isEmpty() && edit.change() instanceof Change.Adjust) {
+          example = example(batch, cells);
+        }
+      }
+    }
+  }
+
+  private String example(ObservationBatch batch, ColumnVector cells) {
+    ColumnVector adjusted =
+        rules
+            .cover(batch.rows(), row -> edit.station(), row -> batch.timeMicros()[row])
+            .adjust(cells);
+    for (int row = 0; row < batch.rows(); row++) {
+      if (cells.isPresent(row)
+          && adjusted.isPresent(row)
+          && !value(cells, row).equals(value(adjusted, row))) {
+        return "; at %s, %s becomes %s %s"
+            .formatted(
+                text.time(batch.timeMicros()[row]),
+                value(cells, row),
+                value(adjusted, row),
+                cells.column().unit())
+            .stripTrailing();
+      }
+    }
+    return "";
+  }
+
+  private static String value(ColumnVector cells, int row) {
+    return cells instanceof ColumnVector.Decimals decimals
+        ? new Decimal(decimals.unscaled()[row], decimals.states()[row]).toString()
+        : Float.toString(((ColumnVector.Floats) cells).values()[row]);
+  }
+
+  private String summary(boolean isIncomplete) {
+    boolean isPlain = variables.isEmpty() || variables.equals(Set.of(target.variable()));
+    return "  covers %s%s stored value%s%s%s"
+        .formatted(
+            isIncomplete ? "at least " : "",
+            Numbers.grouped(count),
+            count == 1 ? "" : "s",
+            isPlain ? "" : " of " + String.join(", ", variables),
+            example);
+  }
+
+  private boolean multipliesTemperature(List<Column> columns) {
+    return edit.change() instanceof Change.Adjust adjust
+        && adjust.operation() == Change.Operation.GAIN
+        && Stream.concat(
+                columns.stream().filter(target::covers).map(Column::unit),
+                VariableDictionary.variable(target.variable()).map(Variable::unit).stream())
+            .anyMatch(unit -> Units.convertible(unit, "Cel"));
+  }
+}

@@ -1,0 +1,98 @@
+package org.mesohub.cli.station;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.mesohub.catalog.EditCodec;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.StationCalls;
+import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.format.ControlCodes;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.v1.EditRequest;
+import org.mesohub.proto.v1.EditResponse;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+
+/** Commits the edits of one command, and reports them with the way to undo them. */
+record EditRun(Console console, NodeClient client, EditText text, String reason, boolean dryRun)
+    implements AutoCloseable {
+  /** A station list or a check may have thousands of edits. */
+  private static final int WITHDRAWN_SHOWN_MAX = 20;
+
+  Edit edit(StationKey station, TimeRange period, Change change) {
+    return new Edit(station, period, change, reason);
+  }
+
+  /**
+   * Returns the edits that were stored or would be, as the node has resolved them.
+   *
+   * @param undo the command that withdraws them, without the id
+   * @param details reports further lines on an edit
+   */
+  List<Edit> commit(List<Edit> edits, String undo, Consumer<Edit> details) {
+    EditResponse done = send(edits);
+    List<Edit> stored = read(done);
+    for (Edit edit : stored) {
+      report(text.of(edit) + (dryRun || stored.size() == 1 ? "" : "; id " + edit.id()));
+      details.accept(edit);
+    }
+    if (stored.isEmpty()) {
+      report("nothing changed: this is recorded already");
+    } else if (dryRun) {
+      report("dry run: nothing changed");
+    } else {
+      String batch = stored.get(0).stamp().batch();
+      report("id %s, commit %d; undo with: %s %1$s".formatted(batch, done.getCommit(), undo));
+    }
+    if (!stored.isEmpty() && done.getUnchanged() > 0) {
+      console.message(done.getUnchanged() + " of the edits were recorded already");
+    }
+    return stored;
+  }
+
+  void withdraw(List<String> ids) {
+    EditResponse done = send(ids.stream().map(id -> Edit.withdrawal("", id, reason)).toList());
+    List<Edit> undone = read(done);
+    undone.stream()
+        .limit(WITHDRAWN_SHOWN_MAX)
+        .forEach(
+            edit ->
+                report(
+                    "%s %s: %s"
+                        .formatted(
+                            dryRun ? "would withdraw" : "withdrew", edit.id(), text.of(edit))));
+    if (undone.size() > WITHDRAWN_SHOWN_MAX) {
+      report("and " + Numbers.grouped(undone.size() - WITHDRAWN_SHOWN_MAX) + " more");
+    }
+    if (undone.isEmpty()) {
+      report("nothing changed: already withdrawn");
+    } else if (dryRun) {
+      report("dry run: nothing changed");
+    } else {
+      report("commit %d; undo with: mesohub revert --commit %1$d".formatted(done.getCommit()));
+    }
+  }
+
+  void report(String line) {
+    console.report(ControlCodes.inLine(line));
+  }
+
+  private EditResponse send(List<Edit> edits) {
+    var request = EditRequest.newBuilder().setDryRun(dryRun);
+    edits.forEach(edit -> request.addEdits(EditCodec.write(edit)));
+    EditResponse done = StationCalls.edit(client, request.build());
+    done.getWarningsList().forEach(warning -> console.message("warning: " + warning));
+    return done;
+  }
+
+  private static List<Edit> read(EditResponse done) {
+    return done.getEditsList().stream().map(EditCodec::read).toList();
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,43 @@
+package org.mesohub.cli.station;
+
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.station.Change;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The {@code flag} command. */
+@Command(
+    name = "flag",
+    description =
+        "Flag the values of a period, including those that are put later or again. Stored values"
+            + " do not change.")
+public final class FlagCommand extends RuleCommand {
+  @Option(
+      names = "--as",
+      paramLabel = "GRADE",
+      description =
+          "bad: left out of all statistics, and failed for --qc; suspect: only marked by --qc mark;"
+              + " good: passes whatever the automatic checks say.")
+  Change.@Nullable Grade grade;
+
+  public FlagCommand(Console console) {
+    super(console, "flag", "--as");
+  }
+
+  @Override
+  Function<String, Change.Rule> rule() {
+    Change.Grade given = grade;
+    if (given == null) {
+      throw CliException.usage("no grade given; add --as bad, suspect or good");
+    }
+    return variable -> new Change.Flag(variable, given);
+  }
+
+  @Override
+  boolean isListed(Change.Rule rule) {
+    return grade == null || ((Change.Flag) rule).grade() == grade;
+  }
+}

@@ -1,0 +1,98 @@
+package org.mesohub.cli.station;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.mesohub.catalog.EditCodec;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.cli.client.StationCalls;
+import org.mesohub.observation.StationKey;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.PeerOutcome;
+import org.mesohub.proto.v1.Scope;
+import org.mesohub.proto.v1.ShowRequest;
+import org.mesohub.proto.v1.StationInfo;
+import org.mesohub.proto.v1.StationsRequest;
+import org.mesohub.proto.v1.StationsResponse;
+import org.mesohub.station.Description;
+import org.mesohub.station.History;
+
+/**
+ * The records of a station, and what its rows say.
+ *
+ * @param listed the default instance if it is not listed
+ */
+record KnownStation(StationKey key, History history, StationInfo listed) {
+  /** The stations that some ids name, and the outcomes of the peers that were queried. */
+  record Found(List<KnownStation> stations, List<PeerOutcome> peers) {}
+
+  static KnownStation unknown(StationKey key) {
+    return new KnownStation(key, History.NONE, StationInfo.getDefaultInstance());
+  }
+
+  /** The records that this cluster had at a commit; 0 for the latest. */
+  static Map<StationKey, KnownStation> asOf(NodeClient client, List<StationKey> keys, long commit) {
+    var request = ShowRequest.newBuilder().setAsOfCommit(commit);
+    keys.forEach(key -> request.addStations(StationArguments.selector(key)));
+    var stations = new LinkedHashMap<StationKey, KnownStation>();
+    for (var entry : StationCalls.show(client, request.build()).getStationsList()) {
+      var key = new StationKey(entry.getNetwork(), entry.getStation());
+      History history = EditCodec.read(entry.getHistory());
+      stations.put(key, new KnownStation(key, history, StationInfo.getDefaultInstance()));
+    }
+    return stations;
+  }
+
+  /** Also finds stations that have only rows, and those of peers. */
+  static Found find(NodeClient client, List<StationKey> keys, Scope scope) {
+    Map<StationKey, KnownStation> stations = asOf(client, keys, 0);
+    var request = StationsRequest.newBuilder().setScope(scope);
+    keys.forEach(key -> request.addStations(StationArguments.selector(key)));
+    List<PeerOutcome> peers = List.of();
+    try (var pages =
+        ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request.build())) {
+      for (StationsResponse page = pages.next(); page != null; page = pages.next()) {
+        for (StationInfo info : page.getStationsList()) {
+          var key = new StationKey(info.getStation().getNetwork(), info.getStation().getId());
+          KnownStation local = stations.get(key);
+          History history = info.hasHistory() || local == null ? history(info) : local.history;
+          stations.put(key, new KnownStation(key, history, info));
+        }
+        peers = page.getPeersList();
+      }
+    }
+    return new Found(new ArrayList<>(stations.values()), peers);
+  }
+
+  private static History history(StationInfo info) {
+    if (info.hasHistory()) {
+      return EditCodec.read(info.getHistory());
+    }
+    boolean ofRows = info.getPlacesCount() > 0;
+    return History.of(
+        Description.from(
+            field ->
+                switch (field) {
+                  case LATITUDE -> ofRows ? "" : info.getLatitude();
+                  case LONGITUDE -> ofRows ? "" : info.getLongitude();
+                  case ELEVATION -> ofRows ? "" : info.getElevationM();
+                  case NAME -> info.getName();
+                  case STATE -> info.getState();
+                  case COUNTRY -> info.getCountry();
+                  case NETWORK_NAME -> info.getNetworkName();
+                  case STATUS -> info.getStatus();
+                  case TIME_ZONE -> info.getTimeZone();
+                }));
+  }
+
+  boolean hasRows() {
+    return listed.getRows() > 0;
+  }
+
+  /** Whether some of its rows have coordinates. */
+  boolean hasOwnCoordinates() {
+    return listed.getPlacesCount() > 0 || listed.getVariablesList().contains("surface_altitude");
+  }
+}

@@ -1,0 +1,78 @@
+package org.mesohub.cli.station;
+
+import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.option.TimeArgument;
+import org.mesohub.observation.TimeRange;
+import picocli.CommandLine.Option;
+
+/** The period of an edit, written as the range of {@code get}. */
+abstract class PeriodOptions {
+  private static final String TIMES =
+      " 2018-03-16, '2018-03-16 22:15', 2018-03, ISO 8601, now-6h; in --zone unless it has an offset";
+
+  /** A period that may have no start. */
+  static final class Span extends PeriodOptions {
+    @Option(
+        names = "--from",
+        paramLabel = "TIME",
+        description = "Start, inclusive:" + TIMES + " (default: open).")
+    @Nullable String from;
+
+    @Override
+    @Nullable String from() {
+      return from;
+    }
+  }
+
+  /** A period that begins with an event. */
+  static final class Event extends PeriodOptions {
+    @Option(
+        names = {"--from", "--at", "--on"},
+        paramLabel = "TIME",
+        description = "When it happened:" + TIMES + ".")
+    @Nullable String from;
+
+    @Override
+    @Nullable String from() {
+      return from;
+    }
+
+    /** The period, from now unless it has a bound. */
+    TimeRange orFromNow() {
+      from = isDated() ? from : "now";
+      return period();
+    }
+  }
+
+  @Option(
+      names = "--to",
+      paramLabel = "TIME",
+      description = "End, exclusive: a date means the start of that day (default: open).")
+  @Nullable String to;
+
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description =
+          "Time zone of --from, --to and the times shown: UTC (the default), America/Denver,"
+              + " -07:00.")
+  String zone = "";
+
+  abstract @Nullable String from();
+
+  boolean isDated() {
+    return from() != null || to != null;
+  }
+
+  ZoneId zone() {
+    return TimeArgument.zone(zone);
+  }
+
+  /** {@code now} is a whole second, so that the period can be typed again. */
+  TimeRange period() {
+    long now = SelectionOptions.nowMicros() / 1_000_000 * 1_000_000;
+    return TimeArgument.range(from(), to, zone(), now);
+  }
+}

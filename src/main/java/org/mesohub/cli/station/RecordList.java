@@ -1,0 +1,159 @@
+package org.mesohub.cli.station;
+
+import com.google.gson.JsonObject;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.EditCodec;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ListOutput;
+import org.mesohub.format.RowStyle;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.v1.StationEdit;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Stamp;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Lists records and rules, one a row, with the same columns in every command. */
+final class RecordList {
+  /** Named as on the command line. */
+  enum Format {
+    table,
+    csv,
+    json,
+    ndjson
+  }
+
+  /** The options of a command that lists. */
+  static final class Options {
+    @Mixin FormulaGuardOption guard = new FormulaGuardOption();
+
+    @Option(
+        names = {"--format", "-f"},
+        paramLabel = "FORMAT",
+        description =
+            "Of the list: table (the default on a terminal), csv (the default elsewhere), json or"
+                + " ndjson.")
+    @Nullable Format format;
+
+    @Option(
+        names = "--as-of",
+        paramLabel = "COMMIT",
+        description = "List what this cluster had at this commit.")
+    long asOf;
+
+    /** 0 for the latest commit. */
+    long asOf() {
+      if (asOf < 0) {
+        throw CliException.usage(
+            "--as-of: expected a positive number; 'mesohub commits' lists them");
+      }
+      return asOf;
+    }
+  }
+
+  private static final List<String> COLUMNS =
+      List.of(
+          "network,station,kind,name,value,from,to,id,reason,author,cluster,commit,withdrawn_by"
+              .split(",", -1));
+
+  private final List<List<String>> rows = new ArrayList<>();
+  private final RowStyle style;
+
+  RecordList(ZoneId zone) {
+    this.style = new RowStyle(RowStyle.DEFAULT.headings(), zone);
+  }
+
+  boolean isEmpty() {
+    return rows.isEmpty();
+  }
+
+  void add(StationKey station, Fact fact) {
+    add(station, fact, "", "", "", "", "", "");
+  }
+
+  /** Adds a flag or an adjustment. */
+  void add(StationEdit message) {
+    Edit edit = EditCodec.read(message);
+    var rule = (Change.Rule) edit.change();
+    add(edit, rule.variable(), EditText.effect(rule), message.getWithdrawnBy());
+  }
+
+  void add(Edit edit, String name, String value, String withdrawnBy) {
+    Stamp stamp = edit.stamp();
+    add(
+        edit.station(),
+        new Fact(edit.change().kind(), name, value, edit.period()),
+        edit.id(),
+        edit.reason(),
+        stamp.author(),
+        stamp.cluster(),
+        stamp.commit() == 0 ? "" : Long.toString(stamp.commit()),
+        withdrawnBy);
+  }
+
+  private void add(StationKey station, Fact fact, String... origin) {
+    TimeRange period = fact.period();
+    Stream<String> cells =
+        Stream.of(
+            station.network(),
+            station.station(),
+            fact.kind(),
+            fact.name(),
+            fact.value(),
+            EditText.hasStart(period) ? style.time(period.fromMicros()) : "",
+            EditText.hasEnd(period) ? style.time(period.toMicros()) : "");
+    rows.add(Stream.concat(cells, Stream.of(origin)).toList());
+  }
+
+  /** A table omits its empty columns. */
+  void print(Console console, Options options) {
+    Format format =
+        options.format != null ? options.format : console.outTerminal() ? Format.table : Format.csv;
+    if (format == Format.json || format == Format.ndjson) {
+      Stream<String> objects = rows.stream().map(RecordList::json);
+      console.print(
+          format == Format.json
+              ? objects.collect(Collectors.joining(",\n", "[", "]\n"))
+              : objects.map(object -> object + "\n").collect(Collectors.joining()));
+      return;
+    }
+    int[] shown =
+        IntStream.range(0, COLUMNS.size())
+            .filter(
+                column ->
+                    format == Format.csv
+                        || isEmpty()
+                        || rows.stream().anyMatch(row -> !row.get(column).isEmpty()))
+            .toArray();
+    var list = new ListOutput(console, format.name(), pick(COLUMNS, shown));
+    rows.forEach(row -> list.row(pick(row, shown)));
+    console.print(list.render(options.guard.value()));
+  }
+
+  private static String[] pick(List<String> row, int[] columns) {
+    return IntStream.of(columns).mapToObj(row::get).toArray(String[]::new);
+  }
+
+  private static String json(List<String> row) {
+    var object = new JsonObject();
+    for (int i = 0; i < COLUMNS.size(); i++) {
+      String cell = row.get(i).isEmpty() ? null : row.get(i);
+      if (cell != null && COLUMNS.get(i).equals("commit")) {
+        object.addProperty(COLUMNS.get(i), Long.valueOf(cell));
+      } else {
+        object.addProperty(COLUMNS.get(i), cell);
+      }
+    }
+    return object.toString();
+  }
+}

@@ -1,0 +1,159 @@
+package org.mesohub.cli.station;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.EditCodec;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.StationCalls;
+import org.mesohub.cli.option.RefusesOptions;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.v1.ListEditsRequest;
+import org.mesohub.quality.Target;
+import org.mesohub.query.RuleNames;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** What {@code flag} and {@code adjust} share: adding, listing and withdrawing rules. */
+abstract class RuleCommand implements Callable<Integer> {
+  private final Console console;
+  private final String kind;
+  private final String effectOptions;
+
+  @Spec @Nullable CommandSpec spec;
+  @Mixin StationArguments station = new StationArguments();
+  @Mixin PeriodOptions.Span times = new PeriodOptions.Span();
+  @Mixin EditOptions options = new EditOptions();
+  @Mixin RecordList.Options output = new RecordList.Options();
+
+  @Option(
+      names = {"--var", "-v"},
+      paramLabel = "NAME",
+      split = ",",
+      description =
+          "Variables, named as in get; one level or sensor as air_temperature@2#1. flag also takes"
+              + " all. Repeatable or comma-separated.")
+  List<String> variables = new ArrayList<>();
+
+  @Option(
+      names = "--list",
+      description = "List those in force; stations, variables and times filter them.")
+  boolean list;
+
+  @Option(names = "--withdrawn", description = "With --list: include withdrawn ones.")
+  boolean withdrawn;
+
+  @Option(
+      names = "--withdraw",
+      paramLabel = "ID",
+      split = ",",
+      description = "Withdraw one, or all of one command, by its id. Repeatable.")
+  List<String> ids = new ArrayList<>();
+
+  /**
+   * @param kind the name of the command, and of its edits
+   * @param effectOptions the options that say what a new rule does, separated by blanks
+   */
+  RuleCommand(Console console, String kind, String effectOptions) {
+    this.console = console;
+    this.kind = kind;
+    this.effectOptions = effectOptions;
+  }
+
+  /** The new rule for each variable. Throws {@link CliException}. */
+  abstract Function<String, Change.Rule> rule();
+
+  /** Whether {@code --list} shows a rule of a listed variable. */
+  abstract boolean isListed(Change.Rule rule);
+
+  @Override
+  public Integer call() {
+    if (list) {
+      refuse("--list changes nothing", "--withdraw --reason --dry-run");
+      list();
+      return ExitCode.OK;
+    }
+    refuse("it needs --list", "--withdrawn --as-of --format");
+    if (ids.isEmpty()) {
+      add();
+      return ExitCode.OK;
+    }
+    refuse("--withdraw undoes a whole rule", "--var --from --to " + effectOptions);
+    if (!station.any().isEmpty() || !station.network.isEmpty()) {
+      throw CliException.usage("--withdraw takes only ids; remove the station and network");
+    }
+    try (EditRun run = options.connect(console, times.zone())) {
+      run.withdraw(ids);
+    }
+    return ExitCode.OK;
+  }
+
+  void refuse(String reason, String names) {
+    RefusesOptions.refuseGiven(Objects.requireNonNull(spec), reason, names.split(" ", -1));
+  }
+
+  private void add() {
+    List<StationKey> keys = station.some();
+    Function<String, Change.Rule> rule = rule();
+    if (variables.isEmpty()) {
+      throw CliException.usage("no variable given; name one, as in --var air_temperature");
+    }
+    if (options.reason.isBlank()) {
+      throw CliException.usage("no reason given; add --reason TEXT");
+    }
+    TimeRange period = times.period();
+    try (EditRun run = options.connect(console, times.zone())) {
+      List<Edit> edits =
+          keys.stream()
+              .flatMap(
+                  key -> variables.stream().map(name -> run.edit(key, period, rule.apply(name))))
+              .toList();
+      run.commit(edits, "mesohub " + kind + " --withdraw", edit -> CoveredValues.report(run, edit));
+    }
+  }
+
+  private void list() {
+    var request =
+        ListEditsRequest.newBuilder()
+            .addKinds(kind)
+            .setWithdrawn(withdrawn)
+            .setAsOfCommit(output.asOf());
+    station.any().forEach(key -> request.addStations(StationArguments.selector(key)));
+    Stream.of(station.network).filter(name -> !name.isEmpty()).forEach(request::addNetworks);
+    EditCodec.bounds(times.period(), request::setFromUs, request::setToUs);
+    var rules = new RecordList(times.zone());
+    try (NodeClient client = options.connection.connect(console)) {
+      StationCalls.list(client, request.build()).stream()
+          .filter(
+              message ->
+                  EditCodec.read(message).change() instanceof Change.Rule rule
+                      && isListed(rule)
+                      && hasVariable(rule))
+          .forEach(rules::add);
+    }
+    rules.print(console, output);
+    if (rules.isEmpty()) {
+      console.message("this cluster has none that match");
+    }
+  }
+
+  private boolean hasVariable(Change.Rule rule) {
+    Target target = Objects.requireNonNull(Target.parse(rule.variable()));
+    return variables.isEmpty()
+        || variables.stream()
+            .flatMap(name -> RuleNames.resolve(name).stream())
+            .anyMatch(target::overlaps);
+  }
+}

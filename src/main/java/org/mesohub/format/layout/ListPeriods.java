@@ -1,0 +1,247 @@
+package org.mesohub.format.layout;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.ReadOption;
+import org.mesohub.format.heading.KeyHeadings;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.Table;
+import org.mesohub.format.table.TableContext;
+import org.mesohub.format.table.TableRow;
+import org.mesohub.format.time.ClockTime;
+import org.mesohub.format.time.CommonTimeSyntax;
+import org.mesohub.format.time.DateOrder;
+import org.mesohub.format.time.PatternTimeSyntax;
+import org.mesohub.format.time.TimeSample;
+import org.mesohub.format.time.TimeSyntax;
+import org.mesohub.format.time.ZoneNames;
+import org.mesohub.observation.TimeRange;
+
+/**
+ * Reads the periods of validity of a station list. A period ends where its {@code to} begins, as in
+ * a query, unless the list shows that it includes that date: one of its periods ends on the day,
+ * month or year before the next begins.
+ */
+final class ListPeriods {
+  private static final Pattern OPEN =
+      Pattern.compile("(?i)|\\.\\.|present|now|open|current|ongoing|today|9999.*|.*[./]9999");
+  private static final Pattern YEAR_OR_MONTH =
+      Pattern.compile("([0-9]{4})(?:\\.0|-(0[1-9]|1[0-2]))?");
+
+  /**
+   * @param unit of a year, month or date; null for a time
+   * @param offset null for a local time
+   */
+  private record Bound(LocalDateTime shown, @Nullable ChronoUnit unit, @Nullable ZoneOffset offset) {
+    Bound end() {
+      return unit == null ? this : new Bound(shown.plus(1, unit), null, offset);
+    }
+  }
+
+  private final Table table;
+  private final TableContext context;
+  private final int from;
+  private final int to;
+  private final TimeSyntax syntax;
+  private final ClockTime parsed = new ClockTime();
+  private final @Nullable ZoneId zone;
+  private final boolean includesEnd;
+  private final Set<String> reported = new HashSet<>();
+
+  /** Why the last period was invalid. */
+  String fault = "";
+
+  /**
+   * @param from -1 for none, like {@code to}
+   */
+  ListPeriods(Table table, int from, int to, Function<TableRow, Object> station) {
+    this.table = table;
+    this.context = table.context();
+    this.from = from;
+    this.to = to;
+    this.syntax = syntax();
+    this.zone = zone();
+    this.includesEnd = includesEnd(station);
+    context.sink().applied(ReadOption.TIME_FORMAT);
+    context.sink().applied(ReadOption.ZONE);
+  }
+
+  /** Whether the sample of a column has times, or nothing but open ends. */
+  static boolean mayHoldTimes(Table table, int index) {
+    List<String> cells = table.values(index).stream().filter(cell -> !isOpen(cell)).toList();
+    return cells.isEmpty()
+        || cells.stream().anyMatch(cell -> cell.chars().anyMatch(Character::isDigit));
+  }
+
+  private static boolean isOpen(String cell) {
+    return OPEN.matcher(cell).matches() || CellKinds.isMissingWord(cell);
+  }
+
+  private TimeSyntax syntax() {
+    String format = context.settings().timeFormat();
+    if (!format.isEmpty()) {
+      return PatternTimeSyntax.of(format, context.yearMax());
+    }
+    List<String> texts =
+        table.rows().stream()
+            .flatMap(row -> IntStream.of(from, to).mapToObj(row::cell))
+            .filter(cell -> !isOpen(cell) && !YEAR_OR_MONTH.matcher(cell).matches())
+            .toList();
+    var sample = new TimeSample(texts, context.yearMax(), false);
+    Set<DateOrder> orders = sample.needsOrder() ? sample.orders() : Set.of();
+    if (sample.needsOrder() && orders.size() != 1) {
+      table.sample().requireLonger();
+      if (sample.ordersDiffer() || orders.isEmpty()) {
+        throw new FormatException(
+            "the dates, such as '%s', do not show one order of day and month; nothing was stored: pass %s"
+                .formatted(
+                    sample.example(),
+                    sample.patterns().values().stream()
+                        .map(pattern -> "--time-format " + pattern)
+                        .collect(Collectors.joining(" or "))),
+            0);
+      }
+    }
+    DateOrder order = orders.size() == 1 ? orders.iterator().next() : null;
+    if (order != null && !sample.isCustomary(order)) {
+      report("dates such as '%s' are read as %s".formatted(sample.example(), order.description()));
+    }
+    return new CommonTimeSyntax(
+        order != null || orders.isEmpty() ? order : orders.iterator().next(),
+        context.yearMax(),
+        false);
+  }
+
+  private @Nullable ZoneId zone() {
+    ZoneId stated = KeyHeadings.zone(table.heading(from < 0 ? to : from));
+    ZoneId given = context.settings().zone();
+    if (stated != null && given != null && !stated.getRules().equals(given.getRules())) {
+      throw new FormatException(
+          "the zone %s was given, but the list's heading states %s; nothing was stored: put it without --zone"
+              .formatted(given, stated),
+          0);
+    }
+    return stated == null ? given : stated;
+  }
+
+  private boolean includesEnd(Function<TableRow, Object> station) {
+    Set<Map.Entry<Object, LocalDateTime>> starts = new HashSet<>();
+    for (TableRow row : table.rows()) {
+      Bound start = parse(row.cell(from));
+      if (start != null) {
+        starts.add(Map.entry(station.apply(row), start.shown));
+      }
+    }
+    for (TableRow row : table.rows()) {
+      Bound end = parse(row.cell(to));
+      Object key = station.apply(row);
+      if (end != null
+          && end.unit != null
+          && starts.contains(Map.entry(key, end.end().shown))
+          && (!starts.contains(Map.entry(key, end.shown)) || end.equals(parse(row.cell(from))))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private @Nullable Bound parse(String cell) {
+    Matcher coarse = YEAR_OR_MONTH.matcher(cell);
+    if (coarse.matches()) {
+      String month = coarse.group(2);
+      return new Bound(
+          LocalDateTime.of(
+              Integer.parseInt(coarse.group(1)), month == null ? 1 : Integer.parseInt(month), 1, 0, 0),
+          month == null ? ChronoUnit.YEARS : ChronoUnit.MONTHS,
+          null);
+    }
+    byte[] text = cell.getBytes(StandardCharsets.UTF_8);
+    if (text.length == 0
+        || !syntax.parse(text, 0, text.length, parsed)
+        || parsed.offsetSeconds == ZoneNames.AMBIGUOUS) {
+      return null;
+    }
+    LocalDateTime shown =
+        LocalDateTime.ofInstant(
+            Instant.EPOCH.plus(parsed.shownMicros, ChronoUnit.MICROS), ZoneOffset.UTC);
+    boolean isLocal = parsed.offsetSeconds == ClockTime.NO_OFFSET;
+    // Spreadsheets and data frames write a date with the time 00:00.
+    boolean isDate = isLocal && shown.equals(shown.truncatedTo(ChronoUnit.DAYS));
+    return new Bound(
+        shown,
+        isDate ? ChronoUnit.DAYS : null,
+        isLocal ? null : ZoneOffset.ofTotalSeconds(parsed.offsetSeconds));
+  }
+
+  /** Null if it is invalid; see {@link #fault}. */
+  @Nullable TimeRange read(TableRow row) {
+    Long start = micros(row, from, TimeRange.TIME_MIN_MICROS);
+    Long end = start == null ? null : micros(row, to, TimeRange.TIME_END_MICROS);
+    if (start == null || end == null) {
+      return null;
+    }
+    if (start >= end) {
+      fault =
+          "the period from %s to %s is empty; its end%s must be after its start"
+              .formatted(
+                  RejectReporter.quote(row.cell(from)),
+                  RejectReporter.quote(row.cell(to)),
+                  includesEnd ? "" : " is excluded, and");
+      return null;
+    }
+    return new TimeRange(start, end);
+  }
+
+  private @Nullable Long micros(TableRow row, int index, long open) {
+    String cell = row.cell(index);
+    if (isOpen(cell) || context.settings().missing().contains(cell)) {
+      return open;
+    }
+    Bound bound = parse(cell);
+    if (bound == null) {
+      fault =
+          "%s %s is not a year, a month such as 2024-07, or %s"
+              .formatted(table.name(index), RejectReporter.quote(cell), syntax.expected());
+      return null;
+    }
+    if (index == to && bound.unit != null) {
+      report(
+          (includesEnd
+                  ? "a date in '%s' is included in its period, because the next period begins after it"
+                  : "a date in '%s' is excluded from its period, which ends at 00:00 of that day")
+              .formatted(table.name(to)));
+      bound = includesEnd ? bound.end() : bound;
+    }
+    ZoneId local = bound.offset == null ? zone : bound.offset;
+    if (local == null && reported.add("zone")) {
+      context
+          .sink()
+          .warn("the dates of the periods were read as UTC; pass --zone if they are local");
+    }
+    Instant instant = bound.shown.atZone(local == null ? ZoneOffset.UTC : local).toInstant();
+    long micros = instant.getEpochSecond() * 1_000_000 + instant.getNano() / 1_000;
+    return Math.max(TimeRange.TIME_MIN_MICROS, Math.min(TimeRange.TIME_END_MICROS, micros));
+  }
+
+  private void report(String note) {
+    if (reported.add(note)) {
+      context.sink().note(note);
+    }
+  }
+}
