@@ -1,8 +1,12 @@
 package org.mesohub.format;
 
 import java.math.BigDecimal;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
@@ -19,12 +23,56 @@ import org.mesohub.station.Edit;
  * One entry of a station list. Texts are empty and numbers null where the list has no value.
  * Latitude and longitude are in degrees north and east, the elevation in metres above sea level.
  */
-public record StationRecord(StationKey key, @Internal(shared = true) Description description)
+public record StationRecord(
+    StationKey key, @Internal(shared = true) Description description, @Internal Details details)
     implements Described {
+  /**
+   * What an entry says beyond its description.
+   *
+   * @param period {@link TimeRange#ALL} for an undated entry
+   * @param lacksElevation whether it has a position and leaves the elevation empty
+   * @param entries a sensor, a note
+   */
+  @Internal
+  public record Details(
+      TimeRange period,
+      boolean lacksElevation,
+      Map<String, String> identifiers,
+      Map<String, String> attributes,
+      List<Change.Entry> entries) {
+    public static final Details NONE =
+        new Details(TimeRange.ALL, false, Map.of(), Map.of(), List.of());
+
+    private static final int ENTRY_BYTES = 60;
+
+    public Details {
+      identifiers = Map.copyOf(identifiers);
+      attributes = Map.copyOf(attributes);
+      entries = List.copyOf(entries);
+    }
+
+    public boolean isDated() {
+      return !period.equals(TimeRange.ALL);
+    }
+
+    /** Approximate heap, bytes. */
+    public long weight() {
+      return Stream.of(identifiers.values(), attributes.values(), entries)
+          .flatMap(Collection::stream)
+          .mapToLong(part -> ENTRY_BYTES + part.toString().length())
+          .sum();
+    }
+  }
+
   /** Normalizes the blanks of the name. */
   @Internal
   public StationRecord {
     description = description.normalized();
+  }
+
+  @Internal(shared = true)
+  public StationRecord(StationKey key, Description description) {
+    this(key, description, Details.NONE);
   }
 
   public StationRecord(
@@ -52,10 +100,21 @@ public record StationRecord(StationKey key, @Internal(shared = true) Description
             timeZone));
   }
 
-  /** What the entry changes. */
+  /**
+   * What the entry changes. The elevation of an earlier site does not carry over to a dated one.
+   */
   @Internal(shared = true)
   public List<Edit> edits() {
-    return List.of(new Edit(key, TimeRange.ALL, Change.Describe.listed(description), ""));
+    var describe =
+        new Change.Describe(
+            description,
+            details.isDated() && details.lacksElevation ? Set.of(Field.ELEVATION) : Set.of(),
+            details.identifiers,
+            details.attributes,
+            !details.isDated());
+    return Stream.<Change>concat(Stream.of(describe), details.entries.stream())
+        .map(change -> new Edit(key, details.period, change, ""))
+        .toList();
   }
 
   public @Nullable Decimal latitude() {

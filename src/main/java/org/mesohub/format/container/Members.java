@@ -232,7 +232,8 @@ public final class Members {
         hasStations = true;
         lists.add(label);
         layer.reserve(
-            layer.reserved() + (long) STATION_BYTES * more.size(),
+            layer.reserved()
+                + more.stream().mapToLong(one -> STATION_BYTES + one.details().weight()).sum(),
             "the station list",
             "put it separately");
         stations.addAll(more);

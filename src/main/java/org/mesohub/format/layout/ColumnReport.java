@@ -16,6 +16,7 @@ public final class ColumnReport {
   private final Table table;
   private final List<String> notes = new ArrayList<>();
   private final List<String> custom = new ArrayList<>();
+  private final List<String> attributes = new ArrayList<>();
   private final List<String> skipped = new ArrayList<>();
 
   public ColumnReport(Table table) {
@@ -41,6 +42,10 @@ public final class ColumnReport {
     }
   }
 
+  void attribute(String name) {
+    attributes.add(name);
+  }
+
   public void skipped(int index) {
     skipped.add(table.name(index).isEmpty() ? "$" + (index + 1) : table.name(index));
   }
@@ -49,6 +54,7 @@ public final class ColumnReport {
     RowSink sink = table.context().sink();
     notes.forEach(sink::note);
     list("stored under their own names: ", custom);
+    list("stored as attributes: ", attributes);
     list("not stored: ", skipped);
   }
 

@@ -1,6 +1,5 @@
 package org.mesohub.format.layout;
 
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -120,7 +119,8 @@ final class ListColumns {
     roles.forEach((role, index) -> report.role(meaning(role), index));
     names.forEach(
         (index, name) -> {
-          if (!roles.containsValue(index) && (!taken.contains(index) || renamed.containsKey(index))) {
+          if (!roles.containsValue(index)
+              && (!taken.contains(index) || renamed.containsKey(index))) {
             addAttribute(index, name, report);
           }
         });
@@ -136,7 +136,8 @@ final class ListColumns {
     Integer sensor = roles.remove(Role.SENSOR);
     if (sensor != null && roles.containsKey(Role.VARIABLE)) {
       roles.putIfAbsent(Role.MODEL, sensor);
-    } else if (sensor != null && table.values(sensor).stream().anyMatch(one -> known(one) != null)) {
+    } else if (sensor != null
+        && table.values(sensor).stream().anyMatch(one -> known(one) != null)) {
       roles.put(Role.VARIABLE, sensor);
     }
     if (!roles.containsKey(Role.VARIABLE) || DEVICE.stream().noneMatch(roles::containsKey)) {
@@ -169,13 +170,15 @@ final class ListColumns {
       case WIGOS, WMO, ICAO -> "the " + role + " identifier";
       case NOTE -> "a note";
       case HEIGHT -> "the sensor's height in " + heightUnit;
-      case VARIABLE, SENSOR, MODEL, SERIAL -> "the sensor's " + role.name().toLowerCase(Locale.ROOT);
+      case VARIABLE, SENSOR, MODEL, SERIAL ->
+          "the sensor's " + role.name().toLowerCase(Locale.ROOT);
     };
   }
 
   private void addAttribute(int index, String name, ColumnReport report) {
     // Cells of the other roles may become attributes too.
-    if (attributes.size() + roles.size() >= EditCheck.ATTRIBUTES_MAX || isTooLong(name + " ($9999)")) {
+    if (attributes.size() + roles.size() >= EditCheck.ATTRIBUTES_MAX
+        || isTooLong(name + " ($9999)")) {
       context
           .sink()
           .warn(

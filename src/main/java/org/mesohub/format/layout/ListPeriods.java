@@ -48,7 +48,8 @@ final class ListPeriods {
    * @param unit of a year, month or date; null for a time
    * @param offset null for a local time
    */
-  private record Bound(LocalDateTime shown, @Nullable ChronoUnit unit, @Nullable ZoneOffset offset) {
+  private record Bound(
+      LocalDateTime shown, @Nullable ChronoUnit unit, @Nullable ZoneOffset offset) {
     Bound end() {
       return unit == null ? this : new Bound(shown.plus(1, unit), null, offset);
     }
@@ -167,7 +168,11 @@ final class ListPeriods {
       String month = coarse.group(2);
       return new Bound(
           LocalDateTime.of(
-              Integer.parseInt(coarse.group(1)), month == null ? 1 : Integer.parseInt(month), 1, 0, 0),
+              Integer.parseInt(coarse.group(1)),
+              month == null ? 1 : Integer.parseInt(month),
+              1,
+              0,
+              0),
           month == null ? ChronoUnit.YEARS : ChronoUnit.MONTHS,
           null);
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -18,6 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -139,6 +141,7 @@ final class MappedPlanner {
             mapping.timing().hoursColumn().isEmpty()
                 ? List.<String>of()
                 : List.of(mapping.timing().hoursColumn()),
+            isOptional() ? List.<String>of() : mapping.listed().keySet(),
             mapping.filters().keySet())
         .flatMap(names -> names.stream())
         .filter(name -> !name.equals(ColumnMapping.WILDCARD))
@@ -806,6 +809,17 @@ final class MappedPlanner {
                 list.position(index(reference), column);
               }
             });
+    Map<Integer, String> renamed = new HashMap<>();
+    mapping.listed().forEach((reference, name) -> renamed.put(find(table, reference), name));
+    list.others(
+        Stream.of(Role.STATION, Role.NETWORK)
+            .flatMap(role -> IntStream.of(indexes(role)).boxed())
+            .toList(),
+        renamed,
+        IntStream.range(0, table.width())
+            .filter(i -> isIgnored(i) && !renamed.containsKey(i))
+            .boxed()
+            .collect(Collectors.toSet()));
     return list;
   }
 }

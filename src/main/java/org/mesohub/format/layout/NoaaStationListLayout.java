@@ -1,6 +1,8 @@
 package org.mesohub.format.layout;
 
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.heading.Heading;
@@ -61,6 +63,9 @@ final class NoaaStationListLayout implements TableLayout {
       placed.position(elevation, Column.decimal("surface_altitude", 0, "m"));
     }
     StationListSection unplaced = list(table);
+    List<Integer> keys =
+        table.hasAll("GHCN_ID") ? List.of(table.indexOf("GHCN_ID")) : List.of(usaf, wban);
+    unplaced.others(placed.others(keys, Map.of(), Set.of()));
     return new TableSection() {
       @Override
       public String format() {

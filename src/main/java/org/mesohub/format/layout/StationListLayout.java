@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.heading.Heading;
@@ -54,6 +55,12 @@ final class StationListLayout implements TableLayout {
       Pattern.compile(
           ".*(zone|start|begin|end|first|last|from|since|until|install|open|close|creat|updat).*");
 
+  /** Equipment and its dates: {@code wind_sensor_height}, {@code calibration_date}. */
+  private static final Pattern EQUIPMENT =
+      Pattern.compile(
+          ".*(sensor(height(m|cm|ft)?|model|type|serial(number)?)|model|serial(no|number)?)"
+              + "|.*(calibrat|inspect|commission|establish|maintenance|visit).*");
+
   @Override
   public @Nullable Table find(TableSample sample) {
     Table table = sample.likeliest();
@@ -61,10 +68,14 @@ final class StationListLayout implements TableLayout {
       return null;
     }
     int positions = 0;
+    // A long table of observations may have the columns of a period too.
+    boolean hasValues = table.indexOfKey(List.of("value")) >= 0;
     for (Heading heading : table.headings()) {
       ColumnGuess guess = ColumnGuess.of(heading, false, false);
       if (POSITION.contains(guess.column().variable())) {
         positions++;
+      } else if (!hasValues && isOfStation(heading)) {
+        continue;
       } else if (guess.basis() != ColumnGuess.Basis.NONE
           || Set.of("year", "yyyy", "yr").contains(heading.key())
           || (KeyHeadings.isTime(heading) && !LIFETIME.matcher(heading.key()).matches())) {
@@ -74,7 +85,46 @@ final class StationListLayout implements TableLayout {
     boolean namesStations =
         table.indexOfKey(List.of("network")) >= 0
             && table.indexOfKey(List.of("name", "timezone")) >= 0;
-    return positions >= 2 || namesStations ? withUnits(table) : null;
+    return positions >= 2 || namesStations || hasOnlyRecords(table) ? withUnits(table) : null;
+  }
+
+  /** Whether a heading is about a station, although it may name a time or a variable. */
+  private static boolean isOfStation(Heading heading) {
+    return ListColumns.Role.of(heading) != null || EQUIPMENT.matcher(heading.key()).matches();
+  }
+
+  /** Whether a table without positions has a dated or further record, and no unknown column. */
+  private static boolean hasOnlyRecords(Table table) {
+    int id = table.indexOfKey(IDS);
+    List<Heading> rest =
+        table.headings().stream().filter(heading -> !heading.equals(table.heading(id))).toList();
+    return rest.stream().anyMatch(heading -> ListColumns.Role.of(heading) != null)
+        && rest.stream()
+            .allMatch(
+                heading ->
+                    ListColumns.Role.of(heading) != null
+                        || position(heading).isPresent()
+                        || KeyHeadings.NETWORK.contains(heading.key())
+                        || TEXTS.values().stream().anyMatch(keys -> keys.contains(heading.key())));
+  }
+
+  private static Optional<Column> position(Heading heading) {
+    return HeadingVocabulary.column(heading).filter(column -> POSITION.contains(column.variable()));
+  }
+
+  /** Beside a sensor, a height is the station's only if it alone completes the position. */
+  private static boolean isSensorHeight(Table table, Heading heading) {
+    if (ListColumns.Role.of(heading) != ListColumns.Role.HEIGHT) {
+      return false;
+    }
+    List<String> others =
+        table.headings().stream()
+            .filter(other -> !other.equals(heading))
+            .flatMap(other -> position(other).stream())
+            .map(Column::variable)
+            .toList();
+    return table.indexOfKey(List.of("variable", "sensorvariable", "sensor", "instrument")) >= 0
+        && (others.contains("surface_altitude") || !others.contains("latitude"));
   }
 
   /** A station without a position has no values either, but it has an id. */
@@ -99,8 +149,8 @@ final class StationListLayout implements TableLayout {
     report.role("the station", id);
     TEXTS.forEach((field, keys) -> list.text(field, table.indexOfKey(keys), ""));
     for (int i = 0; i < table.width(); i++) {
-      Optional<Column> column = HeadingVocabulary.column(table.heading(i));
-      if (column.isPresent()) {
+      Optional<Column> column = position(table.heading(i));
+      if (column.isPresent() && !isSensorHeight(table, table.heading(i))) {
         position(table, i, column.get(), list, report);
       }
     }
@@ -109,7 +159,17 @@ final class StationListLayout implements TableLayout {
     } else if (!table.hasAll("network", "station")) {
       report.send();
     }
+    list.others(List.of(id, network), Map.of(), computed(table));
     return list;
+  }
+
+  /** The columns of {@code mesohub stations} that summarize a station's rows. */
+  private static Set<Integer> computed(Table table) {
+    return table.hasAll("network", "station", "first", "last", "rows")
+        ? Stream.of("first", "last", "rows", "source", "variables")
+            .map(table::indexOf)
+            .collect(Collectors.toSet())
+        : Set.of();
   }
 
   private static void position(
@@ -121,7 +181,7 @@ final class StationListLayout implements TableLayout {
             .context()
             .sink()
             .warn(
-                "column '%s' has no unit and is not stored: rename it to elevation_m or elevation_ft"
+                "column '%s' has no unit and is stored only as an attribute: rename it to elevation_m or elevation_ft"
                     .formatted(table.name(index)));
         return;
       }

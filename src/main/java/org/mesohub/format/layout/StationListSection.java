@@ -2,12 +2,16 @@ package org.mesohub.format.layout;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +53,11 @@ public final class StationListSection implements TableSection {
   private final Map<Integer, Column> positions = new LinkedHashMap<>();
   private List<StationRecord> stations = new ArrayList<>();
   private boolean namesAreUnquoted;
+  private @Nullable ListColumns others;
+  private boolean warnedOfElevation;
+
+  /** The positions of recent undated rows; null once a move has been reported. */
+  private @Nullable Map<StationKey, String> sites = new HashMap<>();
 
   public StationListSection(Table table, KeyField station, KeyField network) {
     this.table = table;
@@ -71,6 +80,29 @@ public final class StationListSection implements TableSection {
   public void position(int index, Column column) {
     context.numbers().observe(table.values(index));
     positions.put(index, column);
+  }
+
+  /**
+   * Plans the remaining columns; after the fields. See {@link ListColumns#ListColumns}.
+   *
+   * @param keys the columns of the station and the network
+   */
+  ListColumns others(Collection<Integer> keys, Map<Integer, String> renamed, Set<Integer> ignored) {
+    var taken = new HashSet<>(keys);
+    taken.addAll(textIndexes.values());
+    // Of two columns of a coordinate the last one counts, and the other is an attribute too.
+    Map<String, Integer> last = new HashMap<>();
+    positions.forEach((index, column) -> last.put(column.variable(), index));
+    taken.addAll(last.values());
+    var columns =
+        new ListColumns(
+            table, taken, renamed, ignored, row -> keys.stream().map(row::cell).toList());
+    others(columns);
+    return columns;
+  }
+
+  void others(ListColumns columns) {
+    others = columns;
   }
 
   /** For lists that do not quote separators in names: a row's surplus fields belong to its name. */
@@ -119,7 +151,7 @@ public final class StationListSection implements TableSection {
     var key =
         new StationKey(
             networkId.isEmpty() ? context.options().defaultNetwork() : networkId, station.id(row));
-    var record =
+    var described =
         new StationRecord(
             key,
             Description.from(
@@ -131,14 +163,56 @@ public final class StationListSection implements TableSection {
                       case STATUS -> status(text(field, row));
                       case NAME, STATE, COUNTRY, NETWORK_NAME, TIME_ZONE -> text(field, row);
                     }));
-    String fault = record.fault();
-    if (fault == null) {
-      stations.add(record);
-      if (stations.size() == STATIONS_PER_CALL) {
-        finish();
-      }
+    String fault = described.fault();
+    return fault == null ? add(row, described) : fault;
+  }
+
+  private @Nullable String add(TableRow row, StationRecord described) {
+    ListColumns columns = Objects.requireNonNull(others, "the remaining columns are not planned");
+    Description description = described.description();
+    boolean hasSite = !description.get(Field.LATITUDE).isEmpty();
+    boolean hasElevations =
+        positions.values().stream().anyMatch(column -> column.variable().equals(ELEVATION));
+    StationRecord.Details details =
+        columns.read(row, hasSite && hasElevations && description.get(Field.ELEVATION).isEmpty());
+    if (details == null) {
+      return columns.fault;
     }
-    return fault;
+    if (hasSite && !details.isDated()) {
+      checkSite(described);
+    } else if (hasSite && !hasElevations && !warnedOfElevation) {
+      warnedOfElevation = true;
+      context
+          .sink()
+          .warn(
+              "the list has dated positions without elevations, so recorded elevations stay; add a column elevation_m if they changed");
+    }
+    stations.add(new StationRecord(described.key(), description, details));
+    if (stations.size() == STATIONS_PER_CALL) {
+      finish();
+    }
+    return null;
+  }
+
+  /** Reports a history of sites whose dates are not recognized. */
+  private void checkSite(StationRecord record) {
+    Map<StationKey, String> seen = sites;
+    if (seen == null) {
+      return;
+    }
+    Description description = record.description();
+    String site = description.get(Field.LATITUDE) + " " + description.get(Field.LONGITUDE);
+    String before = seen.put(record.key(), site);
+    if (before != null && !before.equals(site)) {
+      sites = null;
+      context
+          .sink()
+          .warn(
+              "station %s has undated lines with different positions, and the last one applies to all times; if it moved, give their dates in a column 'from'"
+                  .formatted(record.key().station()));
+    } else if (seen.size() == STATIONS_PER_CALL) {
+      seen.clear();
+    }
   }
 
   private @Nullable String readPosition(

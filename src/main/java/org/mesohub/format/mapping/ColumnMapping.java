@@ -18,6 +18,7 @@ import org.mesohub.observation.Column;
  * @param roles by {@link Role}, the columns that hold it; several are joined
  * @param roleConstants by {@link Role}, its text for all rows
  * @param values by column, or by variable name in a long table, what it holds
+ * @param listed by column of a station list, the heading under which it is read
  * @param constants variables that have the same value in all rows
  * @param columnMissing by column, its own codes for a missing value
  * @param scales by column, the factor of its values
@@ -31,6 +32,7 @@ public record ColumnMapping(
     Map<Role, List<String>> roles,
     Map<Role, String> roleConstants,
     Map<String, Column> values,
+    Map<String, String> listed,
     Map<Column, String> constants,
     Map<String, List<String>> columnMissing,
     Map<String, BigDecimal> scales,

@@ -43,11 +43,13 @@ final class MappingParser {
   private static final Set<String> POSITION = Set.of("latitude", "longitude", "surface_altitude");
   private static final Pattern OF_COLUMN =
       Pattern.compile("(?i)(missing|scale|where|require)\\s++(.+)");
+  private static final Pattern LISTED = Pattern.compile("(?i)(from|to)|column\\s++(.+)");
   private static final Pattern VERDICT = Pattern.compile("(?i)(failed|passed)(?:\\s++(.+))?");
 
   private final Map<Role, List<String>> roles = new EnumMap<>(Role.class);
   private final Map<Role, String> roleConstants = new EnumMap<>(Role.class);
   private final Map<String, Column> values = new LinkedHashMap<>();
+  private final Map<String, String> listed = new LinkedHashMap<>();
   private final Map<Column, String> constants = new LinkedHashMap<>();
   private final Map<String, String> columnMissing = new LinkedHashMap<>();
   private final Map<String, BigDecimal> scales = new LinkedHashMap<>();
@@ -76,6 +78,7 @@ final class MappingParser {
             roles,
             roleConstants,
             values,
+            listed,
             constants,
             codes,
             scales,
@@ -110,6 +113,7 @@ final class MappingParser {
     }
     Matcher ofColumn = OF_COLUMN.matcher(target);
     Matcher verdict = VERDICT.matcher(target);
+    Matcher ofList = LISTED.matcher(target);
     Role role = role(folded);
     if (SETTINGS.contains(folded)) {
       settings.put(folded, source);
@@ -118,6 +122,8 @@ final class MappingParser {
           Verdict.valueOf(verdict.group(1).toUpperCase(Locale.ROOT)), verdict.group(2), source);
     } else if (ofColumn.matches()) {
       columnSetting(ofColumn.group(1).toLowerCase(Locale.ROOT), ofColumn.group(2), source);
+    } else if (ofList.matches() && !isConstant) {
+      listed.put(source, ofList.group(ofList.group(1) == null ? 2 : 1));
     } else if (target.endsWith(TABLE_INTERVAL) && !isConstant) {
       rules.periodic.add(source);
       variable(target.substring(0, target.length() - TABLE_INTERVAL.length()), source, false);
@@ -228,6 +234,7 @@ final class MappingParser {
     if (!mapping.describesColumns()) {
       if (constants.isEmpty()
           && !rules.needsColumns
+          && listed.isEmpty()
           && columnMissing.isEmpty()
           && scales.isEmpty()
           && filters.isEmpty()
@@ -241,8 +248,9 @@ final class MappingParser {
           "the mapping of a long table needs both 'variable = COLUMN' and 'value = COLUMN'");
     }
     boolean describesStations =
-        Stream.concat(roles.keySet().stream(), roleConstants.keySet().stream())
-            .anyMatch(role -> role.compareTo(Role.NAME) >= 0);
+        !listed.isEmpty()
+            || Stream.concat(roles.keySet().stream(), roleConstants.keySet().stream())
+                .anyMatch(role -> role.compareTo(Role.NAME) >= 0);
     if (mapping.isStationList()) {
       boolean onlyPositions =
           Stream.concat(values.values().stream(), constants.keySet().stream())
@@ -252,6 +260,9 @@ final class MappingParser {
       }
     } else if (values.isEmpty() && !mapping.isLong()) {
       throw needsTimeAndVariable();
+    } else if (!listed.isEmpty()) {
+      throw invalid(
+          "the mapping has a time and also from, to or column, which are for station lists; remove one");
     } else if (describesStations) {
       throw invalid(
           "the mapping has a time and also name, state, country, status or timeZone, which are for"

@@ -3,6 +3,7 @@ package org.mesohub.format.synoptic;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.RowSink;
@@ -24,11 +26,13 @@ import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Verdict;
+import org.mesohub.quality.EditCheck;
 
 /**
  * Parses one station of a response of Synoptic's API: its metadata and its values, one array per
@@ -145,6 +149,10 @@ final class SynopticStation {
   private final SynopticTimes clock;
   private final RowSink sink;
   private final Map<String, String> facts = new LinkedHashMap<>();
+
+  /** Where the values of the remaining members begin; one more than a list can store. */
+  private final Map<String, Integer> others = new LinkedHashMap<>();
+
   private SynopticUnits units;
   private int observations = -1;
   private int flags = -1;
@@ -186,9 +194,15 @@ final class SynopticStation {
               "LONGITUDE",
               "ELEVATION" ->
               facts.put(name, json.text());
-          default -> json.skip();
+          default -> addOther(name, skipped(json));
         }
       }
+    }
+  }
+
+  private void addOther(String name, int offset) {
+    if (others.size() <= EditCheck.ATTRIBUTES_MAX) {
+      others.put(name, offset);
     }
   }
 
@@ -207,17 +221,53 @@ final class SynopticStation {
   StationRecord described(String defaultNetwork) {
     String network = network();
     String zone = fact("TIMEZONE");
+    var record =
+        new StationRecord(
+            new StationKey(network.isEmpty() ? defaultNetwork : network, id()),
+            fact("NAME"),
+            fact("STATE"),
+            fact("COUNTRY"),
+            number("LATITUDE"),
+            number("LONGITUDE"),
+            elevation(),
+            "",
+            fact("STATUS"),
+            LocalTimeResolver.zone(zone) == null ? "" : zone);
+    Map<String, String> attributes = new HashMap<>();
+    addAttribute(attributes, "MNET_SHORTNAME", fact("MNET_SHORTNAME"));
+    if (record.timeZone().isEmpty()) {
+      addAttribute(attributes, "TIMEZONE", zone);
+    }
+    others.forEach((name, offset) -> addAttributes(attributes, name, source.at(offset)));
     return new StationRecord(
-        new StationKey(network.isEmpty() ? defaultNetwork : network, id()),
-        fact("NAME"),
-        fact("STATE"),
-        fact("COUNTRY"),
-        number("LATITUDE"),
-        number("LONGITUDE"),
-        elevation(),
-        "",
-        fact("STATUS"),
-        LocalTimeResolver.zone(zone) == null ? "" : zone);
+        record.key(),
+        record.description(),
+        new StationRecord.Details(TimeRange.ALL, false, Map.of(), attributes, List.of()));
+  }
+
+  /** The period of record has an attribute for each end; other objects stay JSON. */
+  private void addAttributes(Map<String, String> attributes, String name, JsonCursor json) {
+    if (name.equals("PERIOD_OF_RECORD") && json.peek() == '{' && json.enter('{')) {
+      for (String end = json.name(); end != null; end = json.name()) {
+        addAttribute(attributes, name + "." + end, json.text());
+      }
+    } else {
+      addAttribute(attributes, name, json.text());
+    }
+  }
+
+  private void addAttribute(Map<String, String> attributes, String name, String value) {
+    if (name.isBlank()
+        || attributes.size() == EditCheck.ATTRIBUTES_MAX
+        || Stream.of(name, value)
+            .anyMatch(
+                text -> text.getBytes(StandardCharsets.UTF_8).length > EditCheck.TEXT_BYTES_MAX)) {
+      sink.warn(
+          "'%.80s' is not stored for some stations: they have at most %d attributes of %d bytes"
+              .formatted(name, EditCheck.ATTRIBUTES_MAX, EditCheck.TEXT_BYTES_MAX));
+    } else if (!List.of("", "null", "{}", "[]").contains(value)) {
+      attributes.put(name, value);
+    }
   }
 
   /** Without the network that nodes of Mesohub put before an ambiguous id: {@code 153/WBB}. */
