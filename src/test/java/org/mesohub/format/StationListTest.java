@@ -3,6 +3,7 @@ package org.mesohub.format;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
@@ -64,7 +65,10 @@ class StationListTest {
                 + "XX1,,Here, there,LA,US,29.9,-92.0,,1,NWS/FAA,INACTIVE,2,Service,,,,,;\n");
 
     assertThat(all.rejects).isEmpty();
-    assertThat(all.stations.get(0))
+    assertThat(all.stations.get(0).details().attributes())
+        .isEqualTo(
+            Map.of("primary provider id", "2", "primary provider", "National Weather Service"));
+    assertThat(new StationRecord(all.stations.get(0).key(), all.stations.get(0).description()))
         .isEqualTo(
             new StationRecord(
                 new StationKey("1", "KIYA"),

@@ -3,7 +3,11 @@ package org.mesohub.cli.read;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +25,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Provenance;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.HistoryColumns;
@@ -88,7 +93,7 @@ public final class ResultWriter {
       writer.head(buffer);
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         AnswerBatch named = principals == null ? batch : principals.addTo(batch);
-        writer.rows(format.rows(inZone(HistoryColumns.with(named))), buffer);
+        writer.rows(format.rows(relabelled(inZone(HistoryColumns.with(named)))), buffer);
         if (writer instanceof ResultTableWriter table) {
           table.pause(answer, buffer);
         }
@@ -116,20 +121,43 @@ public final class ResultWriter {
         .anyMatch(marks -> IntStream.range(0, rows.rows()).anyMatch(marks::isPresent));
   }
 
-  /** The commit times of a history are texts, so the writers do not convert them. */
-  private ObservationBatch inZone(ObservationBatch rows) {
-    int index = history && !style.isUtc() ? rows.indexOf(Provenance.COMMIT_TIME).orElse(-1) : -1;
+  /** Makes the column "adjusted" name values by their headings, where those are not the labels. */
+  private ObservationBatch relabelled(ObservationBatch rows) {
+    int index = rows.indexOf(Quality.ADJUSTED).orElse(-1);
     if (index < 0) {
       return rows;
     }
+    boolean isTable = format == ResultFormat.table;
+    Map<String, String> names = new HashMap<>();
+    for (ColumnVector cells : rows.columns()) {
+      String label = VariableDictionary.label(cells.column());
+      String heading = style.heading(cells.column());
+      // A file keeps labels, by which a put recognizes adjusted values.
+      boolean isUsable = isTable || heading.equals(label);
+      names.put(label, isUsable ? heading : Headings.dictionary.of(cells.column()));
+    }
+    return withTexts(
+        rows,
+        index,
+        marks ->
+            Stream.of(marks.split(" ", -1))
+                .map(label -> names.getOrDefault(label, label))
+                .collect(Collectors.joining(isTable ? "; " : " ")));
+  }
+
+  /** The commit times of a history are texts, so the writers do not convert them. */
+  private ObservationBatch inZone(ObservationBatch rows) {
+    int index = history && !style.isUtc() ? rows.indexOf(Provenance.COMMIT_TIME).orElse(-1) : -1;
+    return index < 0 ? rows : withTexts(rows, index, time -> style.time(Timestamps.parse(time)));
+  }
+
+  private static ObservationBatch withTexts(
+      ObservationBatch rows, int index, UnaryOperator<String> change) {
     var columns = new ArrayList<>(rows.columns());
-    var utc = (ColumnVector.Texts) columns.get(index);
-    String[] local =
-        Stream.of(utc.dictionary())
-            .map(time -> style.time(Timestamps.parse(time)))
-            .toArray(String[]::new);
+    var old = (ColumnVector.Texts) columns.get(index);
+    String[] texts = Stream.of(old.dictionary()).map(change).toArray(String[]::new);
     columns.set(
-        index, new ColumnVector.Texts(utc.column(), rows.rows(), utc.states(), utc.codes(), local));
+        index, new ColumnVector.Texts(old.column(), rows.rows(), old.states(), old.codes(), texts));
     return new ObservationBatch(
         rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns);
   }

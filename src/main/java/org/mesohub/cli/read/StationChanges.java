@@ -6,8 +6,10 @@ import java.util.stream.Stream;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.proto.v1.StationInfo;
+import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.History;
+import org.mesohub.station.Period;
 
 /** Names the stations whose history one line of a listing does not show. */
 final class StationChanges {
@@ -23,7 +25,13 @@ final class StationChanges {
     }
     History history = EditCodec.read(station.getHistory());
     String id = station.getStation().getNetwork() + "/" + station.getStation().getId();
-    if (history.hasMoved()) {
+    long sites =
+        history.periods().stream()
+            .filter(Period::hasPosition)
+            .map(period -> Description.NONE.withPositionOf(period.description()))
+            .distinct()
+            .count();
+    if (sites > 1) {
       moved.add(id);
     }
     if (!history.formerIds().isEmpty()) {
@@ -36,7 +44,7 @@ final class StationChanges {
 
   List<String> notices() {
     return Stream.of(
-            notice("the position depends on the time, and is the current one, for ", moved),
+            notice("moved, and listed at the current position: ", moved),
             notice("renamed: ", renamed),
             notice("retired: ", retired))
         .flatMap(lines -> lines)

@@ -19,8 +19,8 @@ import org.mesohub.station.Period;
  * @param name of a sensor, its variable
  */
 record Fact(String kind, String name, String value, TimeRange period) {
-  static final String FIELD = "field";
-  private static final String SENSOR = "sensor";
+  private static final String FIELD = "field";
+  static final String SENSOR = "sensor";
 
   private static final String IDENTIFIER = "identifier";
   private static final String ATTRIBUTE = "attribute";

@@ -225,6 +225,13 @@ final class FieldOptions {
             .formatted(word, known));
   }
 
+  /** Whether a sensor is installed with only some of its properties. */
+  boolean hasPartialSensor() {
+    return !variables.isEmpty()
+        && !cleared.contains(SENSOR)
+        && (height == null || model.isBlank() || serial.isBlank());
+  }
+
   private List<Change.Sensor> sensors() {
     boolean isDescribed = height != null || !model.isBlank() || !serial.isBlank();
     if (variables.isEmpty()) {

@@ -60,7 +60,7 @@ final class ShowOptions {
         console.message(
             (commit == 0
                     ? "station '%s' is not known; see 'mesohub stations'"
-                    : "station '%s' had no records at that commit; see 'mesohub commits'")
+                    : "no records had the id '%s' at that commit; see 'mesohub commits'")
                 .formatted(StationArguments.selector(key)));
       }
       explain(console, found);

@@ -52,7 +52,8 @@ final class StationArguments {
           "unexpected argument '%s': --station names the station; quote a value that has blanks"
               .formatted(first));
     }
-    return (first == null ? named : List.of(first)).stream().map(this::key).distinct().toList();
+    return (first == null ? named : List.of(first.split(",", -1)))
+        .stream().map(this::key).distinct().toList();
   }
 
   List<StationKey> some() {

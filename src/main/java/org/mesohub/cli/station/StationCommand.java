@@ -75,6 +75,11 @@ public final class StationCommand implements Runnable {
     try (EditRun run = options.connect(console, times.zone())) {
       KnownStation known = known(run, key);
       List<Fact> replaced = commit(run, key, known, period, fields.changes(known.history()));
+      if (fields.hasPartialSensor()
+          && replaced.stream().anyMatch(fact -> fact.kind().equals(Fact.SENSOR))) {
+        console.message(
+            "a sensor is replaced as a whole; repeat the command with the --height, --model and --serial that still hold");
+      }
       replaced.stream()
           .collect(Collectors.groupingBy(Fact::subject))
           .forEach(

@@ -67,7 +67,7 @@ final class ListColumns {
   private static final List<Role> SCHEMES = List.of(Role.WIGOS, Role.WMO, Role.ICAO);
   private static final List<Role> DEVICE = List.of(Role.MODEL, Role.SERIAL, Role.HEIGHT);
   private static final Pattern NO_VALUE = Pattern.compile("(?i)|null|#N/A|NaN|NA|-9999(\\.0+)?");
-  private static final Pattern NO_IDENTIFIER = Pattern.compile("9{5,}|-+");
+  private static final Pattern NO_IDENTIFIER = Pattern.compile("9{5,}(\\.0)?|-+");
   private static final Pattern HEIGHT_UNIT = Pattern.compile("height(.+)$");
 
   private final Table table;
@@ -276,6 +276,8 @@ final class ListColumns {
       String scheme = role.name().toLowerCase(Locale.ROOT);
       String wrong = Identifiers.fault(scheme, id);
       put(wrong == null ? identifiers : others, wrong == null ? scheme : name(index), row, index);
+      // A data frame writes the integers of a column with gaps as 72572.0.
+      identifiers.computeIfPresent(scheme, (any, text) -> text.replaceFirst("\\.0$", ""));
       if (wrong != null && !warnedOfWigos) {
         warnedOfWigos = true;
         context.sink().warn(wrong + "; such cells are stored as the attribute " + name(index));

@@ -178,6 +178,9 @@ public final class StationListSection implements TableSection {
     if (details == null) {
       return columns.fault;
     }
+    if (details.isDated() && hasSite == description.get(Field.LONGITUDE).isEmpty()) {
+      return "a dated line has only one of latitude and longitude; give both, or neither";
+    }
     if (hasSite && !details.isDated()) {
       checkSite(described);
     } else if (hasSite && !hasElevations && !warnedOfElevation) {

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -232,6 +233,12 @@ public class SynopticReaderTest {
     Collected all = Collected.of(STATIONS);
 
     assertThat(all.stations)
+        .extracting(station -> station.details().attributes())
+        .containsExactly(
+            Map.of("ID", "1", "PERIOD_OF_RECORD.start", "1997-01-01T00:00:00Z"),
+            Map.of("TIMEZONE", "Nowhere"));
+    assertThat(all.stations)
+        .map(station -> new StationRecord(station.key(), station.description()))
         .containsExactly(
             new StationRecord(
                 new StationKey("153", "WBB"),

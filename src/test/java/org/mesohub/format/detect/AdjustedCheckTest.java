@@ -1,0 +1,27 @@
+package org.mesohub.format.detect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.mesohub.format.TextInput;
+
+class AdjustedCheckTest {
+  private static TextInput table(String adjusted) {
+    return TextInput.of(
+        "network,station,time,TMPF,adjusted[]!text",
+        "n,A,2024-01-01T00:00:00Z,50,",
+        "n,A,2024-01-01T01:00:00Z,51," + adjusted);
+  }
+
+  @Test
+  void rows_that_name_adjusted_values_are_refused() {
+    assertThat(table("TMPF").refusal()).contains("values of TMPF are adjusted", "--raw");
+    assertThat(table("air_temperature_2 dew_point").refusal()).contains("--raw");
+  }
+
+  @Test
+  void a_column_that_names_no_variable_is_the_users_own() {
+    assertThat(table("by hand").rows()).last().asString().contains("by hand");
+    assertThat(table("").rows()).hasSize(2).noneMatch(row -> row.contains("adjusted"));
+  }
+}
