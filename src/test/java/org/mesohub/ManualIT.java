@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of the README, the tutorial, the how-to and the page of formats in a temporary
- * folder, on a free port.
+ * Runs the commands of the README, the tutorial, the how-to pages and the page of formats in a
+ * temporary folder, on a free port.
  *
  * <p>An {@code sh} block must succeed silently. In a {@code console} block, each line after {@code
  * $} must print the lines below it, where an ellipsis matches any text within a line. The jar is
@@ -57,6 +57,7 @@ class ManualIT {
     formats.add(0, new Step("export PATH=\"$PWD/deploy:$PATH\"", ""));
     run("formats", formats);
     run("howto", steps("docs/HOWTO.md"));
+    run("maintain", steps("docs/MAINTAIN.md"));
 
     try (Stream<Path> folders = Files.list(root.resolve("tmp"))) {
       Path plot =

@@ -30,7 +30,7 @@ public record StationRecord(
    * What an entry says beyond its description.
    *
    * @param period {@link TimeRange#ALL} for an undated entry
-   * @param lacksElevation whether it has a position and leaves the elevation empty
+   * @param lacksElevation whether it is dated, has a position and leaves the elevation empty
    * @param entries a sensor, a note
    */
   @Internal
@@ -108,7 +108,7 @@ public record StationRecord(
     var describe =
         new Change.Describe(
             description,
-            details.isDated() && details.lacksElevation ? Set.of(Field.ELEVATION) : Set.of(),
+            details.lacksElevation ? Set.of(Field.ELEVATION) : Set.of(),
             details.identifiers,
             details.attributes,
             !details.isDated());

@@ -86,7 +86,7 @@ class HelpTest {
   }
 
   private static List<String> options(String help) {
-    return matches("(?m)^  (?:-\\w, | {4})(--[\\w-]+)", help);
+    return matches("(?m)^  (?:-\\w, | {4})(?:--[\\w-]+, )*(--[\\w-]+)", help);
   }
 
   private static String help(String command) {

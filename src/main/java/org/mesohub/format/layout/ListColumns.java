@@ -252,7 +252,8 @@ final class ListColumns {
       entries.add(new Change.Note(note));
     }
     entries.removeIf(entry -> !isValid(row, entry));
-    return new StationRecord.Details(period, lacksElevation, identifiers, others, entries);
+    return new StationRecord.Details(
+        period, lacksElevation && !period.equals(TimeRange.ALL), identifiers, others, entries);
   }
 
   private void put(Map<String, String> values, String name, TableRow row, int index) {

@@ -185,7 +185,8 @@ class ListColumnsTest {
 
     assertThat(only(swaps).entries())
         .containsExactly(new Change.Sensor("wind_speed", "3.05", "", "W7"));
-    assertThat(TextInput.of("station,time,note", "A,2020-07-01T00:00Z,dew").read().stations)
+    assertThat(
+            TextInput.of("network,station,time,note", "n,A,2020-07-01T00:00Z,dew").read().stations)
         .isEmpty();
   }
 
