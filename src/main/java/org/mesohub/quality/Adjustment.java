@@ -24,10 +24,15 @@ final class Adjustment {
 
   private static final long DIGITS_END = Decimal.pow10(CellState.SCALE_MAX);
 
+  /** The product of two smaller numbers, plus a third, has fewer digits than a cell. */
+  private static final long SMALL_END = 1 << 29;
+
   private final BigDecimal gain;
   private final BigDecimal offset;
   private final long gainDigits;
   private final long offsetDigits;
+  private final double binaryGain;
+  private final double binaryOffset;
   private final boolean rotates;
   private final @Nullable Trace trace;
 
@@ -47,6 +52,8 @@ final class Adjustment {
     }
     this.gainDigits = gain.unscaledValue().longValueExact();
     this.offsetDigits = offset.unscaledValue().longValueExact();
+    this.binaryGain = gain.doubleValue();
+    this.binaryOffset = offset.doubleValue();
   }
 
   private static BigDecimal plain(BigDecimal number) {
@@ -71,26 +78,82 @@ final class Adjustment {
     return BigDecimal.valueOf(converted.unscaled(), converted.scale());
   }
 
+  Bounds apply(Bounds before) {
+    if (rotates) {
+      return before.union(Bounds.of(0, CIRCLE));
+    }
+    Bounds after = before.mapped(binaryGain, binaryOffset);
+    return trace != null && trace.mayLieIn(before.lower(), before.upper())
+        ? after.union(before)
+        : after;
+  }
+
   /** Adjusts the values of some rows in place. */
   void apply(ColumnVector cells, int from, int to) {
     byte[] states = cells.states();
-    for (int row = from; row < to; row++) {
+    for (int row = from; row < to; ) {
       if (states[row] < 0 || (trace != null && trace.matches(cells, row))) {
-        continue;
-      }
-      if (cells instanceof ColumnVector.Floats floats) {
+        row++;
+      } else if (cells instanceof ColumnVector.Floats floats) {
         floats.values()[row] = apply(floats.values()[row]);
+        row++;
       } else {
-        apply(states, ((ColumnVector.Decimals) cells).unscaled(), row);
+        long[] unscaled = ((ColumnVector.Decimals) cells).unscaled();
+        int end = applySmall(states, unscaled, row, to);
+        if (end == row) {
+          apply(states, unscaled, end++);
+        }
+        row = end;
       }
     }
+  }
+
+  /** Adjusts rows while they share a state and cannot overflow; returns the first other row. */
+  private int applySmall(byte[] states, long[] unscaled, int from, int to) {
+    byte state = states[from];
+    int own = CellState.scale(state);
+    int scale = Math.max(own + gain.scale(), offset.scale());
+    if (rotates || scale > CellState.SCALE_MAX) {
+      return from;
+    }
+    long addend = digits(0, own, scale);
+    long factor = digits(1, own, scale) - addend;
+    if (!isSmall(addend) || !isSmall(factor)) {
+      return from;
+    }
+    int row = from;
+    for (;
+        row < to
+            && states[row] == state
+            && isSmall(unscaled[row])
+            && (trace == null || !trace.matches(unscaled[row], state));
+        row++) {
+      set(states, unscaled, row, unscaled[row] * factor + addend, scale, own);
+    }
+    return row;
+  }
+
+  private static boolean isSmall(long digits) {
+    return digits > -SMALL_END && digits < SMALL_END;
+  }
+
+  /** Without the zeros that end it beyond the scale of the stored value. */
+  private static void set(
+      byte[] states, long[] unscaled, int row, long result, int resultScale, int own) {
+    long digits = result;
+    int scale = resultScale;
+    for (; scale > own && digits % 10 == 0; scale--) {
+      digits /= 10;
+    }
+    unscaled[row] = digits;
+    states[row] = (byte) scale;
   }
 
   private float apply(float value) {
     if (rotates && !isAngle(value)) {
       return value;
     }
-    double result = value * gain.doubleValue() + offset.doubleValue();
+    double result = value * binaryGain + binaryOffset;
     return (float) (rotates ? result - CIRCLE * Math.floor(result / CIRCLE) : result);
   }
 
@@ -108,13 +171,9 @@ final class Adjustment {
     long digits = scale > CellState.SCALE_MAX ? DIGITS_END : digits(unscaled[row], own, scale);
     if (digits <= -DIGITS_END || digits >= DIGITS_END) {
       applyRounded(states, unscaled, row);
-      return;
+    } else {
+      set(states, unscaled, row, digits, scale, own);
     }
-    for (; scale > own && digits % 10 == 0; scale--) {
-      digits /= 10;
-    }
-    unscaled[row] = digits;
-    states[row] = (byte) scale;
   }
 
   /** The digits of the result at a scale; {@link #DIGITS_END} if a long cannot hold them. */

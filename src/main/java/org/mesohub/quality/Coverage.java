@@ -1,6 +1,8 @@
 package org.mesohub.quality;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -27,8 +29,33 @@ public final class Coverage {
     this.spans = spans;
   }
 
+  private List<Span> spans(Column column) {
+    if (spans.isEmpty()) {
+      return spans;
+    }
+    var covers = new BitSet();
+    var seen = new BitSet();
+    var own = new ArrayList<Span>();
+    for (Span span : spans) {
+      int number = span.rule.targetNumber;
+      if (!seen.get(number)) {
+        seen.set(number);
+        covers.set(number, span.rule.target.covers(column));
+      }
+      if (covers.get(number)) {
+        own.add(span);
+      }
+    }
+    return own;
+  }
+
   public boolean isEmpty() {
     return spans.isEmpty();
+  }
+
+  /** Whether a rule covers a cell of a column. */
+  public boolean covers(Column column) {
+    return !spans(column).isEmpty();
   }
 
   /**
@@ -38,8 +65,8 @@ public final class Coverage {
   @SuppressWarnings("ReferenceEquality") // the cells are copied before their first change
   public ColumnVector adjust(ColumnVector cells) {
     ColumnVector result = cells;
-    for (Span span : spans) {
-      if (span.rule.adjusts() && span.rule.target.covers(cells.column()) && hasValue(cells, span)) {
+    for (Span span : spans(cells.column())) {
+      if (span.rule.adjusts() && hasValue(cells, span)) {
         result = result == cells ? copy(cells) : result;
         span.rule.adjustment(cells.column()).apply(result, span.from, span.to);
       }
@@ -70,8 +97,8 @@ public final class Coverage {
   /** Per row whether an adjustment covers a column; null if none does. */
   public boolean @Nullable [] adjusted(Column column) {
     boolean[] adjusted = null;
-    for (Span span : spans) {
-      if (span.rule.adjusts() && span.rule.target.covers(column)) {
+    for (Span span : spans(column)) {
+      if (span.rule.adjusts()) {
         adjusted = adjusted == null ? new boolean[rows] : adjusted;
         Arrays.fill(adjusted, span.from, span.to, true);
       }
@@ -82,8 +109,8 @@ public final class Coverage {
   /** Per row the grade of the latest flag of a column, or null; null if no row has one. */
   public @Nullable Grade @Nullable [] grades(Column column) {
     @Nullable Grade[] grades = null;
-    for (Span span : spans) {
-      if (span.rule.edit.change() instanceof Change.Flag flag && span.rule.target.covers(column)) {
+    for (Span span : spans(column)) {
+      if (span.rule.edit.change() instanceof Change.Flag flag) {
         grades = grades == null ? new @Nullable Grade[rows] : grades;
         Arrays.fill(grades, span.from, span.to, flag.grade());
       }

@@ -1,7 +1,9 @@
 package org.mesohub.quality;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.Map;
-import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.mesohub.observation.Column;
 import org.mesohub.station.Change;
@@ -9,14 +11,40 @@ import org.mesohub.station.Edit;
 
 /** A flag or an adjustment, prepared for reads. Thread-safe. */
 final class Rule {
+  static final Comparator<Rule> ORDER = Comparator.comparingInt(rule -> rule.order);
+
   final Edit edit;
   final Target target;
+  final int targetNumber;
 
+  /** The hash of its id. */
+  final long hashHigh;
+
+  final long hashLow;
+
+  private final int order;
   private final Map<Column, Adjustment> byColumn = new ConcurrentHashMap<>(2);
 
-  Rule(Edit edit, Change.Rule change) {
+  /**
+   * @param order its position in {@link Edit#ORDER}
+   */
+  Rule(Edit edit, int order, Target target, int targetNumber) {
+    UUID hash = UUID.nameUUIDFromBytes(edit.id().getBytes(StandardCharsets.UTF_8));
     this.edit = edit;
-    this.target = Objects.requireNonNull(Target.parse(change.variable()), change.variable());
+    this.order = order;
+    this.target = target;
+    this.targetNumber = targetNumber;
+    this.hashHigh = hash.getMostSignificantBits();
+    this.hashLow = hash.getLeastSignificantBits();
+  }
+
+  /** The bounds of values that it covers. A flag may remove those at the bounds. */
+  Bounds apply(Bounds before, Column column) {
+    try {
+      return adjusts() ? adjustment(column).apply(before) : before.union(before);
+    } catch (InapplicableRuleException e) {
+      return Bounds.UNKNOWN; // reading the values reports it
+    }
   }
 
   boolean adjusts() {

@@ -1,57 +1,54 @@
 package org.mesohub.quality;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
 
-/** The flags and adjustments in force, indexed by every id of their stations. Immutable. */
+/**
+ * Some of the flags and adjustments in force, under every id of their stations. Selections share
+ * one index. Immutable.
+ */
 @Internal(shared = true)
 public final class Rules {
-  public static final Rules NONE = new Rules(Map.of());
+  public static final Rules NONE = of(Ledger.EMPTY);
 
-  /** Each list is in {@link Edit#ORDER}, and not empty. */
-  private final Map<StationKey, List<Rule>> byStation;
+  private final RuleIndex index;
 
-  private Rules(Map<StationKey, List<Rule>> byStation) {
-    this.byStation = byStation;
+  /** Entries of the index. */
+  private final BitSet selected;
+
+  private Rules(RuleIndex index, BitSet selected) {
+    this.index = index;
+    this.selected = selected;
   }
 
   public static Rules of(Ledger ledger) {
-    var byStation = new HashMap<StationKey, List<Rule>>();
-    for (Edit edit : ledger.inForce()) {
-      if (edit.change() instanceof Change.Rule change) {
-        var rule = new Rule(edit, change);
-        for (StationKey id : ledger.renames().idsOf(edit.station())) {
-          byStation.computeIfAbsent(id, absent -> new ArrayList<>()).add(rule);
-        }
-      }
-    }
-    return byStation.isEmpty() ? NONE : new Rules(byStation);
+    var index = new RuleIndex(ledger);
+    var all = new BitSet(index.size());
+    all.set(0, index.size());
+    return new Rules(index, all);
   }
 
   public boolean isEmpty() {
-    return byStation.isEmpty();
+    return selected.isEmpty();
   }
 
-  /** The number of station ids that have rules. */
-  public int stations() {
-    return byStation.size();
+  /** The number of rules; that of a renamed station counts once for each id. */
+  public int size() {
+    return selected.cardinality();
   }
 
   /** The rules for some rows; an empty collection does not restrict. */
@@ -59,19 +56,26 @@ public final class Rules {
     if (isEmpty()) {
       return this;
     }
-    var named = new HashSet<>(stations);
-    Stream<StationKey> ids =
-        !named.isEmpty() && named.stream().noneMatch(one -> one.network().isEmpty())
-            ? named.stream().map(one -> new StationKey(one.network(), one.station()))
-            : byStation.keySet().stream()
-                .filter(
-                    id ->
-                        named.isEmpty()
-                            || named.contains(new StationSelector("", id.station()))
-                            || named.contains(new StationSelector(id.network(), id.station())));
-    return filtered(
-        ids.filter(id -> networks.isEmpty() || networks.contains(id.network())),
-        rule -> rule.edit.overlaps(range));
+    var found = new BitSet();
+    for (RuleIndex.Station station : stations.isEmpty() ? index.stations : named(stations)) {
+      if (!range.isEmpty() && (networks.isEmpty() || networks.contains(station.id().network()))) {
+        index.overlapping(station, range.fromMicros(), range.toMicros() - 1, found::set);
+      }
+    }
+    found.and(selected);
+    return new Rules(index, found);
+  }
+
+  private List<RuleIndex.Station> named(Collection<StationSelector> selectors) {
+    var stations = new ArrayList<RuleIndex.Station>();
+    for (StationSelector selector : selectors) {
+      for (RuleIndex.Station station : index.named(selector.station())) {
+        if (selector.matches(station.id())) {
+          stations.add(station);
+        }
+      }
+    }
+    return stations;
   }
 
   /** The rules that cover one of some columns. */
@@ -79,82 +83,161 @@ public final class Rules {
     if (isEmpty()) {
       return this;
     }
-    var covers = new HashMap<Target, Boolean>();
-    return filtered(
-        byStation.keySet().stream(),
-        rule -> covers.computeIfAbsent(rule.target, one -> columns.stream().anyMatch(one::covers)));
+    var covers = new Boolean[index.targets.size()];
+    var found = new BitSet(selected.length());
+    for (int entry = selected.nextSetBit(0); entry >= 0; entry = selected.nextSetBit(entry + 1)) {
+      Rule rule = index.rule(entry);
+      if (covers[rule.targetNumber] == null) {
+        covers[rule.targetNumber] = columns.stream().anyMatch(rule.target::covers);
+      }
+      if (covers[rule.targetNumber]) {
+        found.set(entry);
+      }
+    }
+    return new Rules(index, found);
   }
 
   /** Without the flags. */
   public Rules adjustments() {
-    return filtered(byStation.keySet().stream(), Rule::adjusts);
-  }
-
-  private Rules filtered(Stream<StationKey> ids, Predicate<Rule> wanted) {
-    var some = new HashMap<StationKey, List<Rule>>();
-    ids.forEach(
-        id -> {
-          for (Rule rule : byStation.getOrDefault(id, List.of())) {
-            if (wanted.test(rule)) {
-              some.computeIfAbsent(id, absent -> new ArrayList<>()).add(rule);
-            }
-          }
-        });
-    return some.isEmpty() ? NONE : new Rules(some);
+    if (isEmpty()) {
+      return this;
+    }
+    BitSet found = selected.get(0, selected.length());
+    found.and(index.adjusting);
+    return new Rules(index, found);
   }
 
   /** The edits, each once, in {@link Edit#ORDER}. */
   public List<Edit> edits() {
-    return rules().distinct().map(rule -> rule.edit).sorted(Edit.ORDER).toList();
+    return selected.stream()
+        .mapToObj(index::rule)
+        .distinct()
+        .sorted(Rule.ORDER)
+        .map(rule -> rule.edit)
+        .toList();
   }
 
-  /** Whether an adjustment covers a column. */
-  public boolean adjusts(Column column) {
-    return rules().anyMatch(rule -> rule.adjusts() && rule.target.covers(column));
+  /** Identifies the {@link #edits}: the sum of the hashes of their ids. */
+  public UUID hash() {
+    long high = 0;
+    long low = 0;
+    for (int entry = selected.nextSetBit(0); entry >= 0; entry = selected.nextSetBit(entry + 1)) {
+      high += index.rule(entry).hashHigh;
+      low += index.rule(entry).hashLow;
+    }
+    return new UUID(high, low);
   }
 
-  private Stream<Rule> rules() {
-    return byStation.values().stream().flatMap(List::stream);
+  /** The rules of a station whose periods overlap a closed range, in their order. */
+  private List<Rule> overlapping(RuleIndex.Station station, long first, long last) {
+    var found = new ArrayList<Rule>();
+    index.overlapping(
+        station,
+        first,
+        last,
+        entry -> {
+          if (selected.get(entry)) {
+            found.add(index.rule(entry));
+          }
+        });
+    found.sort(Rule.ORDER);
+    return found;
+  }
+
+  /**
+   * The bounds of a column's values after the rules, in rows between two stations and two times,
+   * all included. Returns the same object if no rule touches them.
+   */
+  @SuppressWarnings("ReferenceEquality")
+  public Bounds bounds(
+      Bounds stored,
+      Column column,
+      StationKey first,
+      StationKey last,
+      long firstMicros,
+      long lastMicros) {
+    if (first.equals(last)) {
+      RuleIndex.Station only = index.station(first);
+      return only == null ? stored : bounds(stored, column, only, firstMicros, lastMicros);
+    }
+    Bounds all = stored;
+    for (int entry = selected.nextSetBit(index.firstEntry(first));
+        entry >= 0 && index.stationOf(entry).id().compareTo(last) <= 0;
+        entry = selected.nextSetBit(index.stationOf(entry).to())) {
+      Bounds own = bounds(stored, column, index.stationOf(entry), firstMicros, lastMicros);
+      all = own == stored ? all : all.union(own);
+    }
+    return all;
+  }
+
+  private Bounds bounds(
+      Bounds stored, Column column, RuleIndex.Station station, long first, long last) {
+    Bounds bounds = stored;
+    for (Rule rule : overlapping(station, first, last)) {
+      if (rule.target.covers(column)) {
+        Bounds after = rule.apply(bounds, column);
+        TimeRange period = rule.edit.period();
+        bounds = period.contains(first) && period.contains(last) ? after : bounds.union(after);
+      }
+    }
+    return bounds;
   }
 
   /** Finds the rules of some rows, which may be in any order. */
   public Coverage cover(int rows, IntFunction<StationKey> stations, IntToLongFunction times) {
-    if (isEmpty()) {
-      return Coverage.NONE;
+    var runs = new int[rows];
+    for (int row = 1; row < rows; row++) {
+      runs[row] = stations.apply(row).equals(stations.apply(row - 1)) ? runs[row - 1] : row;
     }
+    return cover(rows, stations, runs, IntStream.range(0, rows).mapToLong(times).toArray());
+  }
+
+  /**
+   * As {@link #cover(int, IntFunction, IntToLongFunction)}, with one lookup for each run of a
+   * station.
+   *
+   * @param codes per row, equal only for the same station
+   */
+  public Coverage cover(int rows, IntFunction<StationKey> stations, int[] codes, long[] times) {
     var spans = new ArrayList<Coverage.Span>();
     for (int from = 0, to; from < rows; from = to) {
-      StationKey station = stations.apply(from);
-      for (to = from + 1; to < rows && station.equals(stations.apply(to)); ) {
+      for (to = from + 1; to < rows && codes[to] == codes[from]; ) {
         to++;
       }
-      List<Rule> own = byStation.get(station);
-      if (own != null) {
-        addSpans(own, from, to, times, spans);
+      RuleIndex.Station station = index.station(stations.apply(from));
+      for (int start = from, end; station != null && start < to; start = end) {
+        for (end = start + 1; end < to && times[end - 1] <= times[end]; ) {
+          end++;
+        }
+        addSpans(station, times, start, end, spans);
       }
     }
     return spans.isEmpty() ? Coverage.NONE : new Coverage(rows, spans);
   }
 
-  private static void addSpans(
-      List<Rule> rules, int from, int to, IntToLongFunction times, List<Coverage.Span> spans) {
-    long first = Long.MAX_VALUE;
-    long last = Long.MIN_VALUE;
-    for (int row = from; row < to; row++) {
-      first = Math.min(first, times.applyAsLong(row));
-      last = Math.max(last, times.applyAsLong(row));
-    }
-    for (Rule rule : rules) {
-      TimeRange period = rule.edit.period();
-      for (int row = period.overlapsClosed(first, last) ? from : to; row < to; row++) {
-        int start = row;
-        while (row < to && period.contains(times.applyAsLong(row))) {
-          row++;
-        }
-        if (row > start) {
-          spans.add(new Coverage.Span(rule, start, row));
-        }
+  /** For rows whose times ascend. */
+  private void addSpans(
+      RuleIndex.Station station, long[] times, int from, int to, List<Coverage.Span> spans) {
+    for (Rule rule : overlapping(station, times[from], times[to - 1])) {
+      int start = firstAfter(times, from, to, rule.edit.period().fromMicros() - 1);
+      int end = firstAfter(times, start, to, rule.edit.period().toMicros() - 1);
+      if (start < end) {
+        spans.add(new Coverage.Span(rule, start, end));
       }
     }
+  }
+
+  /** The position of the first of some ascending times that is after one; {@code to} for none. */
+  static int firstAfter(long[] times, int from, int to, long time) {
+    int low = from;
+    for (int high = to; low < high; ) {
+      int middle = (low + high) >>> 1;
+      if (times[middle] <= time) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 }

@@ -330,7 +330,7 @@ final class Oracle {
 
   private List<OracleRow> project(Collection<OracleRow> rows, Query query, long asOf) {
     var ids = new HashSet<String>();
-    for (String name : query.variables()) {
+    for (String name : query.quality().stored(query.variables())) {
       ids.add(VariableDictionary.named(name).orElseThrow().variable().id());
     }
     var columns = new HashSet<Column>();
@@ -349,11 +349,12 @@ final class Oracle {
   private static OracleRow marked(
       OracleEdits.Reviewed reviewed, Map<Column, Column> targets, Query query) {
     OracleRow row = project(reviewed.row(), targets);
+    boolean marks = query.quality() == Quality.MARK || query.rules() == RuleMode.WITHOUT_BAD;
     var failed = new ArrayList<String>();
     var adjusted = new ArrayList<String>();
     targets.forEach(
         (column, target) -> {
-          if (query.quality() == Quality.MARK && reviewed.failed().containsKey(column)) {
+          if (marks && reviewed.failed().containsKey(column)) {
             failed.add(VariableDictionary.label(target) + ":" + reviewed.failed().get(column));
           }
           if (reviewed.adjusted().contains(column)) {

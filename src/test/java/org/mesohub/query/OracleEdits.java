@@ -77,7 +77,7 @@ final class OracleEdits {
     }
     List<String> failed = new ArrayList<>();
     double value = cell instanceof Decimal decimal ? decimal.toDouble() : (Float) cell;
-    if (grade != Change.Grade.GOOD) {
+    if (grade != Change.Grade.GOOD && query.quality() != Quality.KEEP) {
       if (VariableDictionary.range(column).filter(range -> !range.contains(value)).isPresent()) {
         failed.add("range");
       }

@@ -42,7 +42,7 @@ public record OracleRow(RowKey key, Map<Column, Object> cells, int flags, Origin
     var cells = new LinkedHashMap<Column, Object>();
     for (ColumnVector vector : rows.columns()) {
       Object cell = Cell.of(vector, row);
-      if (cell != null) {
+      if (cell != null && !vector.column().equals(GaugeRules.COLUMN)) {
         boolean isList = List.of(Quality.FAILED_CHECKS, Quality.ADJUSTED).contains(vector.column());
         cells.put(
             vector.column(),

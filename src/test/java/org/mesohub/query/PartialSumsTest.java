@@ -98,6 +98,12 @@ class PartialSumsTest {
     compareWithSingleRows(PartialSumsTest::oneColumnEach);
   }
 
+  @Test
+  void renamedFlaggedAndAdjustedStations() throws IOException {
+    compareWithSingleRows(
+        seed -> oneColumnEach(seed).curated(seed % 3 == 2 ? 2 : 0, (int) (2 + seed % 4 * 15)));
+  }
+
   /** With mixed scales, gaps, several sources, a few corrections and a few enormous values. */
   static World oneColumnEach(long seed) {
     var random = new World(seed, 0, 0, World.MINUTE);

@@ -36,13 +36,22 @@ public final class RandomQueries {
 
   /** With any treatment of checks and rules, if the world has edits. */
   Query reviewed(Query query) {
-    return world.edits.isEmpty()
-        ? query
-        : query.toBuilder()
-            .hint(query.hint())
-            .quality(world.pick(List.of(Quality.values())))
-            .rules(world.pick(List.of(RuleMode.values())))
-            .build();
+    if (world.edits.isEmpty()) {
+      return query;
+    }
+    Quality quality = world.pick(List.of(Quality.values()));
+    RuleMode rules = world.pick(List.of(RuleMode.values()));
+    // As statistics do; otherwise the result has the marks only if it has a rule.
+    boolean namesMarks = quality == Quality.REMOVE && rules == RuleMode.WITHOUT_BAD;
+    return query.toBuilder()
+        .hint(query.hint())
+        .variables(
+            namesMarks
+                ? List.of("TMPF", "DRCT", Quality.FAILED_CHECKS.variable())
+                : query.variables())
+        .quality(quality)
+        .rules(rules)
+        .build();
   }
 
   List<String> variables() {

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
@@ -26,6 +28,7 @@ import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionRank;
+import org.mesohub.station.Change;
 
 /** Queries answered from tiles, against the row-by-row oracle and against the scan of chunks. */
 class TiledQueriesTest {
@@ -88,11 +91,9 @@ class TiledQueriesTest {
     List<Sourced> rows = read(answer, query);
     assertThat(answer.header()).as("seed %d: %s", seed, query).isEqualTo(expected.header());
     assertThat(rows).as("seed %d: %s", seed, query).isEqualTo(read(expected, query));
-    if (query.quality() == Quality.KEEP) {
-      assertThat(rows.stream().map(Sourced::row).sorted(Comparator.comparing(OracleRow::key)))
-          .as("seed %d: %s", seed, query)
-          .isEqualTo(new Oracle(world, OWNED, (box, station) -> false).query(query));
-    }
+    assertThat(rows.stream().map(Sourced::row).sorted(Comparator.comparing(OracleRow::key)))
+        .as("seed %d: %s", seed, query)
+        .isEqualTo(new Oracle(world, OWNED, (box, station) -> false).query(query));
   }
 
   private Answer openBuilt(QueryEngine engine, World world, Query query) throws IOException {
@@ -118,6 +119,47 @@ class TiledQueriesTest {
     }
     assertThat(tiles.reads).hasValueGreaterThan(1_000);
     assertThat(tiles.discarded).hasValue(0);
+  }
+
+  @Test
+  void renamesFlagsAndAdjustmentsApplyToRawTiles() throws IOException {
+    for (long seed = 0; seed < Seeds.count(16, 60); seed++) {
+      var world = new World(seed, 1 + (int) (seed % 7), 150, 60 * World.MINUTE);
+      QueryEngine engine = tiled(world);
+      Set<String> periods = engine.tilePeriods(world.state());
+      world.curated((int) (seed % 3 * (1 + seed % 4)), (int) (seed % 5 * 12));
+      assertThat(engine.tilePeriods(world.state())).isEqualTo(periods);
+      for (int i = 0; i < 14; i++) {
+        Query query = new RandomQueries(world).reviewed(query(world));
+        check(world, openBuilt(engine, world, query), query, seed);
+      }
+    }
+    assertThat(tiles.reads).hasValueGreaterThan(1_000);
+  }
+
+  @Test
+  void aRenamedStationNeedsNoChunksUnlessItsIdsOverlap() throws IOException {
+    var old = new StationKey("1", "OLD");
+    var current = new StationKey("1", "NEW");
+    World world =
+        World.of(
+            IntStream.range(0, 4)
+                .mapToObj(day -> new RowKey(day < 2 ? old : current, (18_320 + day) * Day.MICROS))
+                .map(
+                    key ->
+                        new Version(key, Map.of(CELSIUS, new Decimal(1, 0)), Origin.local("", "")))
+                .toList());
+    world.nowMicros = LATER;
+    world.edit(1, old, TimeRange.ALL, new Change.Rename("NEW"));
+    QueryEngine engine =
+        plain(world).withTiles(tiles, new TileSettings("", 1, 100, 1, 100, 64, 1 << 18, 0));
+    Query query = Query.of(Selection.ALL.withStations(List.of(StationSelector.parse("OLD"))));
+    Answer answer = openBuilt(engine, world, query);
+    world.chunks.clear();
+
+    assertThat(read(answer, query))
+        .hasSize(4)
+        .allMatch(one -> one.row.key().station().equals(current));
   }
 
   @Test
@@ -201,14 +243,25 @@ class TiledQueriesTest {
 
   @Test
   void theExtremeHintDropsRowsButNeverAWinner() throws IOException {
+    checkExtremes(TiledQueriesTest::temperatures);
+  }
+
+  @Test
+  void theExtremeHintKeepsTheWinnersAmongAdjustedValues() throws IOException {
+    checkExtremes(seed -> temperatures(seed).curated((int) (seed % 2), (int) (3 + seed % 3 * 12)));
+  }
+
+  private void checkExtremes(LongFunction<World> worlds) throws IOException {
     long all = 0;
     long passed = 0;
     for (long seed = 0; seed < Seeds.count(10, 30); seed++) {
-      World world = temperatures(seed);
+      World world = worlds.apply(seed);
       QueryEngine engine = tiled(world);
       for (int sign : List.of(-1, 1)) {
         Query query =
-            Query.of(new RandomQueries(world).selection().filteredBy(null, List.of()))
+            Query.builder(new RandomQueries(world).selection().filteredBy(null, List.of()))
+                .rules(sign < 0 ? RuleMode.APPLY : RuleMode.WITHOUT_BAD)
+                .build()
                 .hinting(new ScanHint.Extreme(CELSIUS, sign < 0, sign > 0 || seed % 2 == 0));
         List<Sourced> expected = read(plain(world).open(world.state(), query), query);
         List<Sourced> rows = read(openBuilt(engine, world, query), query);

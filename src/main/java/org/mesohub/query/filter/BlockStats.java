@@ -1,9 +1,13 @@
 package org.mesohub.query.filter;
 
+import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.quality.Bounds;
+import org.mesohub.quality.Rules;
 import org.mesohub.query.VersionRead;
 import org.mesohub.segment.Chunk;
 
@@ -49,6 +53,26 @@ public record BlockStats(Chunk chunk, ToIntFunction<Column> indexOf, int fromBlo
       max = Double.isNaN(max) || value > max ? value : max;
     }
     return max;
+  }
+
+  @Override
+  public Bounds reviewed(Bounds stored, Column column, Rules rules) {
+    long first = Long.MAX_VALUE;
+    long last = Long.MIN_VALUE;
+    for (int b = fromBlock; b < toBlock; b++) {
+      first = Math.min(first, chunk.block(b).timeMinMicros());
+      last = Math.max(last, chunk.block(b).timeMaxMicros());
+    }
+    // Stations ascend only within a day.
+    boolean oneDay = Day.epochDayOf(first) == Day.epochDayOf(last);
+    List<StationKey> stations = chunk.stations();
+    return rules.bounds(
+        stored,
+        column,
+        stations.get(oneDay ? chunk.block(fromBlock).firstStation() : 0),
+        stations.get(oneDay ? chunk.block(toBlock - 1).lastStation() : stations.size() - 1),
+        first,
+        last);
   }
 
   /** Whether a block has a day that a version read does not filter. */

@@ -10,6 +10,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.quality.Bounds;
 import org.mesohub.quality.Coverage;
 import org.mesohub.query.Quality;
 import org.mesohub.query.VersionRead;
@@ -93,17 +94,23 @@ public record RowPredicate(
     for (List<ColumnPredicate> tests : clauses) {
       boolean may = false;
       for (ColumnPredicate test : tests) {
-        Column column = test.column();
-        may |=
-            !stats.isAbsent(column)
-                && (test.mayMatch(stats.min(column), stats.max(column))
-                    || review.rules().adjusts(column));
+        may = may || (!stats.isAbsent(test.column()) && mayMatch(test, stats));
       }
       if (!may) {
         return false;
       }
     }
     return box == null || box.mayMatch(stats);
+  }
+
+  private boolean mayMatch(ColumnPredicate test, ZoneMap stats) {
+    double min = stats.min(test.column());
+    double max = stats.max(test.column());
+    if (review.rules().isEmpty() || Double.isNaN(min)) {
+      return test.mayMatch(min, max);
+    }
+    Bounds bounds = stats.reviewed(Bounds.of(min, max), test.column(), review.rules());
+    return test.mayMatch(bounds.lower(), bounds.upper());
   }
 
   /** Clears {@code keep} where a row does not match. */

@@ -1,6 +1,8 @@
 package org.mesohub.query.filter;
 
 import org.mesohub.observation.Column;
+import org.mesohub.quality.Bounds;
+import org.mesohub.quality.Rules;
 
 /** Bounds on the cells of some rows, known without decoding them. */
 public interface ZoneMap {
@@ -15,4 +17,7 @@ public interface ZoneMap {
 
   /** Upper bound of the numbers; NaN when there is none. */
   double max(Column column);
+
+  /** Bounds of the numbers after some rules, given those of a column that has numbers. */
+  Bounds reviewed(Bounds stored, Column column, Rules rules);
 }

@@ -46,6 +46,7 @@ public final class BlockRows implements ColumnarRows {
     return rows;
   }
 
+  @Override
   public int[] station() {
     return station == null ? station = block.station() : station;
   }

@@ -33,6 +33,9 @@ public final class ResultFingerprint {
   /** Each is about 50 bytes to hash. */
   private static final int QUICK_RUNS_MAX = 200;
 
+  /** Rules that are selected and hashed in the time of one run. */
+  private static final int RULES_PER_RUN = 128;
+
   /** Longer ranges have a memoized hash. Exports store the fingerprints of single days. */
   private static final int SHORT_DAYS = 64;
 
@@ -85,13 +88,14 @@ public final class ResultFingerprint {
   /** Whether few runs and deletions are to be named. */
   public static boolean isQuick(CatalogueState at, Query query) {
     TimeRange range = query.selection().range().intersect(TimeRange.ALL);
-    if (!at.edits().isIndexed() || (query.asOfCommit() != 0 && !at.edits().isEmpty())) {
+    if (!at.edits().isIndexed()
+        || (query.asOfCommit() != 0 && query.asOfCommit() < at.edits().commit())) {
       return false;
     }
     int runs = at.tombstones().size() + query.selection().stations().size();
-    runs += at.edits().rules().stations();
-    if (runs <= QUICK_RUNS_MAX) {
-      runs += RenamedIds.of(at, query).stations().size();
+    runs += at.edits().rules().size() / RULES_PER_RUN;
+    if (query.selection().stations().isEmpty()) {
+      runs += at.edits().ledger().renames().renamed().size();
     }
     if (!range.isEmpty()) {
       for (DayEntry day :
@@ -143,7 +147,7 @@ public final class ResultFingerprint {
   private void rules(Review review) {
     if (!review.rules().isEmpty()) {
       add(review.withoutBad() ? 1 : 0);
-      review.rules().edits().forEach(edit -> add(edit.id()));
+      add(review.rules().hash().toString());
     }
   }
 

@@ -63,6 +63,11 @@ public record BatchHits(
       }
 
       @Override
+      public int[] station() {
+        return rows.station();
+      }
+
+      @Override
       public long[] timeMicros() {
         return rows.timeMicros();
       }

@@ -13,6 +13,9 @@ public interface ColumnarRows {
   /** The station of a row. */
   StationKey stationAt(int row);
 
+  /** Per row a number that is equal for the same station. */
+  int[] station();
+
   /** The time of each row. */
   long[] timeMicros();
 }

@@ -32,6 +32,7 @@ public interface Hits extends ColumnarRows {
   }
 
   /** Per row, matched or not: index into {@link #stations()}. */
+  @Override
   int[] station();
 
   /** Per row, matched or not. */

@@ -70,9 +70,7 @@ public final class PartialSums {
       }
       stored.add(column);
     }
-    return projection.review().quality() == Quality.KEEP && projection.review().isIdentity()
-        ? stored
-        : null;
+    return projection.review().quality() == Quality.KEEP ? stored : null;
   }
 
   /** Projects and sums hits, except those that a scan has summed itself. */

@@ -21,6 +21,7 @@ import org.mesohub.query.GaugeRules;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RowSources;
+import org.mesohub.query.ScanHint;
 import org.mesohub.query.UnitChoice;
 
 /**
@@ -58,7 +59,8 @@ public record Projection(
     Review own = review.covering(GaugeRules.reviewed(query, returned));
     GaugeRules.columns(query, returned, own.rules())
         .forEach(column -> targets.putIfAbsent(column, List.of()));
-    if (!own.rules().isEmpty() && returned.stream().anyMatch(own.rules()::adjusts)) {
+    if (!(query.hint() instanceof ScanHint.Sums)
+        && !own.rules().adjustments().covering(returned).isEmpty()) {
       targets.putIfAbsent(Quality.ADJUSTED, List.of());
     }
     return new Projection(List.copyOf(targets.keySet()), List.copyOf(targets.values()), own, flags);
@@ -189,7 +191,7 @@ public record Projection(
       Column target, List<Column> sources, Hits hits, Coverage coverage) {
     int rows = hits.count();
     if (target.equals(Quality.FAILED_CHECKS)) {
-      return ValueChecks.marks(hits, coverage, columns, this.sources, rows);
+      return ValueChecks.marks(hits, review.quality(), coverage, columns, this.sources, rows);
     }
     if (target.equals(GaugeRules.COLUMN)) {
       return GaugeRules.cells(hits, review.rules());

@@ -50,11 +50,9 @@ public record Review(Quality quality, Rules rules, boolean withoutBad) {
   }
 
   public Coverage cover(ColumnarRows cells, int rows) {
-    if (rules.isEmpty()) {
-      return Coverage.NONE;
-    }
-    long[] times = cells.timeMicros();
-    return rules.cover(rows, cells::stationAt, row -> times[row]);
+    return rules.isEmpty()
+        ? Coverage.NONE
+        : rules.cover(rows, cells::stationAt, cells.station(), cells.timeMicros());
   }
 
   /** For the cells at {@link Hits#picks}. */
@@ -63,7 +61,10 @@ public record Review(Quality quality, Rules rules, boolean withoutBad) {
     if (rules.isEmpty() || picks == null) {
       return cover(hits, hits.count());
     }
-    long[] times = hits.timeMicros();
-    return rules.cover(picks.length, row -> hits.stationAt(picks[row]), row -> times[picks[row]]);
+    return rules.cover(
+        picks.length,
+        row -> hits.stationAt(picks[row]),
+        SelectionVector.gather(hits.station(), picks),
+        SelectionVector.gather(hits.timeMicros(), picks));
   }
 }

@@ -1,9 +1,7 @@
 package org.mesohub.query.result;
 
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -164,27 +162,36 @@ public final class ValueChecks {
   /**
    * The cells of {@link Quality#FAILED_CHECKS}; null when nothing failed.
    *
+   * @param quality with {@link Quality#KEEP}, only the flags of people are marked
    * @param columns of the result, whose labels the marks have
    * @param sources stored columns of each
    */
   static @Nullable ColumnVector marks(
-      Hits hits, Coverage coverage, List<Column> columns, List<List<Column>> sources, int rows) {
+      Hits hits,
+      Quality quality,
+      Coverage coverage,
+      List<Column> columns,
+      List<List<Column>> sources,
+      int rows) {
+    boolean checks = quality != Quality.KEEP;
     return labelled(
         Quality.FAILED_CHECKS,
         columns,
         sources,
         rows,
         source -> {
-          ColumnVector stored = hits.picked(source);
+          ColumnVector stored = checks || coverage.covers(source) ? hits.picked(source) : null;
           if (stored == null) {
             return null;
           }
+          if (!checks) {
+            return graded(null, coverage, stored, rows);
+          }
           ColumnVector cells = coverage.adjust(stored);
-          byte[] failures =
-              graded(
-                  failures(hits::picked, pickedStations(hits), cells, rows), coverage, cells, rows);
-          return failures == null ? null : row -> failures[row] == 0 ? null : words(failures[row]);
-        });
+          return graded(
+              failures(hits::picked, pickedStations(hits), cells, rows), coverage, cells, rows);
+        },
+        ValueChecks::words);
   }
 
   private static String words(int failure) {
@@ -200,66 +207,53 @@ public final class ValueChecks {
   /** The cells of {@link Quality#ADJUSTED}, as {@link #marks}. */
   static @Nullable ColumnVector adjusted(
       Hits hits, Coverage coverage, List<Column> columns, List<List<Column>> sources, int rows) {
-    return labelled(
-        Quality.ADJUSTED,
-        columns,
-        sources,
-        rows,
-        source -> {
-          boolean[] adjusted = coverage.adjusted(source);
-          ColumnVector cells = adjusted == null ? null : hits.picked(source);
-          return adjusted == null || cells == null
-              ? null
-              : row -> adjusted[row] && cells.isPresent(row) ? "" : null;
-        });
+    return coverage.isEmpty()
+        ? null
+        : labelled(
+            Quality.ADJUSTED,
+            columns,
+            sources,
+            rows,
+            source -> {
+              boolean[] adjusted = coverage.adjusted(source);
+              ColumnVector cells = adjusted == null ? null : hits.picked(source);
+              if (adjusted == null || cells == null) {
+                return null;
+              }
+              byte[] states = cells.states();
+              var marks = new byte[rows];
+              for (int row = 0; row < rows; row++) {
+                marks[row] = (byte) (adjusted[row] && states[row] >= 0 ? 1 : 0);
+              }
+              return marks;
+            },
+            mark -> "");
   }
 
   /**
    * A text column that names values of each row; null if it would name none.
    *
-   * @param suffixes for a stored column, per row what follows its label, or null to leave it out
+   * @param marks for a stored column, per row a mark, or 0 to leave it out
+   * @param suffix what follows the label of a value with a mark
    */
   private static @Nullable ColumnVector labelled(
       Column target,
       List<Column> columns,
       List<List<Column>> sources,
       int rows,
-      Function<Column, @Nullable IntFunction<@Nullable String>> suffixes) {
-    String[] texts = null;
+      Function<Column, byte @Nullable []> marks,
+      IntFunction<String> suffix) {
+    RowLabels labels = null;
     for (int i = 0; i < columns.size(); i++) {
       for (Column source : sources.get(i)) {
-        IntFunction<@Nullable String> own =
-            source.kind() == ValueKind.TEXT ? null : suffixes.apply(source);
-        if (own == null) {
-          continue;
-        }
-        texts = texts == null ? new String[rows] : texts;
-        String label = VariableDictionary.label(columns.get(i));
-        for (int row = 0; row < rows; row++) {
-          String suffix = own.apply(row);
-          if (suffix != null) {
-            String text = suffix.isEmpty() ? label : label + suffix;
-            texts[row] = texts[row] == null ? text : texts[row] + " " + text;
-          }
+        byte[] own = source.kind() == ValueKind.TEXT ? null : marks.apply(source);
+        if (own != null) {
+          String label = VariableDictionary.label(columns.get(i));
+          labels = labels == null ? new RowLabels(rows) : labels;
+          labels.append(own, mark -> label + suffix.apply(mark));
         }
       }
     }
-    return texts == null ? null : vector(target, texts, rows);
-  }
-
-  private static ColumnVector vector(Column target, String[] texts, int rows) {
-    var states = new byte[rows];
-    var codes = new int[rows];
-    Map<String, Integer> dictionary = new HashMap<>();
-    for (int row = 0; row < rows; row++) {
-      if (texts[row] == null) {
-        states[row] = CellState.ABSENT;
-      } else {
-        codes[row] = dictionary.computeIfAbsent(texts[row], text -> dictionary.size());
-      }
-    }
-    var words = new String[dictionary.size()];
-    dictionary.forEach((text, code) -> words[code] = text);
-    return new ColumnVector.Texts(target, rows, states, codes, words);
+    return labels == null ? null : labels.vector(target);
   }
 }

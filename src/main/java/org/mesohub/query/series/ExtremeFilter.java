@@ -9,11 +9,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.quality.Bounds;
+import org.mesohub.quality.Coverage;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
@@ -50,14 +53,17 @@ final class ExtremeFilter {
 
   private final ScanHint.Extreme wanted;
   private final Column column;
+  private final Review review;
   private final double margin;
   private final List<PeriodRead> reads;
   private volatile @Nullable Map<StationKey, Limits> limits;
 
-  private ExtremeFilter(ScanHint.Extreme wanted, Column column, List<PeriodRead> reads) {
+  private ExtremeFilter(
+      ScanHint.Extreme wanted, Column column, Review review, List<PeriodRead> reads) {
     Units.Conversion conversion = Units.conversion(column.unit(), wanted.quantity().unit());
     this.wanted = wanted;
     this.column = column;
+    this.review = review.covering(List.of(column));
     this.margin = ROUNDING / (conversion.apply(1) - conversion.apply(0));
     this.reads = reads;
   }
@@ -68,26 +74,45 @@ final class ExtremeFilter {
     if (!(query.hint() instanceof ScanHint.Extreme wanted)
         || !scan.predicate().isTrue()
         || query.quality() != Quality.KEEP
-        || !review.isIdentity()
         || !query.units().equals("source")) {
       return null;
     }
     Set<Column> stored = Projection.named(List.of(wanted.quantity().variable()), scan.columns());
     Column only = stored.size() == 1 ? stored.iterator().next() : null;
     return only != null && only.kind() == ValueKind.DECIMAL && only.supersedes(wanted.quantity())
-        ? new ExtremeFilter(wanted, only, reads)
+        ? new ExtremeFilter(wanted, only, review, reads)
         : null;
   }
 
   boolean mayMatch(SeriesBlock block) {
     Limits own = limitsOf(block);
-    return (wanted.maximum() && block.max(column) >= own.high)
-        || (wanted.minimum() && block.min(column) <= own.low);
+    Bounds bounds = Bounds.of(block.min(column), block.max(column));
+    if (!review.rules().isEmpty() && !Double.isNaN(bounds.min())) {
+      bounds = block.reviewed(bounds, column, review.rules());
+    }
+    return passes(own, bounds.lower(), bounds.upper());
+  }
+
+  private boolean passes(Limits own, double min, double max) {
+    return (wanted.maximum() && max >= own.high) || (wanted.minimum() && min <= own.low);
   }
 
   /** Sets {@code keep} for the passing rows of a block that {@link #mayMatch}. */
   void mark(SeriesBlock block, boolean[] keep) {
     Limits own = limitsOf(block);
+    Coverage coverage = block.cover(review);
+    if (!coverage.isEmpty()) {
+      ColumnVector.Decimals values =
+          Objects.requireNonNull(block.reviewed(column, review, coverage));
+      for (int row = 0; row < keep.length; row++) {
+        double value =
+            values.isPresent(row)
+                ? Decimal.toDouble(values.unscaled()[row], values.states()[row])
+                : Double.NaN;
+        keep[row] = passes(own, value, value);
+      }
+      return;
+    }
     TileBlock cells = Objects.requireNonNull(block.cells(block.tile.columns.indexOf(column)));
     long[] digits = cells.values();
     for (int from = 0, run = 0; from < keep.length; from = cells.runEnd(run++)) {
@@ -108,7 +133,7 @@ final class ExtremeFilter {
 
   private Limits limitsOf(SeriesBlock block) {
     Map<StationKey, Limits> known = limits;
-    return (known == null ? load() : known).getOrDefault(block.station(), UNKNOWN);
+    return (known == null ? load() : known).getOrDefault(block.key(), UNKNOWN);
   }
 
   private synchronized Map<StationKey, Limits> load() {
@@ -139,9 +164,14 @@ final class ExtremeFilter {
   private void tighten(PeriodRead read, Tile keys, Tile cells, Map<StationKey, Limits> found) {
     TimeRange range = read.range();
     for (int block = 0; block < keys.blocks(); block++) {
-      double min = cells.min(block);
-      double max = cells.max(block);
-      if (min > -MAGNITUDE_MAX
+      Bounds bounds = Bounds.of(cells.min(block), cells.max(block));
+      if (!review.rules().isEmpty()) {
+        bounds = SeriesBlock.reviewed(bounds, column, review.rules(), keys, block);
+      }
+      double min = bounds.min() + bounds.error();
+      double max = bounds.max() - bounds.error();
+      if (bounds.attained()
+          && min > -MAGNITUDE_MAX
           && max < MAGNITUDE_MAX
           && range.contains(keys.firstMicros(block))
           && range.contains(keys.lastMicros(block))) {

@@ -8,8 +8,13 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.StationKey;
+import org.mesohub.quality.Bounds;
+import org.mesohub.quality.Coverage;
+import org.mesohub.quality.Rules;
 import org.mesohub.query.filter.ZoneMap;
 import org.mesohub.query.result.ColumnarRows;
+import org.mesohub.query.result.Review;
+import org.mesohub.query.result.ValueChecks;
 import org.mesohub.query.tile.Tile;
 import org.mesohub.query.tile.TileBlock;
 
@@ -26,7 +31,7 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
     this.decoded = new TileBlock[tile.cells.length];
   }
 
-  StationKey station() {
+  StationKey key() {
     return tile.keys.station(number);
   }
 
@@ -58,7 +63,37 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
 
   @Override
   public StationKey stationAt(int row) {
-    return station();
+    return key();
+  }
+
+  @Override
+  public int[] station() {
+    return new int[timeMicros().length];
+  }
+
+  /** The rules of its rows. */
+  Coverage cover(Review review) {
+    return review.cover(this, timeMicros().length);
+  }
+
+  /** The cells of a decimal column after a review; null if all are absent. */
+  ColumnVector.@Nullable Decimals reviewed(Column column, Review review, Coverage coverage) {
+    ColumnVector stored = column(column);
+    return stored == null
+        ? null
+        : (ColumnVector.Decimals)
+            ValueChecks.reviewed(review, coverage, this, stored, timeMicros().length);
+  }
+
+  @Override
+  public Bounds reviewed(Bounds stored, Column column, Rules rules) {
+    return reviewed(stored, column, rules, tile.keys, number);
+  }
+
+  static Bounds reviewed(Bounds stored, Column column, Rules rules, Tile keys, int block) {
+    StationKey station = keys.station(block);
+    return rules.bounds(
+        stored, column, station, station, keys.firstMicros(block), keys.lastMicros(block));
   }
 
   @Override

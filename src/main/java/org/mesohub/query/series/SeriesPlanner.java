@@ -23,6 +23,7 @@ import org.mesohub.query.TileStore;
 import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.result.PartialSums;
 import org.mesohub.query.result.Projection;
+import org.mesohub.query.result.Review;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.scan.ScanTask;
 import org.mesohub.query.tile.TileIndex;
@@ -136,7 +137,7 @@ public final class SeriesPlanner {
             positions(projection.stored(), scan),
             byStation,
             ExtremeFilter.of(query, projection.review(), scan, reads),
-            sums(PartialSums.of(query, projection), scan),
+            sums(PartialSums.of(query, projection), scan, projection.review()),
             settings,
             fromChunks);
     var tasks = new ArrayList<ScanTask>();
@@ -171,11 +172,12 @@ public final class SeriesPlanner {
   }
 
   /** Null unless blocks can be summed as they are stored. */
-  private static SeriesSums.@Nullable Plan sums(@Nullable PartialSums sums, ScanContext scan) {
+  private static SeriesSums.@Nullable Plan sums(
+      @Nullable PartialSums sums, ScanContext scan, Review review) {
     List<Column> stored = sums == null ? null : sums.storedColumns();
     return sums == null || stored == null || !scan.predicate().isTrue()
         ? null
-        : new SeriesSums.Plan(sums.hint(), positions(stored, scan));
+        : new SeriesSums.Plan(sums.hint(), positions(stored, scan), review);
   }
 
   private static ScanContext within(ScanContext scan, TimeRange range) {

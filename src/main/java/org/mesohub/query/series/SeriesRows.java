@@ -54,7 +54,7 @@ final class SeriesRows {
     if (end > times.length) {
       resize(Math.max(end, 2 * rows));
     }
-    stations.add(block.station(), rows, end);
+    stations.add(block.key(), rows, end);
     System.arraycopy(block.timeMicros(), from, times, rows, to - from);
     if (block.keys().hasFlags()) {
       flags = flags == null ? new byte[times.length] : flags;

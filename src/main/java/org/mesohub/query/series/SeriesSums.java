@@ -9,12 +9,14 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.Trace;
+import org.mesohub.quality.Coverage;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.aggregate.GroupBy;
 import org.mesohub.query.aggregate.TimeKey;
 import org.mesohub.query.result.ConvertedSum;
 import org.mesohub.query.result.Hits;
 import org.mesohub.query.result.PartialSums;
+import org.mesohub.query.result.Review;
 import org.mesohub.query.tile.TileBlock;
 
 /**
@@ -42,6 +44,11 @@ final class SeriesSums {
   private final @Nullable TileBlock[] cells;
 
   private final int[] runs;
+
+  /** By quantity: the current block's cells after its rules; null where it has none. */
+  private final ColumnVector.@Nullable Decimals[] reviewed;
+
+  private final Review review;
   private final byte[][] states;
   private final long[][] digits;
   private final long[][] counts;
@@ -55,7 +62,7 @@ final class SeriesSums {
    * @param stored for each quantity, the position of its only column among those of the scan
    */
   @SuppressWarnings("ArrayRecordComponent")
-  record Plan(ScanHint.Sums hint, int[] stored) {}
+  record Plan(ScanHint.Sums hint, int[] stored, Review review) {}
 
   /**
    * @param returned positions of the columns whose sources are credited
@@ -80,6 +87,8 @@ final class SeriesSums {
     this.sources = new SeriesSources(tile.keyIndex.sources(), returned);
     this.cells = new TileBlock[quantities];
     this.runs = new int[quantities];
+    this.reviewed = new ColumnVector.Decimals[quantities];
+    this.review = plan.review;
     this.states = new byte[quantities][CAPACITY_MIN];
     this.digits = new long[quantities][CAPACITY_MIN];
     this.counts = new long[quantities][CAPACITY_MIN];
@@ -102,6 +111,11 @@ final class SeriesSums {
       }
     }
     Arrays.setAll(cells, i -> block.cells(stored[i]));
+    Coverage coverage = block.cover(review);
+    for (int i = 0; i < reviewed.length; i++) {
+      Column column = block.tile.columns.get(stored[i]);
+      reviewed[i] = coverage.covers(column) ? block.reviewed(column, review, coverage) : null;
+    }
     Arrays.fill(runs, 0);
     TileBlock keys = block.keys();
     time.read(keys.values());
@@ -116,7 +130,7 @@ final class SeriesSums {
       times[rows] = keys.values()[row];
       source[rows++] = sources.position(keys.runSource(run));
     }
-    stations.add(block.station(), start, rows);
+    stations.add(block.key(), start, rows);
     return true;
   }
 
@@ -128,16 +142,22 @@ final class SeriesSums {
     for (int i = 0; i < sums.length; i++) {
       ConvertedSum sum = sums[i];
       TileBlock own = cells[i];
+      ColumnVector.Decimals changed = reviewed[i];
       sum.clear();
       int traces = 0;
       for (int row = from, end; own != null && row < to; row = end) {
-        runs[i] = own.runAt(row, runs[i]);
-        end = Math.min(to, own.runEnd(runs[i]));
-        byte state = own.runState(runs[i]);
-        int trace = firstTrace(storedTraces[i], own.values(), state, row, end);
-        if (state >= 0
-            && trace > row
-            && !sum.add(own.values(), row, trace, CellState.scale(state))) {
+        long[] values = changed == null ? own.values() : changed.unscaled();
+        byte state;
+        if (changed == null) {
+          runs[i] = own.runAt(row, runs[i]);
+          end = Math.min(to, own.runEnd(runs[i]));
+          state = own.runState(runs[i]);
+        } else {
+          end = runEnd(changed.states(), row, to);
+          state = changed.states()[row];
+        }
+        int trace = firstTrace(storedTraces[i], values, state, row, end);
+        if (state >= 0 && trace > row && !sum.add(values, row, trace, CellState.scale(state))) {
           return false;
         }
         if (trace < end) {
@@ -152,6 +172,14 @@ final class SeriesSums {
       counts[i][rows] = (long) sum.count() + traces;
     }
     return true;
+  }
+
+  private static int runEnd(byte[] states, int from, int to) {
+    int end = from + 1;
+    while (end < to && states[end] == states[from]) {
+      end++;
+    }
+    return end;
   }
 
   /** The first row of a run of one state that has a trace; {@code to} for none. */
