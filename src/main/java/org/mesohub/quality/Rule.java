@@ -1,9 +1,7 @@
 package org.mesohub.quality;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import org.mesohub.observation.Column;
 import org.mesohub.station.Change;
@@ -29,13 +27,24 @@ final class Rule {
    * @param order its position in {@link Edit#ORDER}
    */
   Rule(Edit edit, int order, Target target, int targetNumber) {
-    UUID hash = UUID.nameUUIDFromBytes(edit.id().getBytes(StandardCharsets.UTF_8));
     this.edit = edit;
     this.order = order;
     this.target = target;
     this.targetNumber = targetNumber;
-    this.hashHigh = hash.getMostSignificantBits();
-    this.hashLow = hash.getLeastSignificantBits();
+    this.hashHigh = hash(edit.id(), 1);
+    this.hashLow = hash(edit.id(), 2);
+  }
+
+  /** Applies a step of SplitMix64 for each character. Ids are random, so it need not be secure. */
+  private static long hash(String id, long seed) {
+    long hash = seed * 0x9e3779b97f4a7c15L;
+    for (int i = 0; i < id.length(); i++) {
+      hash += id.charAt(i) + 0x9e3779b97f4a7c15L;
+      hash = (hash ^ (hash >>> 30)) * 0xbf58476d1ce4e5b9L;
+      hash = (hash ^ (hash >>> 27)) * 0x94d049bb133111ebL;
+      hash ^= hash >>> 31;
+    }
+    return hash;
   }
 
   /** The bounds of values that it covers. A flag may remove those at the bounds. */

@@ -5,7 +5,6 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
@@ -118,14 +117,14 @@ public final class Rules {
   }
 
   /** Identifies the {@link #edits}: the sum of the hashes of their ids. */
-  public UUID hash() {
+  public String hash() {
     long high = 0;
     long low = 0;
     for (int entry = selected.nextSetBit(0); entry >= 0; entry = selected.nextSetBit(entry + 1)) {
       high += index.rule(entry).hashHigh;
       low += index.rule(entry).hashLow;
     }
-    return new UUID(high, low);
+    return Long.toHexString(high) + " " + Long.toHexString(low);
   }
 
   /** The rules of a station whose periods overlap a closed range, in their order. */

@@ -1,14 +1,15 @@
 package org.mesohub.query;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.plan.RenamedIds;
 import org.mesohub.station.Renames;
 
 /**
@@ -56,7 +57,45 @@ public record Selection(
   /** Returns a copy that names every id of the renamed stations that it names by one. */
   @Internal(shared = true)
   public Selection withAllIds(Renames renames) {
-    return RenamedIds.of(renames, this).selection();
+    List<StationKey> renamed = stations.isEmpty() ? List.of() : renamed(renames);
+    if (renamed.isEmpty()) {
+      return this;
+    }
+    var all = new LinkedHashSet<>(stations);
+    for (StationKey station : renamed) {
+      renames
+          .idsOf(station)
+          .forEach(id -> all.add(new StationSelector(id.network(), id.station())));
+    }
+    return withStations(List.copyOf(all));
+  }
+
+  /** The current ids of the renamed stations that it covers by any of their ids, ascending. */
+  @Internal
+  public List<StationKey> renamed(Renames renames) {
+    if (renames.isEmpty()) {
+      return List.of();
+    }
+    Set<String> inAnyNetwork =
+        stations.stream()
+            .filter(one -> one.network().isEmpty())
+            .map(StationSelector::station)
+            .collect(Collectors.toSet());
+    Stream<StationKey> named =
+        stations.stream()
+            .map(one -> new StationKey(one.network(), one.station()))
+            .filter(renames.renamed()::contains);
+    Stream<StationKey> searched =
+        !stations.isEmpty() && inAnyNetwork.isEmpty()
+            ? Stream.empty()
+            : renames.renamed().stream()
+                .filter(id -> stations.isEmpty() || inAnyNetwork.contains(id.station()));
+    return Stream.concat(named, searched)
+        .filter(id -> networks.isEmpty() || networks.contains(id.network()))
+        .map(renames::current)
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** The same keys with another box and other conditions. */

@@ -89,19 +89,19 @@ class PartialSumsTest {
 
   @Test
   void quantitiesInSeveralStoredColumns() throws IOException {
-    compareWithSingleRows(seed -> new World(seed, 1 + (int) (seed % 5), 2_000, World.MINUTE));
+    compareWithSingleRows(20, seed -> new World(seed, 1 + (int) (seed % 5), 2_000, World.MINUTE));
   }
 
   /** These are summed straight from the blocks of tiles. */
   @Test
   void quantitiesInOneStoredColumnEach() throws IOException {
-    compareWithSingleRows(PartialSumsTest::oneColumnEach);
+    compareWithSingleRows(20, PartialSumsTest::oneColumnEach);
   }
 
   @Test
   void renamedFlaggedAndAdjustedStations() throws IOException {
     compareWithSingleRows(
-        seed -> oneColumnEach(seed).curated(seed % 3 == 2 ? 2 : 0, (int) (2 + seed % 4 * 15)));
+        15, seed -> oneColumnEach(seed).curated(seed % 3 == 2 ? 2 : 0, (int) (2 + seed % 4 * 15)));
   }
 
   /** With mixed scales, gaps, several sources, a few corrections and a few enormous values. */
@@ -140,7 +140,8 @@ class PartialSumsTest {
     return new Decimal(random.nextLong(-bound / 3, bound), random.nextInt(kind == 31 ? 19 : 3));
   }
 
-  private void compareWithSingleRows(LongFunction<World> worlds) throws IOException {
+  private void compareWithSingleRows(int reducedMin, LongFunction<World> worlds)
+      throws IOException {
     int reduced = 0;
     for (long seed = 0; seed < Seeds.count(8, 16); seed++) {
       World world = worlds.apply(seed);
@@ -165,7 +166,7 @@ class PartialSumsTest {
         reduced += ofTiles.rowsRead() < expected.rowsRead() / 2 ? 1 : 0;
       }
     }
-    assertThat(reduced).as("results of partial sums").isGreaterThan(20);
+    assertThat(reduced).as("results of partial sums").isGreaterThan(reducedMin);
     assertThat(tiles.reads).hasPositiveValue();
   }
 

@@ -2,6 +2,8 @@ package org.mesohub.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -16,7 +18,7 @@ import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.station.Change;
 
-/** What the oracle of {@link QueryEngineTest} leaves open about renames. */
+/** What the oracle of {@link QueryEngineTest} leaves open about renames and rules. */
 class RenamedStationsTest {
   private static final StationKey OLD = new StationKey("1", "OLD");
   private static final StationKey NEW = new StationKey("1", "NEW");
@@ -75,6 +77,26 @@ class RenamedStationsTest {
     assertThat(QueryEngineTest.rows(engine.open(world.state(), query)))
         .extracting(row -> row.key().station())
         .containsExactly(OLD);
+  }
+
+  @Test
+  void eachAdjustmentChangesTheCacheKeyUnlessTheQueryIsRaw() {
+    world.put(new RowKey(OLD, DAY));
+    Query all = Query.of(Selection.ALL);
+    var keys = new ArrayList<String>();
+    for (int i = 0; i < 3; i++) {
+      keys.add(engine.fingerprint(world.state(), all, false));
+      world.edit(
+          ++world.commit,
+          OLD,
+          Day.of(DAY).range(),
+          new Change.Adjust("own", Change.Operation.GAIN, BigDecimal.TEN, ""));
+    }
+
+    assertThat(keys).doesNotHaveDuplicates();
+    assertThat(
+            engine.fingerprint(world.state(), all.toBuilder().rules(RuleMode.RAW).build(), false))
+        .isEqualTo(keys.get(0));
   }
 
   @Test

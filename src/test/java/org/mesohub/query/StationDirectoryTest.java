@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -12,9 +13,13 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.retrieval.StationDirectory;
 import org.mesohub.retrieval.StationRegister;
+import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Change;
 import org.mesohub.store.ChunkStore;
 
 class StationDirectoryTest {
@@ -87,6 +92,25 @@ class StationDirectoryTest {
       stations += listed.size();
     }
     assertThat(stations).isGreaterThan(1_000);
+  }
+
+  @Test
+  void a_renamed_station_has_one_entry_under_either_id() {
+    var world = new World(0, 0, 0, World.MINUTE);
+    var old = new StationKey("1", "OLD");
+    var current = new StationKey("1", "NEW");
+    world.put(new RowKey(old, 1));
+    world.put(new RowKey(current, 9));
+    world.edit(++world.commit, old, TimeRange.ALL, new Change.Rename("NEW"));
+    var directory = new StationDirectory(world, new StationRegister(EMPTY));
+
+    for (List<String> named : List.of(List.<String>of(), List.of("OLD"), List.of("1/NEW"))) {
+      Selection selection =
+          Selection.ALL.withStations(named.stream().map(StationSelector::parse).toList());
+      assertThat(directory.list(world.state(), selection))
+          .map(s -> Map.entry(s.key(), new Seen(s.firstMicros(), s.lastMicros(), s.rows())))
+          .containsExactly(Map.entry(current, new Seen(1, 9, 2)));
+    }
   }
 
   static boolean exists(Version version, RunRef run, List<Tombstone> tombstones) {

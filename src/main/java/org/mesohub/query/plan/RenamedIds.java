@@ -1,12 +1,10 @@
 package org.mesohub.query.plan;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Edits;
 import org.mesohub.observation.ObservationBatch;
@@ -47,28 +45,9 @@ public record RenamedIds(Renames renames, Selection selection, List<StationKey> 
   }
 
   public static RenamedIds of(Renames renames, Selection selection) {
-    if (renames.isEmpty()) {
-      return new RenamedIds(renames, selection, List.of());
-    }
-    List<StationSelector> named = selection.stations();
-    Stream<StationKey> ids =
-        namesNetworks(named)
-            ? named.stream().map(one -> new StationKey(one.network(), one.station()))
-            : renames.renamed().stream().filter(StationMatcher.selected(named)::matches);
-    List<StationKey> stations =
-        ids.filter(renames.renamed()::contains)
-            .filter(
-                id -> selection.networks().isEmpty() || selection.networks().contains(id.network()))
-            .map(renames::current)
-            .distinct()
-            .sorted()
-            .toList();
-    if (named.isEmpty() || stations.isEmpty()) {
-      return new RenamedIds(renames, selection, stations);
-    }
-    var all = new LinkedHashSet<>(named);
-    stations.forEach(station -> all.addAll(selectors(renames.idsOf(station))));
-    return new RenamedIds(renames, selection.withStations(List.copyOf(all)), stations);
+    List<StationKey> stations = selection.renamed(renames);
+    return new RenamedIds(
+        renames, stations.isEmpty() ? selection : selection.withAllIds(renames), stations);
   }
 
   private static boolean namesNetworks(List<StationSelector> named) {

@@ -147,7 +147,7 @@ public final class ResultFingerprint {
   private void rules(Review review) {
     if (!review.rules().isEmpty()) {
       add(review.withoutBad() ? 1 : 0);
-      add(review.rules().hash().toString());
+      add(review.rules().hash());
     }
   }
 
