@@ -23,6 +23,7 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Channels;
 import org.mesohub.query.Condition;
+import org.mesohub.query.InsideStations;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
@@ -96,9 +97,9 @@ public final class Derivation {
                     targets.stream())
                 .distinct()
                 .toList(),
-            box -> Set.of());
+            InsideStations.NONE);
     Set<Column> shown = Projection.named(query.variables(), available);
-    if (query.quality() == Quality.MARK) {
+    if (query.quality() == Quality.MARK || header.contains(Quality.FAILED_CHECKS)) {
       shown.remove(Quality.FAILED_CHECKS);
       shown.add(Quality.FAILED_CHECKS);
     }

@@ -2,7 +2,6 @@ package org.mesohub.query.filter;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -36,11 +35,6 @@ public record BoundingBoxPredicate(
   static BoundingBoxPredicate of(BoundingBox box, List<Column> columns, InsideStations inside) {
     return new BoundingBoxPredicate(
         box, degrees(LATITUDE, columns), degrees(LONGITUDE, columns), inside, false);
-  }
-
-  /** The stations that are inside at all times. */
-  public Set<StationKey> listed() {
-    return inside.always();
   }
 
   BoundingBoxPredicate keepingUnplaced() {

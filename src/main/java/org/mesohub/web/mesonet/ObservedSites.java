@@ -12,6 +12,7 @@ import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.Channels;
+import org.mesohub.query.Quality;
 import org.mesohub.station.Description;
 import org.mesohub.web.Site;
 
@@ -78,6 +79,7 @@ public final class ObservedSites {
     List<String> variables =
         batch.columns().stream()
             .filter(cells -> IntStream.range(from, to).anyMatch(cells::isPresent))
+            .filter(cells -> !cells.column().equals(Quality.ADJUSTED))
             .map(cells -> cells.column().variable())
             .distinct()
             .toList();
