@@ -26,9 +26,6 @@ final class Sitings {
    */
   static @Nullable Found select(
       MesonetRequest request, Site site, Function<Site, @Nullable Found> test) {
-    if (request == null) {
-      return test.apply(site);
-    }
     TimeRange range = request.range();
     if (!site.timeline().varies()
         || range.isEmpty()

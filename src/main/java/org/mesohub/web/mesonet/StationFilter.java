@@ -148,18 +148,6 @@ public record StationFilter(
     return found;
   }
 
-  List<Found> apply(List<Site> all, Predicate<Site> told) {
-    return apply(null, all, told);
-  }
-
-  Stream<Found> matching(List<Site> all, Predicate<Site> told) {
-    return matching(null, all, told);
-  }
-
-  @Nullable Radius centre(List<Site> all) {
-    return centre(null, all);
-  }
-
   /** The same, lazily and in the order of the list. */
   Stream<Found> matching(MesonetRequest request, List<Site> all, Predicate<Site> told) {
     Radius around = centre(request, all);

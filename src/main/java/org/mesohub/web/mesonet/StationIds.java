@@ -43,10 +43,6 @@ final class StationIds {
     return new String[] {key.station(), key.toString(), byNumber(key)};
   }
 
-  String assign(StationKey key) {
-    return assign(Site.of(key));
-  }
-
   /** Call once per station. The result is unique even for a station that was not foreseen. */
   String assign(Site site) {
     StationKey key = site.key();

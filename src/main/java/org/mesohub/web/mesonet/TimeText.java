@@ -64,10 +64,7 @@ record TimeText(String pattern, boolean local) {
 
   /** Appends an instant in quotes. */
   void append(ByteBuilder out, long micros, Site site) {
-    append(out, micros, site.asAt(micros).timeZone());
-  }
-
-  void append(ByteBuilder out, long micros, String zone) {
+    String zone = site.asAt(micros).timeZone();
     if (isIso(zone)) {
       out.append('"');
       appendIso(out, micros);
