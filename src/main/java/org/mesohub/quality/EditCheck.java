@@ -16,6 +16,7 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Change.Operation;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
+import org.mesohub.station.Identifiers;
 
 /** Validates edits of clients and of peers. Throws {@link IllegalArgumentException}. */
 @Internal(shared = true)
@@ -71,6 +72,13 @@ public final class EditCheck {
     String fault = describe.values().fault();
     require(fault == null, String.valueOf(fault));
     entries("identifier", describe.identifiers());
+    describe
+        .identifiers()
+        .forEach(
+            (scheme, id) -> {
+              String invalid = id.isEmpty() ? null : Identifiers.fault(scheme, id);
+              require(invalid == null, String.valueOf(invalid));
+            });
     entries("attribute", describe.attributes());
   }
 

@@ -12,6 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.placement.Member;
+import org.mesohub.placement.Members;
 
 /** grpcurl knows no service of a node beforehand: it asks for them by reflection. */
 @Tag("long")
@@ -35,6 +37,40 @@ class GrpcurlIT {
       String asked = "{\"selection\": {\"stations\": [\"KSLC\"]}, \"variables\": [\"TMPF\"]}";
       assertThat(said(node, asked, "mesohub.v1.ObservationService/Query"))
           .contains("\"KSLC\"", "\"rows\": 1", "\"end\": {");
+    }
+  }
+
+  @Test
+  void a_refusal_keeps_its_status_through_a_follower() throws Exception {
+    assumeTrue(Files.isExecutable(GRPCURL), "no grpcurl: name one in MESOHUB_GRPCURL");
+    List<Member> members = NodeFixture.three();
+    List<NodeFixture> nodes =
+        NodeFixture.startAll(
+            members,
+            member ->
+                new NodeFixture(
+                    NodeFixture.config(
+                        folder.resolve(member.id()), new Members(member.id(), members))));
+    try {
+      for (NodeFixture node : nodes) {
+        NodeFixture.eventually("a leader", () -> new StationCalls(node).commits(""));
+        Process call =
+            new ProcessBuilder(
+                    GRPCURL.toString(),
+                    "-plaintext",
+                    "-max-time",
+                    "60",
+                    "-d",
+                    "{\"commit\": 9}",
+                    "127.0.0.1:" + node.port(),
+                    "mesohub.v1.ObservationService/Revert")
+                .redirectErrorStream(true)
+                .start();
+        assertThat(new String(call.getInputStream().readAllBytes(), UTF_8))
+            .contains("NotFound", "cannot revert commit 9");
+      }
+    } finally {
+      NodeFixture.closeAll(nodes);
     }
   }
 

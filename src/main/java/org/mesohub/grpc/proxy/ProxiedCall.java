@@ -363,7 +363,10 @@ final class ProxiedCall {
 
   private void finish(HttpClientResponse answer, String status) {
     done(status);
-    copy(answer.trailers(), response.trailers());
+    // After a status in the headers, even empty trailers make some clients report UNKNOWN.
+    if (!answer.trailers().isEmpty()) {
+      copy(answer.trailers(), response.trailers());
+    }
     response.end();
     stopSending();
   }

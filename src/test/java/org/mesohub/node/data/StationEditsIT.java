@@ -178,6 +178,7 @@ class StationEditsIT {
           station: 'R' rename: '' | INVALID_ARGUMENT | new id is empty
           station: 'R' describe {latitude: '91'} | INVALID_ARGUMENT | -90 to 90
           station: 'R' describe {latitude: '41.123456789012345678'} | INVALID_ARGUMENT | 18 digits
+          station: 'R' describe {identifiers {key: 'WIGOS' value: '7'}} | INVALID_ARGUMENT | not a WIGOS
           station: 'R' describe {time_zone: 'Mars'} | INVALID_ARGUMENT | time zone
           station: 'R' flag {variable: 'mine' grade: BAD} | INVALID_ARGUMENT | needs a reason
           station: 'R' reason: 'r' flag {variable: 'mine'} | INVALID_ARGUMENT | grade
