@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.query.AnswerBatch;
@@ -20,6 +21,7 @@ import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.Sharing;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.station.Edit;
 
 /**
  * The operations that a cluster offers its peers. Threading and failures are those of {@link
@@ -28,7 +30,7 @@ import org.mesohub.segment.VersionBatch;
  */
 public interface FederationApi {
   /** The highest federation protocol version that this release supports. */
-  int PROTOCOL = 3;
+  int PROTOCOL = 4;
 
   /** The lowest supported version. */
   int PROTOCOL_MIN = 1;
@@ -105,6 +107,16 @@ public interface FederationApi {
    */
   Future<Taken> take(String from, VersionBatch rows, Sharing sharing, @Nullable String caller);
 
+  /**
+   * Stores the records and rules of stations that a peer pushes. Blocks.
+   *
+   * @return false if this cluster cannot store edits
+   */
+  @Internal(shared = true)
+  default boolean takeEdits(String from, List<Edit> edits, Sharing sharing) {
+    return false;
+  }
+
   /** The sharing policies of replicated rows. */
   PassedPolicies policies();
 
@@ -145,10 +157,29 @@ public interface FederationApi {
    */
   Future<Given> give(String to, PassCursor at, Choice choice, @Nullable String caller);
 
+  /** Serves the pull of a peer that stores edits, and has those up to a commit. */
+  @Internal(shared = true)
+  default Future<Given> give(
+      String to, PassCursor at, Choice choice, @Nullable String caller, long editsAfter) {
+    return give(to, at, choice, caller);
+  }
+
   /** The rows of one replication round. Confined to one context. */
   interface Given {
     /** Last commit of the round; below the cursor if this cluster has lost commits. */
     long round();
+
+    /** The edits that precede the rows. */
+    @Internal(shared = true)
+    default List<Edit> edits() {
+      return List.of();
+    }
+
+    /** For a puller that cannot store edits, the days with rules or renames. */
+    @Internal(shared = true)
+    default List<DaysPart> gaps() {
+      return List.of();
+    }
 
     /** Returns the next part, encoded on a worker thread; null at the end. One call at a time. */
     <T> Future<@Nullable T> next(Function<GivenPart, T> encode);
@@ -204,7 +235,7 @@ public interface FederationApi {
    *
    * @param commit all chosen rows up to this commit are replicated
    * @param taker identity of the receiver; empty if unknown
-   * @param gaps days with deletions that the receiver has not applied
+   * @param gaps days with deletions, rules or renames that the receiver has not applied
    */
   record Copied(long commit, Choice choice, String taker, List<DaysPart> gaps) {
     /** Without gaps. */
@@ -301,7 +332,7 @@ public interface FederationApi {
    * @param behind replication lag in commits
    * @param rows rows replicated since this node became leader
    * @param news those of them that were new to the receiver
-   * @param trouble why it is stalled; empty if it is not
+   * @param trouble why it is stalled or incomplete; empty if it is not
    */
   record Passed(long commit, long behind, long rows, long news, String trouble) {}
 

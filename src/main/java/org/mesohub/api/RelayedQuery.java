@@ -2,6 +2,7 @@ package org.mesohub.api;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.query.Query;
 import org.mesohub.query.SumGrid;
 import org.mesohub.routing.DaysPart;
@@ -15,6 +16,7 @@ import org.mesohub.routing.Ticket;
  * @param patienceMillis the caller's cumulative timeout for rows; 0 if unspecified
  * @param alone whether no other cluster is queried for these rows, so that they need no stamps
  * @param sums the partial sums that may replace single rows; null for none
+ * @param knowsEdits whether the caller's release has rules and renames
  */
 public record RelayedQuery(
     Ticket ticket,
@@ -23,9 +25,23 @@ public record RelayedQuery(
     List<DaysPart> parts,
     long patienceMillis,
     boolean alone,
-    @Nullable SumGrid sums) {
+    @Nullable SumGrid sums,
+    @Internal(shared = true) boolean knowsEdits) {
+  @Internal(shared = true)
   public RelayedQuery {
     parts = List.copyOf(parts);
+  }
+
+  /** Of a caller of this release. */
+  public RelayedQuery(
+      Ticket ticket,
+      Query query,
+      boolean latest,
+      List<DaysPart> parts,
+      long patienceMillis,
+      boolean alone,
+      @Nullable SumGrid sums) {
+    this(ticket, query, latest, parts, patienceMillis, alone, sums, true);
   }
 
   /** Without partial sums. */

@@ -7,7 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
@@ -34,12 +37,15 @@ import org.mesohub.forward.listing.StationListing;
 import org.mesohub.forward.query.RedirectedResult;
 import org.mesohub.forward.query.ResultDrain;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
+import org.mesohub.station.Change;
+import org.mesohub.station.History;
 import org.mesohub.store.RejectStore.Rejected;
 
 /**
@@ -271,7 +277,8 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public Future<Listed<StationInfo>> listStations(Selection selection) {
-    return list(new StationListing(), selection)
+    StationListing listing = federation.stationListing();
+    return list(listing, listing.withAllIds(local.canonical(selection)))
         .compose(list -> federation.corrections(this).stations(list))
         .map(this::withUnlisted);
   }
@@ -366,7 +373,41 @@ final class FederatedNode implements NodeApi {
 
   @Override
   public StationEdits edits() {
-    return local.edits();
+    StationEdits own = local.edits();
+    return new StationEdits() {
+      @Override
+      public Future<Outcome> edit(Request request) {
+        return own.edit(request).map(done -> withOlderHolders(request, done));
+      }
+
+      @Override
+      public Future<List<Entry>> list(Filter filter) {
+        return own.list(filter);
+      }
+
+      @Override
+      public Future<SortedMap<StationKey, History>> histories(Filter filter) {
+        return own.histories(filter);
+      }
+
+      @Override
+      public Future<String> digest(TimeRange range, long asOfCommit, Predicate<String> networks) {
+        return own.digest(range, asOfCommit, networks);
+      }
+    };
+  }
+
+  private StationEdits.Outcome withOlderHolders(
+      StationEdits.Request request, StationEdits.Outcome done) {
+    // In place of a withdrawal, the outcome has the edits that it undoes.
+    boolean withdraws =
+        request.edits().stream().allMatch(edit -> edit.change() instanceof Change.Withdraw);
+    Stream<String> older = federation.olderCopyHolders(withdraws ? List.of() : done.edits());
+    return new StationEdits.Outcome(
+        done.commit(),
+        done.edits(),
+        done.unchanged(),
+        Stream.concat(done.warnings().stream(), older).toList());
   }
 
   @Override

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -56,6 +58,7 @@ import org.mesohub.forward.objects.FederatedObjects;
 import org.mesohub.forward.objects.ForwardedObjectHandler;
 import org.mesohub.forward.objects.ObjectLocator;
 import org.mesohub.forward.overflow.OverflowTargets;
+import org.mesohub.forward.peer.EditAuthority;
 import org.mesohub.forward.peer.FederationWarnings;
 import org.mesohub.forward.peer.InboundPeerGuard;
 import org.mesohub.forward.peer.OverflowLocations;
@@ -70,9 +73,12 @@ import org.mesohub.forward.query.ForwardedQueryHandler;
 import org.mesohub.forward.query.Forwarder;
 import org.mesohub.forward.query.RoutePlanner;
 import org.mesohub.forward.sync.DeletionExchange;
+import org.mesohub.forward.sync.EditExchange;
 import org.mesohub.forward.sync.ReplicationSink;
 import org.mesohub.forward.sync.ReplicationSource;
+import org.mesohub.forward.sync.ReplicationSource.Curation;
 import org.mesohub.forward.sync.SentAheadTracker;
+import org.mesohub.forward.sync.WithheldRows;
 import org.mesohub.observation.Day;
 import org.mesohub.proto.v1.PassedPolicies;
 import org.mesohub.query.AnswerMerge.Order;
@@ -85,6 +91,7 @@ import org.mesohub.routing.PeerView;
 import org.mesohub.routing.Sharing;
 import org.mesohub.routing.Ticket;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.station.Edit;
 
 /**
  * Between clusters: listens to what peers hold, tells them what this cluster holds, passes queries
@@ -125,6 +132,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   private final AtomicReference<@Nullable Context> loop = new AtomicReference<>();
   private final LocalCommits commits;
   private final DeletionExchange deletions;
+  private final EditExchange edits;
   private final AtomicReference<@Nullable DigestBarrier> barrier = new AtomicReference<>();
   private final AtomicReference<@Nullable ConfirmedReads> confirmed = new AtomicReference<>();
   private final SentAheadTracker sentAhead = new SentAheadTracker();
@@ -166,6 +174,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     this.local = local;
     this.commits = commits;
     this.deletions = new DeletionExchange(settings, commits, policies);
+    this.edits = new EditExchange(settings, commits, policies, deletions);
     this.notes = new OverflowLocations(commits, System.nanoTime());
     this.copies = new ReplicatedDays(commits);
     this.workers = workers;
@@ -197,7 +206,17 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     intake.set(way);
     var all =
         new PeerConnections(
-            vertx, context, settings, about, clockMicros, commits, way, notes, policies, deletions);
+            vertx,
+            context,
+            settings,
+            about,
+            clockMicros,
+            commits,
+            way,
+            notes,
+            policies,
+            deletions,
+            edits);
     peers.set(all);
     barrier.set(new DigestBarrier(vertx, context, settings, all, digestTimeout));
     confirmed.set(new ConfirmedReads(vertx, workers, started(barrier)));
@@ -211,6 +230,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     var standing = new ArrayList<>(settings.notices().get());
     standing.addAll(
         notes.unasked(met.stream().map(PeerTracker::cluster).collect(Collectors.toSet())));
+    edits.notices().forEach(standing::add);
     notices.look(about.get(), met, standing);
   }
 
@@ -267,6 +287,31 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   @Override
+  public boolean takeEdits(String from, List<Edit> passed, Sharing sharing) {
+    return edits.take(from, passed, sharing);
+  }
+
+  /**
+   * A warning for each cluster that has copies of rows which some edits change, and cannot store
+   * edits.
+   */
+  Stream<String> olderCopyHolders(List<Edit> changes) {
+    SortedMap<String, Choice> older = edits.olderPullers();
+    for (PeerTracker peer : books()) {
+      Choice pushed = peer.peer().push();
+      if (pushed != null && peer.lacksEdits()) {
+        older.put(peer.cluster(), pushed.without(policies.closedTo(peer.cluster())));
+      }
+    }
+    return older.entrySet().stream()
+        .filter(
+            holder ->
+                changes.stream()
+                    .anyMatch(edit -> EditExchange.changesCopies(edit, holder.getValue())))
+        .map(holder -> EditExchange.tooOld(holder.getKey()));
+  }
+
+  @Override
   public PassedPolicies policies() {
     return policies;
   }
@@ -320,6 +365,17 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   @Override
   public Future<Given> give(String to, PassCursor at, Choice choice, @Nullable String caller) {
+    return give(to, at, choice, caller, OptionalLong.empty());
+  }
+
+  @Override
+  public Future<Given> give(
+      String to, PassCursor at, Choice choice, @Nullable String caller, long editsAfter) {
+    return give(to, at, choice, caller, OptionalLong.of(editsAfter));
+  }
+
+  private Future<Given> give(
+      String to, PassCursor at, Choice choice, @Nullable String caller, OptionalLong editsAfter) {
     if (caller != null && !caller.equals(to)) {
       return Future.failedFuture(
           new ApiException(Reason.FORBIDDEN, caller + " cannot pull rows on behalf of " + to));
@@ -328,16 +384,41 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     return catalogue
         .confirmed()
         .get()
-        // A round below its cursor makes the caller start over.
         .compose(
             state ->
                 workers.executeBlocking(
-                    () -> policies.isCursorValid(to, at, allowed.closed()) ? state.commit() : 0,
-                    false))
-        .map(
-            commit ->
-                new ReplicationSource(
-                    commits, workers, settings.cluster(), to, allowed, at, commit, sentAhead));
+                    () -> round(to, at, allowed, state.commit(), editsAfter), false));
+  }
+
+  /** Blocks. */
+  private Given round(
+      String to, PassCursor at, Choice allowed, long commit, OptionalLong editsAfter) {
+    edits.pulledBy(to, editsAfter.isPresent());
+    var withheld = WithheldRows.ofPull(commits, to);
+    if (!at.isBegun()) {
+      withheld.forget();
+    }
+    boolean valid =
+        policies.isCursorValid(to, at, allowed.closed())
+            && !withheld.areDue(allowed, editsAfter.isPresent());
+    var curation =
+        editsAfter.isPresent()
+            ? new Curation(
+                valid ? edits.outgoing(to, allowed, editsAfter.getAsLong()) : List.of(),
+                List.of(),
+                null)
+            : new Curation(List.of(), edits.gaps(allowed), withheld);
+    // A round below its cursor makes the caller start over.
+    return new ReplicationSource(
+        commits,
+        workers,
+        settings.cluster(),
+        to,
+        allowed,
+        at,
+        valid ? commit : 0,
+        sentAhead,
+        curation);
   }
 
   @Override
@@ -473,6 +554,11 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     return new ListCorrections(node, commits.now(), books(), workers);
   }
 
+  StationListing stationListing() {
+    return new StationListing(
+        () -> commits.now().edits().ledger().renames(), new EditAuthority(settings)::owns);
+  }
+
   /** Lists of this cluster and others. */
   ListFanOut lister() {
     return started(lister);
@@ -502,7 +588,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Future<Listed<NodeApi.StationInfo>> stations(
       RelayedList relayed, @Nullable String caller, Reach reach) {
-    return lister().answer(new StationListing(), local, relayed, caller, reach);
+    return lister().answer(stationListing(), local, relayed, caller, reach);
   }
 
   @Override

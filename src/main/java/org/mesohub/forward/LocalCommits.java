@@ -2,12 +2,15 @@ package org.mesohub.forward;
 
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
+import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.station.Edit;
 
 /** What passing rows on needs of this cluster. Thread-safe. */
 public interface LocalCommits {
@@ -53,5 +56,21 @@ public interface LocalCommits {
   default void deleteCopies(Tombstone deletion) {
     throw new ApiException(
         ApiException.Reason.UNAVAILABLE, "this store does not apply deletions of other clusters");
+  }
+
+  /** The edits that were committed after a commit, in {@link Edit#ORDER}; blocks. */
+  @Internal(shared = true)
+  default List<Edit> editsAfter(long commit) {
+    return List.of();
+  }
+
+  /**
+   * Stores edits of other clusters with their stamps; blocks, unless there are none. Idempotent.
+   *
+   * @return false if a member of this cluster cannot store edits
+   */
+  @Internal(shared = true)
+  default boolean takeEdits(List<Edit> edits, String from) {
+    return false;
   }
 }

@@ -33,6 +33,8 @@ import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.forward.peer.SingleResponseCalls;
 import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.forward.sync.DeletionPush;
+import org.mesohub.forward.sync.EditExchange;
+import org.mesohub.forward.sync.EditPush;
 import org.mesohub.forward.sync.NativePushTarget;
 import org.mesohub.forward.sync.PeerPull;
 import org.mesohub.forward.sync.PeerPush;
@@ -63,6 +65,7 @@ final class PeerConnections implements PeerDirectory {
   private final OverflowLocations notes;
   private final SharingPolicies policies;
   private final DeletionExchange deletions;
+  private final EditExchange edits;
 
   /** By cluster, in the order in which they were named. */
   private Map<String, Way> ways = Map.of();
@@ -93,7 +96,9 @@ final class PeerConnections implements PeerDirectory {
       ReplicationSink intake,
       OverflowLocations notes,
       SharingPolicies policies,
-      DeletionExchange deletions) {
+      DeletionExchange deletions,
+      EditExchange edits) {
+    this.edits = edits;
     this.deletions = deletions;
     this.policies = policies;
     this.about = about;
@@ -310,7 +315,16 @@ final class PeerConnections implements PeerDirectory {
       Supplier<Choice> allowed = () -> pushed.without(policies.closedTo(peer.cluster()));
       DeletionPush deleted =
           foreign ? null : new DeletionPush(settings.cluster(), peer.cluster(), call);
-      var push = new PeerPush(commits, settings.cluster(), book, way, deleted, allowed, look);
+      var edited =
+          new EditPush(
+              settings.cluster(),
+              commits,
+              edits,
+              book,
+              call,
+              () -> policies.toldTo(peer.cluster()));
+      var push =
+          new PeerPush(commits, settings.cluster(), book, way, deleted, edited, allowed, look);
       book.pushed(push::state, push::taker, push::gaps);
       push.start();
       ends.add(push::close);
@@ -329,6 +343,7 @@ final class PeerConnections implements PeerDirectory {
               intake,
               policies,
               deletions,
+              edits,
               pulled);
       book.pulled(pull::state, pull::mirrored);
       pull.start();

@@ -23,9 +23,11 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.CopiedRows;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.RelayedQuery.Rules;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.Condition;
 import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.query.SumGrid;
 import org.mesohub.query.VersionRead;
@@ -185,7 +187,11 @@ public final class FederationCodec {
             .setQuery(write(relayed.query()))
             .setLatest(relayed.latest())
             .setPatienceMs(relayed.patienceMillis())
-            .setAlone(relayed.alone());
+            .setAlone(relayed.alone())
+            .setRules(
+                relayed.knowsEdits()
+                    ? Rules.valueOf(relayed.query().rules().name())
+                    : Rules.RULES_UNSPECIFIED);
     Query query = relayed.query();
     VersionRead versions = query.versions();
     if (versions != null) {
@@ -257,7 +263,7 @@ public final class FederationCodec {
     }
     QueryRequest.Builder request = message.getQuery().toBuilder();
     request.getSelectionBuilder().addAllWhere(message.getVersions().getWhereList());
-    Query query = RequestCodec.query(request.build());
+    Query query = RequestCodec.query(request.build()).toBuilder().rules(rules(message)).build();
     if (query.history() || query.asOfCommit() != 0 || message.getQuery().getCountOnly()) {
       throw invalid("query: history, commits and counts are not forwarded between clusters");
     }
@@ -270,7 +276,21 @@ public final class FederationCodec {
         parts(message.getPartsList()),
         Math.max(0, message.getPatienceMs()),
         message.getAlone(),
-        sums(message));
+        sums(message),
+        message.getRules() != Rules.RULES_UNSPECIFIED);
+  }
+
+  /**
+   * An older caller may total the sums and versions that it gets, so every flag counts for those.
+   */
+  private static RuleMode rules(org.mesohub.proto.v1.RelayedQuery message) {
+    return switch (message.getRules()) {
+      case RULES_UNSPECIFIED ->
+          message.hasSums() || message.hasVersions() ? RuleMode.WITHOUT_BAD : RuleMode.APPLY;
+      case APPLY, WITHOUT_BAD, RAW -> RuleMode.valueOf(message.getRules().name());
+      case UNRECOGNIZED ->
+          throw invalid("rules: the mode is of a newer release; upgrade this cluster");
+    };
   }
 
   /** Null also for sums that this release cannot compute: the caller accepts single rows. */

@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.DayEntry;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.DayInfo;
@@ -58,7 +57,9 @@ public final class ListCodec {
             .map(at -> new StationPlace(at.getSinceUs(), at.getLatitude(), at.getLongitude()))
             .toList(),
         NodeApi.ListedPlace.NONE,
-        station.hasHistory() ? EditCodec.read(station.getHistory()) : History.NONE);
+        station.hasHistory()
+            ? PeerEditCodec.read(station.getHistory(), new StationKey(network, id))
+            : History.NONE);
   }
 
   /** A malformed number counts as unknown. */

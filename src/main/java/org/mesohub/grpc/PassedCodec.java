@@ -82,8 +82,7 @@ public final class PassedCodec {
         .build();
   }
 
-  private static List<ClosedNetwork> closed(
-      String cluster, Collection<String> networks, Sharing sharing) {
+  static List<ClosedNetwork> closed(String cluster, Collection<String> networks, Sharing sharing) {
     return networks.stream()
         .filter(sharing.closed()::containsKey)
         .map(

@@ -2,20 +2,25 @@ package org.mesohub.grpc;
 
 import static org.mesohub.grpc.wire.Invalid.invalid;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.mesohub.Internal;
+import org.mesohub.catalog.EditCodec;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.DaysPart;
+import org.mesohub.proto.v1.InsidePeriod;
 import org.mesohub.proto.v1.RevertedVersions;
 import org.mesohub.proto.v1.RowDeletion;
 import org.mesohub.proto.v1.Station;
 import org.mesohub.proto.v1.VersionContext;
 import org.mesohub.proto.v1.VersionRequest;
+import org.mesohub.query.QueryEdits;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VersionRead;
 import org.mesohub.segment.Retraction;
@@ -84,22 +89,57 @@ public final class VersionCodec {
   public static VersionContext write(VersionRead.Context context) {
     var message = VersionContext.newBuilder();
     context.deletions().forEach(deletion -> message.addDeletions(write(deletion)));
+    context.listed().forEach(key -> message.addListed(write(key)));
     context
-        .listed()
+        .moved()
         .forEach(
-            key ->
-                message.addListed(
-                    Station.newBuilder().setNetwork(key.network()).setId(key.station())));
+            (key, periods) -> {
+              for (TimeRange period : periods.isEmpty() ? List.of(new TimeRange(0, 0)) : periods) {
+                message
+                    .addMovedBuilder()
+                    .setStation(write(key))
+                    .setFromUs(period.fromMicros())
+                    .setToUs(period.toMicros());
+              }
+            });
+    // A merge needs no reasons, and a rule must have one.
+    context
+        .edits()
+        .forEach(
+            edit ->
+                message.addEdits(
+                    EditCodec.write(PeerEditCodec.exported(edit)).toBuilder()
+                        .clearId()
+                        .setReason("-")));
     return message.build();
+  }
+
+  private static Station write(StationKey key) {
+    return Station.newBuilder().setNetwork(key.network()).setId(key.station()).build();
+  }
+
+  private static StationKey read(Station station) {
+    return new StationKey(station.getNetwork(), station.getId());
   }
 
   /** A cluster's context, with exported deletions. */
   public static VersionRead.Context read(VersionContext message, String sender) {
+    if (message.getEditsCount() > QueryEdits.EDITS_MAX) {
+      throw invalid("versions.edits: at most " + QueryEdits.EDITS_MAX);
+    }
+    var moved = new HashMap<StationKey, List<TimeRange>>();
+    for (InsidePeriod period : message.getMovedList()) {
+      List<TimeRange> periods =
+          moved.computeIfAbsent(read(period.getStation()), absent -> new ArrayList<>());
+      if (period.getFromUs() < period.getToUs()) {
+        periods.add(new TimeRange(period.getFromUs(), period.getToUs()));
+      }
+    }
     return new VersionRead.Context(
         message.getDeletionsList().stream().map(deletion -> read(deletion, sender)).toList(),
-        message.getListedList().stream()
-            .map(station -> new StationKey(station.getNetwork(), station.getId()))
-            .collect(Collectors.toSet()));
+        message.getListedList().stream().map(VersionCodec::read).collect(Collectors.toSet()),
+        moved,
+        PeerEditCodec.read(message.getEditsList(), sender));
   }
 
   static VersionRequest write(VersionRead read, Selection selection) {

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -111,26 +110,7 @@ public final class QueryEdits {
 
   /** A query that names all ids of the stations that it names by one. */
   public static Query withAllIds(Query query, Renames renames) {
-    Selection selection = query.selection();
-    if (renames.isEmpty() || selection.stations().isEmpty()) {
-      return query;
-    }
-    var stations = new LinkedHashSet<>(selection.stations());
-    var edits = new QueryEdits(query);
-    renames.renamed().stream()
-        .filter(edits::isNamed)
-        .flatMap(id -> renames.idsOf(id).stream())
-        .filter(id -> !edits.isNamed(id))
-        .sorted()
-        .forEach(id -> stations.add(new StationSelector(id.network(), id.station())));
-    return query.of(
-        new Selection(
-            selection.range(),
-            List.copyOf(stations),
-            selection.networks(),
-            selection.bbox(),
-            selection.where()),
-        query.limit());
+    return query.of(query.selection().withAllIds(renames), query.limit());
   }
 
   /** The rows without a value that is adjusted or flagged as bad; null if there are none. */

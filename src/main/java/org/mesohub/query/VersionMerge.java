@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -292,25 +293,33 @@ public final class VersionMerge implements RowMerge {
                         .counts
                         .has(Day.epochDayOf(times[row]), rows.stationAt(row)))
             .toArray();
-    return byStation(all, Arrays.stream(picks));
+    return sortedBy(all, Arrays.stream(picks), row -> rows.station()[row]);
   }
 
-  private static VersionBatch byStation(VersionBatch all, IntStream rows) {
-    int[] station = all.rows().station();
+  private boolean isCurrent(StationKey id) {
+    return renames.current(id).equals(id);
+  }
+
+  /** Some rows after a stable sort. */
+  private static VersionBatch sortedBy(
+      VersionBatch all, IntStream rows, ToIntFunction<Integer> rank) {
     int[] picks =
-        rows.boxed()
-            .sorted(Comparator.comparingInt(row -> station[row]))
-            .mapToInt(Integer::intValue)
-            .toArray();
+        rows.boxed().sorted(Comparator.comparingInt(rank)).mapToInt(Integer::intValue).toArray();
     return Batches.gather(all, picks, picks.length);
   }
 
   /** The versions under the current ids of their stations, in order. */
-  private VersionBatch renamed(VersionBatch all) {
-    ObservationBatch rows = all.rows();
-    if (renames.isEmpty() || Collections.disjoint(renames.renamed(), rows.stations())) {
-      return all;
+  private VersionBatch renamed(VersionBatch stored) {
+    if (renames.isEmpty() || Collections.disjoint(renames.renamed(), stored.rows().stations())) {
+      return stored;
     }
+    // Of two versions of one commit the last wins, and that should be the one of the current id.
+    VersionBatch all =
+        sortedBy(
+            stored,
+            IntStream.range(0, stored.rows().rows()),
+            row -> isCurrent(stored.rows().stationAt(row)) ? 1 : 0);
+    ObservationBatch rows = all.rows();
     List<StationKey> ids =
         rows.stations().stream().map(renames::current).distinct().sorted().toList();
     int[] position =
@@ -326,7 +335,7 @@ public final class VersionMerge implements RowMerge {
             all.origin());
     return order == Order.KEYS
         ? sorted(current)
-        : byStation(current, IntStream.range(0, rows.rows()));
+        : sortedBy(current, IntStream.range(0, rows.rows()), row -> station[row]);
   }
 
   private @Nullable AnswerBatch resolve(Window window) {

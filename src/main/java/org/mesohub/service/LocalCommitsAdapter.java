@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.mesohub.api.ApiException;
@@ -21,6 +22,7 @@ import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.station.Edit;
 
 /**
  * Implements {@code LocalCommits} with this node's components, for replication between clusters.
@@ -81,6 +83,24 @@ public record LocalCommitsAdapter(
         workers
             .executeBlocking(() -> ingest.take(rows, principal), false)
             .compose(stored -> Future.fromCompletionStage(stored, vertx.getOrCreateContext())));
+  }
+
+  @Override
+  public List<Edit> editsAfter(long commit) {
+    try {
+      return ingest.editsAfter(commit);
+    } catch (RuntimeException e) {
+      throw ApiErrors.toApi(e);
+    }
+  }
+
+  @Override
+  public boolean takeEdits(List<Edit> edits, String from) {
+    try {
+      return ingest.takeEdits(edits, from);
+    } catch (RuntimeException e) {
+      throw ApiErrors.toApi(e);
+    }
   }
 
   @Override

@@ -2,7 +2,6 @@ package org.mesohub.node;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -87,21 +86,32 @@ public record InterfaceReads(NodeFixture node) {
     return NodeFixture.await(node.call(ObservationServiceGrpcClient.Query, List.of(query)));
   }
 
+  /** Compares only the rows of a query. */
+  public Read values(QueryRequest query, List<Row> rows) {
+    List<QueryResponse> response = query(query);
+    return new Read(
+        query.toString(), NodeFixture.rowsOf(response), texts(rows), incomplete(response));
+  }
+
   private static Row only(String label, Row row) {
-    return new Row(
-        row.key(),
-        row.cells().containsKey(label) ? Map.of(label, row.cells().get(label)) : Map.of());
+    var cells = new TreeMap<>(row.cells());
+    cells.keySet().retainAll(List.of(label, "adjusted"));
+    return new Row(row.key(), cells);
+  }
+
+  private static List<String> texts(List<Row> rows) {
+    return rows.stream()
+        .map(
+            row ->
+                "%s/%s@%d%s"
+                    .formatted(
+                        row.key().network(), row.key().station(), row.key().time(), row.cells()))
+        .toList();
   }
 
   private static Read grpc(String name, List<QueryResponse> response, List<Row> rows) {
     var actual = new ArrayList<>(NodeFixture.rowsOf(response));
-    var expected = new ArrayList<String>();
-    rows.forEach(
-        row ->
-            expected.add(
-                "%s/%s@%d%s"
-                    .formatted(
-                        row.key().network(), row.key().station(), row.key().time(), row.cells())));
+    var expected = new ArrayList<>(texts(rows));
     // The decimals of a value name its source; a row without values does not show its own.
     if (rows.stream().noneMatch(row -> row.cells().isEmpty())) {
       response.get(response.size() - 1).getEnd().getSourcesList().stream()
@@ -110,6 +120,7 @@ public record InterfaceReads(NodeFixture node) {
           .forEach(actual::add);
       rows.stream()
           .flatMap(row -> row.cells().values().stream())
+          .filter(value -> value.contains("."))
           .map(value -> value.substring(value.indexOf('.') + 1))
           .distinct()
           .sorted()

@@ -677,7 +677,9 @@ public final class NodeFixture implements AutoCloseable {
 
   /** Explicitly missing cells are "M"; absent ones are left out. */
   private static void cell(String label, ColumnVector vector, int row, Map<String, String> to) {
-    if (vector.isPresent(row)) {
+    if (vector.isPresent(row) && vector instanceof ColumnVector.Texts texts) {
+      to.put(vector.column().variable(), texts.dictionary()[texts.codes()[row]]);
+    } else if (vector.isPresent(row)) {
       var decimals = (ColumnVector.Decimals) vector;
       to.put(label, new Decimal(decimals.unscaled()[row], decimals.states()[row]).toString());
     } else if (vector.states()[row] == org.mesohub.observation.CellState.MISSING) {

@@ -112,7 +112,7 @@ record TextReads(NodeFixture node, Selection selection, List<Row> rows) {
             : "network="
                 + (selection.getNetworksCount() > 0 ? selection.getNetworks(0) : "11,12,13");
     String url =
-        "/v2/stations/timeseries?vars=relative_humidity&%s&start=%s&end=%s"
+        "/v2/stations/timeseries?qc=off&vars=relative_humidity&%s&start=%s&end=%s"
             .formatted(
                 stations,
                 time(selection.getFromUs(), "yyyyMMddHHmm"),

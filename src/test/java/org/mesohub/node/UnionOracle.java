@@ -11,26 +11,36 @@ import java.util.stream.Collectors;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
 import org.mesohub.observation.Day;
+import org.mesohub.proto.v1.Quality;
+import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
 
 /**
  * What a federation must answer: all puts in their order, less those deleted where they were put.
  */
 public final class UnionOracle {
-  private record Put(String cluster, Row row) {}
+  private record Put(String cluster, int commit, Row row) {}
 
   private final List<Put> puts = new ArrayList<>();
+  private int commit;
   private final Map<String, String> owners;
+  private final EditOracle edits;
 
   /**
    * @param owners cluster by network
    */
   public UnionOracle(Map<String, String> owners) {
     this.owners = owners;
+    this.edits = new EditOracle(owners);
+  }
+
+  public EditOracle edits() {
+    return edits;
   }
 
   public void put(String cluster, Collection<Row> rows) {
-    rows.forEach(row -> puts.add(new Put(cluster, row)));
+    commit++;
+    rows.forEach(row -> puts.add(new Put(cluster, commit, row)));
   }
 
   public void delete(String cluster, Selection selection) {
@@ -39,6 +49,17 @@ public final class UnionOracle {
 
   /** The rows of a default query at a cluster, in key order. */
   public List<Row> rows(String at, Selection selection) {
+    return rows(at, QueryRequest.newBuilder().setSelection(selection).build());
+  }
+
+  /** The rows of a query that may be raw, or remove failed values. */
+  public List<Row> rows(String at, QueryRequest query) {
+    Selection selection =
+        query.getSelection().toBuilder()
+            .clearStations()
+            .addAllStations(
+                query.getSelection().getStationsList().stream().map(edits::current).toList())
+            .build();
     Set<String> heldAsOwner =
         puts.stream()
             .filter(put -> put.cluster.equals(at) && isOwners(put))
@@ -47,15 +68,30 @@ public final class UnionOracle {
     Map<Key, Map<String, String>> rows = new TreeMap<>(OracleWorld.ORDER);
     puts.stream()
         .filter(put -> isOwners(put) || !heldAsOwner.contains(networkDay(put)))
-        .sorted(Comparator.comparing(this::isOwners))
+        .sorted(
+            Comparator.comparing(this::isOwners)
+                .thenComparing(Put::commit)
+                .thenComparing(put -> current(put).equals(put.row.key())))
         .forEach(
             put ->
-                rows.computeIfAbsent(put.row.key(), key -> new TreeMap<>())
-                    .putAll(put.row.cells()));
+                rows.computeIfAbsent(current(put), key -> new TreeMap<>()).putAll(put.row.cells()));
     return rows.entrySet().stream()
         .map(row -> new Row(row.getKey(), row.getValue()))
-        .filter(row -> covers(selection, row.key()) && matches(selection, row))
+        .map(
+            row ->
+                query.getRaw()
+                    ? row
+                    : edits.reviewed(at, row, query.getQuality() == Quality.QUALITY_REMOVE))
+        .filter(
+            row ->
+                covers(selection, row.key())
+                    && matches(selection, row, edits.isPlaced(at, row.key())))
         .toList();
+  }
+
+  private Key current(Put put) {
+    Key key = put.row.key();
+    return new Key(key.network(), edits.current(key.station()), key.time());
   }
 
   static List<Row> latest(List<Row> rows) {
@@ -82,14 +118,16 @@ public final class UnionOracle {
   }
 
   /** Conditions are "less than", and a box limits the latitude from above. */
-  private static boolean matches(Selection selection, Row row) {
-    return (!selection.hasBbox() || value(row, "SLAT") <= selection.getBbox().getNorth())
+  private static boolean matches(Selection selection, Row row, boolean isPlaced) {
+    return (!selection.hasBbox()
+            || (isPlaced && !row.cells().containsKey("SLAT"))
+            || value(row, "SLAT") <= selection.getBbox().getNorth())
         && selection.getWhereList().stream()
             .allMatch(
                 where -> value(row, where.getVariable()) < Double.parseDouble(where.getValues(0)));
   }
 
   private static double value(Row row, String label) {
-    return Double.parseDouble(row.cells().getOrDefault(label, "NaN"));
+    return Double.parseDouble(row.cells().getOrDefault(label, "M").replace("M", "NaN"));
   }
 }

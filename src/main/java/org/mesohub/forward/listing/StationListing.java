@@ -2,28 +2,56 @@ package org.mesohub.forward.listing;
 
 import io.vertx.core.Future;
 import io.vertx.grpc.common.ServiceMethod;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.ListCodec;
+import org.mesohub.grpc.PeerEditCodec;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.RelayedList;
 import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationPlace;
+import org.mesohub.station.Change;
+import org.mesohub.station.Description;
+import org.mesohub.station.Edit;
+import org.mesohub.station.History;
+import org.mesohub.station.Period;
+import org.mesohub.station.Renames;
 
 /** Lists and merges the stations of several clusters. */
 public final class StationListing implements FederatedListing<StationInfo, StationsResponse> {
   /** Longest position history of a station. */
   private static final int PLACES_MAX = 20;
+
+  private final Supplier<Renames> own;
+  private final Predicate<String> owned;
+
+  /**
+   * @param own the renames of this cluster, which also apply to the stations of others
+   * @param owned the networks for which the records of other clusters do not count
+   */
+  public StationListing(Supplier<Renames> own, Predicate<String> owned) {
+    this.own = own;
+    this.owned = owned;
+  }
+
+  /** A selection by which a cluster without this one's renames finds the same stations. */
+  public Selection withAllIds(Selection selection) {
+    return selection.withAllIds(own.get());
+  }
 
   @Override
   public Future<List<StationInfo>> here(NodeApi local, Selection selection) {
@@ -37,7 +65,18 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
 
   @Override
   public List<StationInfo> items(StationsResponse message) {
-    return message.getStationsList().stream().map(ListCodec::station).toList();
+    return message.getStationsList().stream().map(ListCodec::station).map(this::accepted).toList();
+  }
+
+  private StationInfo accepted(StationInfo station) {
+    StationKey key = station.key();
+    List<String> former = station.history().formerIds();
+    return owned.test(key.network())
+        ? with(
+            station,
+            former.isEmpty() ? key : new StationKey(key.network(), former.get(0)),
+            History.NONE)
+        : station;
   }
 
   @Override
@@ -48,19 +87,109 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
   @Override
   public List<StationInfo> merge(List<? extends Collection<StationInfo>> lists) {
     var byKey = new TreeMap<StationKey, StationInfo>();
-    lists.forEach(
-        list -> list.forEach(one -> byKey.merge(one.key(), one, StationListing::together)));
+    Renames renames = renames(lists);
+    for (Collection<StationInfo> list : lists) {
+      list.forEach(one -> byKey.merge(renames.current(one.key()), one, StationListing::together));
+    }
+    for (StationKey id : renames.renamed()) {
+      List<String> former = renames.idsOf(id).stream().skip(1).map(StationKey::station).toList();
+      byKey.computeIfPresent(id, (key, one) -> with(one, key, history(one).withFormerIds(former)));
+    }
     return List.copyOf(byKey.values());
   }
 
-  /** Takes the latest position, the first station list entry, and the rows of both. */
+  /** Where clusters disagree, the one that knows the most ids names the station, else this one. */
+  private Renames renames(List<? extends Collection<StationInfo>> lists) {
+    var groups = new ArrayList<List<StationKey>>();
+    lists.stream()
+        .flatMap(Collection::stream)
+        .filter(one -> !one.history().formerIds().isEmpty())
+        .forEach(
+            one ->
+                groups.add(
+                    Stream.concat(
+                            Stream.of(one.key()),
+                            one.history().formerIds().stream()
+                                .map(id -> new StationKey(one.key().network(), id)))
+                        .toList()));
+    Renames local = own.get();
+    local.renamed().forEach(id -> groups.add(local.idsOf(id)));
+    groups.sort(Comparator.comparingInt(List::size));
+    return new Renames(
+        groups.stream()
+            .flatMap(
+                ids ->
+                    ids.stream()
+                        .map(
+                            id ->
+                                new Edit(
+                                    id,
+                                    TimeRange.ALL,
+                                    new Change.Rename(ids.get(0).station()),
+                                    "")))
+            .toList());
+  }
+
+  private static StationInfo with(StationInfo one, StationKey key, History history) {
+    return new StationInfo(
+        key,
+        one.description(),
+        one.firstMicros(),
+        one.lastMicros(),
+        one.rows(),
+        one.source(),
+        one.variables(),
+        one.places(),
+        one.listed(),
+        history);
+  }
+
+  /** A peer sends no history that says no more than its description. */
+  private static History history(StationInfo one) {
+    return one.history().equals(History.NONE) && !one.source().isEmpty()
+        ? History.of(one.description())
+        : one.history();
+  }
+
+  /** The records of one cluster over those of another; undated ones do not hide a move. */
+  private static History overlaid(StationInfo top, StationInfo bottom) {
+    History upper = history(top);
+    History all = history(bottom);
+    for (Period period : upper.periods()) {
+      for (Change change : PeerEditCodec.changes(period, upper.periods().size() == 1).toList()) {
+        all = all.with(new Edit(top.key(), period.range(), change, ""));
+      }
+    }
+    for (Edit note : upper.notes()) {
+      all = all.with(note);
+    }
+    return all;
+  }
+
+  /**
+   * Takes the latest position, the first description unless only the other is dated, and the rows
+   * of both.
+   */
   private static StationInfo together(StationInfo one, StationInfo other) {
     StationInfo later = other.lastMicros() > one.lastMicros() ? other : one;
     StationInfo placed = !later.latitude().isEmpty() ? later : later.equals(one) ? other : one;
-    StationInfo named = one.source().isEmpty() ? other : one;
+    boolean otherIsDated =
+        one.history().periods().size() == 1 && other.history().periods().size() > 1;
+    boolean first = !one.source().isEmpty() && !otherIsDated;
+    StationInfo named = first ? one : other;
+    StationInfo rest = first ? other : one;
+    boolean detailed = one.history().isDetailed() || other.history().isDetailed();
+    Description description =
+        detailed ? named.description().orElse(rest.description()) : named.description();
+    // The undated list of a cluster with copies must not undo a move.
+    boolean moved =
+        named.history().hasMoved()
+            && !rest.history().hasMoved()
+            && named.lastMicros() >= rest.lastMicros()
+            && !named.latitude().isEmpty();
     return new StationInfo(
         one.key(),
-        named.description().withPositionOf(placed.description()),
+        description.withPositionOf((moved ? named : placed).description()),
         one.rows() == 0
             ? other.firstMicros()
             : other.rows() == 0
@@ -79,11 +208,27 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
             .limit(PLACES_MAX)
             .toList(),
         named.listed(),
-        named.history());
+        detailed ? overlaid(named, rest) : named.history());
   }
 
   @Override
   public List<StationInfo> without(List<StationInfo> items, SortedSet<String> networks) {
-    return items.stream().filter(one -> !networks.contains(one.key().network())).toList();
+    return items.stream()
+        .filter(one -> !networks.contains(one.key().network()))
+        .map(StationListing::withoutAuthors)
+        .toList();
+  }
+
+  private static StationInfo withoutAuthors(StationInfo one) {
+    History history = one.history();
+    return history.notes().isEmpty()
+        ? one
+        : with(
+            one,
+            one.key(),
+            new History(
+                history.periods(),
+                history.notes().stream().map(PeerEditCodec::exported).toList(),
+                history.formerIds()));
   }
 }

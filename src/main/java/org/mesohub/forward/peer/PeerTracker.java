@@ -53,6 +53,9 @@ public final class PeerTracker {
   /** The first protocol whose clusters check values as this one does. */
   private static final int CHECKS_PROTOCOL = 3;
 
+  /** The first protocol whose clusters know the records and rules of stations. */
+  private static final int EDITS_PROTOCOL = 4;
+
   private final FederationSettings.Peer peer;
   private final IntSupplier links;
   private final Breaker breaker = new Breaker(FAILURES_MAX, PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
@@ -120,6 +123,25 @@ public final class PeerTracker {
    */
   public boolean hasOlderRules() {
     return peer.dial() != Dial.CONTRACT && protocol < CHECKS_PROTOCOL;
+  }
+
+  /** Whether it has yet to say which protocol it supports. */
+  public boolean isProtocolUnknown() {
+    return peer.dial() != Dial.CONTRACT && protocol == 0;
+  }
+
+  /** Whether its release is known to have no records and rules of stations. */
+  public boolean lacksEdits() {
+    int version = protocol;
+    return peer.dial() == Dial.CONTRACT || (version > 0 && version < EDITS_PROTOCOL);
+  }
+
+  /** Whether it may forward queries to other clusters without saying what their rules are to do. */
+  public boolean mayBeOlderHub() {
+    PeerView now = view;
+    return peer.dial() != Dial.CONTRACT
+        && protocol < EDITS_PROTOCOL
+        && (now.digest() == null || !now.behind().isEmpty());
   }
 
   /** What the peer says of itself; null: nothing yet. */

@@ -104,6 +104,11 @@ public final class SharingPolicies implements PassedPolicies {
   public void keep(String from, ObservationBatch rows, Sharing allowed) {
     var networks = new TreeSet<String>();
     rows.stations().stream().map(StationKey::network).forEach(networks::add);
+    keepGiven(from, networks, allowed);
+  }
+
+  /** Records that a cluster replicates some networks, and their policies; blocks. */
+  public void keepGiven(String from, Collection<String> networks, Sharing allowed) {
     note(
         Sharing.GIVEN + from,
         known -> {

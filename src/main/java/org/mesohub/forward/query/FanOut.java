@@ -12,11 +12,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Reach;
 import org.mesohub.forward.FederationSettings;
+import org.mesohub.forward.peer.EditAuthority;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerProbe;
 import org.mesohub.forward.peer.PeerTracker;
@@ -43,6 +45,7 @@ import org.mesohub.routing.Share;
 import org.mesohub.routing.Ticket;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Edit;
 
 /**
  * Scatter-gather: sends peers their sub-queries in parallel and merges their results with the local
@@ -82,7 +85,13 @@ public final class FanOut {
     }
   }
 
+  /**
+   * How often a read starts over because of the edits that peers report; each can reveal more ids.
+   */
+  private static final int RESTARTS_MAX = 3;
+
   private final Vertx vertx;
+  private final EditAuthority authority;
   private final FederationSettings settings;
   private final WorkerExecutor workers;
   private final Function<String, PeerTracker> peers;
@@ -97,6 +106,7 @@ public final class FanOut {
       Function<String, PeerClient> clients) {
     this.vertx = vertx;
     this.settings = settings;
+    this.authority = new EditAuthority(settings);
     this.workers = workers;
     this.peers = peers;
     this.clients = clients;
@@ -107,29 +117,49 @@ public final class FanOut {
    * with the same sub-queries and the same local rows may share one.
    */
   Future<PreparedRead> prepare(Request request, FanOutPlan plan) {
-    Query query = request.query();
-    return prepare(
-        request,
-        plan,
-        plan.needsVersions(query, request.order()) ? plan.versions(query, request.order()) : query,
-        true);
+    List<EditUnion.Report> unknown =
+        plan.shares().stream()
+            .map(share -> new EditUnion.Report(share.networksByDay(), List.of()))
+            .toList();
+    return informed(request, plan, unknown)
+        .compose(
+            known ->
+                prepare(request, known, known.part(request.query(), request.order()), Pass.FIRST));
   }
 
   /**
-   * Prepares a read in which each cluster runs {@code part}.
+   * Which of the reads for a query this is.
    *
    * @param first false for a follow-up, whose days may lack a variable that the first read found
+   * @param restarts how often it has started over; negative if the edits of peers do not matter
    */
-  private Future<PreparedRead> prepare(
-      Request request, FanOutPlan plan, Query part, boolean first) {
+  private record Pass(boolean first, int restarts) {
+    static final Pass FIRST = new Pass(true, 0);
+    static final Pass FOLLOW_UP = new Pass(false, 0);
+    static final Pass ESTIMATE = new Pass(false, -1);
+  }
+
+  private Future<FanOutPlan> informed(
+      Request request, FanOutPlan plan, List<EditUnion.Report> reports) {
+    return plan.edits().local().all().isEmpty()
+            && reports.stream().allMatch(report -> report.edits().isEmpty())
+        ? Future.succeededFuture(plan)
+        : workers.executeBlocking(
+            () -> plan.with(request.query(), reports, authority::accepts), false);
+  }
+
+  /** Prepares a read in which each cluster runs {@code part}. */
+  private Future<PreparedRead> prepare(Request request, FanOutPlan plan, Query part, Pass pass) {
     String name =
-        "%s %s %d %b %s"
+        "%s %s %d %b %s %s %s"
             .formatted(
                 request.ticket().origin(),
                 plan.name(),
                 request.query().limit(),
                 request.query().stamped(),
-                sums(request.order(), part));
+                sums(request.order(), part),
+                request.query().rules(),
+                plan.edits().union().all().stream().map(Edit::id).toList());
     // The merge needs key order.
     return request
         .prepareLocal(part.hinting(ScanHint.NONE))
@@ -149,7 +179,7 @@ public final class FanOut {
                                         plan,
                                         part,
                                         local,
-                                        first))));
+                                        pass))));
   }
 
   /** The partial sums that clusters may contribute; null if their rows have to be merged first. */
@@ -164,7 +194,7 @@ public final class FanOut {
   }
 
   private Future<AnswerStream> queryPeers(
-      Request request, FanOutPlan plan, Query part, AnswerStream local, boolean first) {
+      Request request, FanOutPlan plan, Query part, AnswerStream local, Pass pass) {
     List<PeerSubquery> subqueries = new ArrayList<>();
     Runnable cancel =
         () -> {
@@ -179,16 +209,70 @@ public final class FanOut {
       Future<?> begun = Future.join(subqueries.stream().map(PeerSubquery::begin).toList());
       request.reach().whenGone().accept(cancel);
       return begun
+          .compose(started -> informed(request, plan, reports(plan, subqueries)))
           .compose(
-              started ->
-                  part.versions() == null
-                      ? Future.succeededFuture(mergeRows(request, plan, local, subqueries, sources))
-                      : mergeVersions(request, plan, local, subqueries, first))
+              known -> {
+                Query needed = pass.restarts < 0 ? part : needed(request, known, part);
+                if (!needed.equals(part)) {
+                  cancel.run();
+                  return restart(request, known, needed, pass);
+                }
+                return part.versions() == null
+                    ? Future.succeededFuture(mergeRows(request, known, local, subqueries, sources))
+                    : mergeVersions(request, known, local, subqueries, pass.first);
+              })
           .onFailure(e -> cancel.run());
     } catch (RuntimeException e) {
       cancel.run();
       throw e;
     }
+  }
+
+  private static List<EditUnion.Report> reports(FanOutPlan plan, List<PeerSubquery> subqueries) {
+    var reports = new ArrayList<EditUnion.Report>();
+    for (int i = 0; i < subqueries.size(); i++) {
+      VersionRead.Context context = subqueries.get(i).context();
+      if (subqueries.get(i).hasRows()) {
+        reports.add(
+            new EditUnion.Report(
+                plan.shares().get(i).networksByDay(),
+                context == null ? List.of() : context.edits()));
+      }
+    }
+    return reports;
+  }
+
+  /** What each cluster has to run, now that the edits of all are known. */
+  private static Query needed(Request request, FanOutPlan plan, Query part) {
+    return part.versions() == null
+        ? plan.part(request.query(), request.order())
+        : plan.versions(request.query(), request.order());
+  }
+
+  private Future<AnswerStream> restart(Request request, FanOutPlan plan, Query part, Pass pass) {
+    if (pass.restarts == RESTARTS_MAX) {
+      throw new ApiException(
+          ApiException.Reason.UNAVAILABLE,
+          "the clusters report ever more rules or renames of these stations; try again, or name all their ids");
+    }
+    return begin(
+        request.followUp(request.query(), request.order()),
+        plan,
+        part,
+        new Pass(pass.first, pass.restarts + 1));
+  }
+
+  private Future<AnswerStream> begin(Request request, FanOutPlan plan, Query part, Pass pass) {
+    return prepare(request, plan, part, pass)
+        .compose(read -> read.begin().onComplete(begun -> read.close()));
+  }
+
+  /** For a peer's query, the edits that were applied to its rows; null for none. */
+  private VersionRead.@Nullable Context applied(Request request, FanOutPlan plan) {
+    List<Edit> edits = plan.edits().union().all();
+    return edits.isEmpty() || isOrigin(request.ticket())
+        ? null
+        : VersionRead.Context.NONE.with(edits);
   }
 
   private AnswerStream mergeRows(
@@ -209,7 +293,7 @@ public final class FanOut {
         new LocalRows(local, settings.cluster()),
         subqueries,
         merge,
-        new AnswerHeader(local.header().commit(), merge.columns()),
+        new AnswerHeader(local.header().commit(), merge.columns(), applied(request, plan)),
         sources,
         query,
         isOrigin(request.ticket()),
@@ -228,7 +312,10 @@ public final class FanOut {
             request.order(), query, inputs(plan, local.header(), subqueries), plan.owned());
     boolean relays = query.versions() != null;
     var header =
-        new AnswerHeader(local.header().commit(), merge.columns(), relays ? merge.context() : null);
+        new AnswerHeader(
+            local.header().commit(),
+            merge.columns(),
+            relays ? merge.context() : applied(request, plan));
     AnswerStream result =
         new FederatedResult(
             new LocalRows(local, settings.cluster()),
@@ -260,7 +347,7 @@ public final class FanOut {
         new VersionMerge.Input(
             settings.cluster(),
             local.columns(),
-            localContext.exported(settings.cluster()),
+            localContext.exported(settings.cluster()).with(plan.edits().union().all()),
             (day, station) -> true));
     for (int i = 0; i < subqueries.size(); i++) {
       PeerSubquery subquery = subqueries.get(i);
@@ -273,11 +360,24 @@ public final class FanOut {
                 subquery.columns(),
                 peer.dial() == FederationSettings.Dial.CONTRACT
                     ? legacyContext(peer, localContext)
-                    : subquery.context(),
+                    : accepted(subquery.context()),
                 (day, station) -> !ownedHere.has(day, station.network())));
       }
     }
     return inputs;
+  }
+
+  /**
+   * Without its edits, which the plan has, and its dated records of networks that are owned here.
+   */
+  private VersionRead.@Nullable Context accepted(VersionRead.@Nullable Context context) {
+    return context == null
+        ? null
+        : new VersionRead.Context(
+            context.deletions(),
+            context.listed(),
+            context.inside().ofNetworks(network -> !authority.owns(network)).moved(),
+            List.of());
   }
 
   /** Rows of a 2018 cluster have no origin: those of networks pushed to it count as copies. */
@@ -315,12 +415,11 @@ public final class FanOut {
 
   private LatestSearch.Reader reader(Request request, FanOutPlan plan) {
     return (query, order, excluded) ->
-        prepare(
-                request.followUp(query, order),
-                plan.without(excluded),
-                order == Order.KEYS ? plan.versions(query, order) : query,
-                false)
-            .compose(read -> read.begin().onComplete(begun -> read.close()));
+        begin(
+            request.followUp(query, order),
+            plan.without(excluded),
+            order == Order.KEYS ? plan.versions(query, order) : query,
+            order == Order.KEYS ? Pass.FOLLOW_UP : Pass.ESTIMATE);
   }
 
   private boolean isOrigin(Ticket ticket) {

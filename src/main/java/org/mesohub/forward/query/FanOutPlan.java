@@ -1,10 +1,12 @@
 package org.mesohub.forward.query;
 
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.VariableDictionary;
@@ -12,10 +14,14 @@ import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.Conditions;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
+import org.mesohub.query.QueryEdits;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.VersionRead;
 import org.mesohub.routing.Copies;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.Share;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
 
 /**
  * The fan-out plan of a read: which peer gets which part of the query, and where their rows may
@@ -25,6 +31,8 @@ import org.mesohub.routing.Share;
  * @param sharesNetwork whether several clusters may have rows of one network, on any days
  * @param soleSource whether one peer is queried, and this cluster adds no rows or station lists
  * @param olderRules whether a queried peer may have the checks and dictionary of an older release
+ * @param olderHub whether a queried peer may forward the query without its {@link RuleMode}
+ * @param local by day, the networks that have rows or deletions in this cluster
  * @param owned (network, cluster) pairs, as in {@code FederationSettings}
  * @param name equal for equal shares; part of the key by which concurrent reads are coalesced
  */
@@ -34,21 +42,32 @@ public record FanOutPlan(
     boolean sharesNetwork,
     boolean soleSource,
     boolean olderRules,
+    boolean olderHub,
+    SortedMap<Integer, SortedSet<String>> local,
+    EditUnion edits,
     Set<String> owned,
     String name) {
   static final FanOutPlan NO_PEERS =
-      new FanOutPlan(List.of(), new VersionRead(List.of()), false, false, false, Set.of(), "");
+      new FanOutPlan(
+          List.of(),
+          new VersionRead(List.of()),
+          false,
+          false,
+          false,
+          false,
+          Collections.emptySortedMap(),
+          EditUnion.of(Ledger.EMPTY),
+          Set.of(),
+          "");
 
-  /**
-   * Takes time proportional to days and networks: do not call it on an event loop.
-   *
-   * @param local by day, the networks that have rows or deletions in this cluster
-   */
+  /** Takes time proportional to days and networks: do not call it on an event loop. */
   static FanOutPlan of(
       List<Share> shares,
       SortedMap<Integer, SortedSet<String>> local,
       boolean hasLists,
       boolean olderRules,
+      boolean olderHub,
+      Ledger edits,
       Set<String> owned) {
     List<DaysPart> parts = Copies.of(shares, local).parts();
     VersionRead overlap =
@@ -66,13 +85,38 @@ public record FanOutPlan(
         Copies.shareNetwork(shares, local),
         shares.size() == 1 && local.isEmpty() && !hasLists,
         olderRules,
+        olderHub,
+        local,
+        EditUnion.of(edits),
         owned,
         shares.stream().map(Share::name).collect(Collectors.joining(" ")));
+  }
+
+  /** This plan with the edits that peers have reported; do not call it on an event loop. */
+  FanOutPlan with(Query query, List<EditUnion.Report> peers, Predicate<Edit> accepted) {
+    return new FanOutPlan(
+        shares,
+        overlap,
+        sharesNetwork,
+        soleSource,
+        olderRules,
+        olderHub,
+        local,
+        edits.with(query, local, peers, accepted),
+        owned,
+        name);
+  }
+
+  /** What each cluster runs for a query. */
+  Query part(Query query, Order order) {
+    return needsVersions(query, order) ? versions(query, order) : query;
   }
 
   /** Whether the merge needs row versions, because each cluster's resolved rows are not enough. */
   boolean needsVersions(Query query, Order order) {
     return query.versions() != null
+        || !edits.disputed().isEmpty()
+        || (olderHub && query.rules() != RuleMode.APPLY)
         || (order == Order.KEYS ? !overlap.unfiltered().isEmpty() : sharesNetwork)
         || (query.selection().bbox() != null && !soleSource)
         || !query.selection().where().stream().allMatch(Conditions::isPortable)
@@ -89,11 +133,17 @@ public record FanOutPlan(
 
   /** The version read that each cluster runs for a query. */
   Query versions(Query whole, Order order) {
-    Query query = portable(whole);
+    // A hub leaves renames to the cluster that merges.
+    Query query =
+        portable(
+            whole.versions() == null
+                ? QueryEdits.withAllIds(whole, edits.union().renames())
+                : whole);
     if (order == Order.STATIONS || !query.selection().hasFilter()) {
       return query.asVersions(VersionRead.UNFILTERED);
     }
     var unfiltered = new LinkedHashSet<>(overlap.unfiltered());
+    unfiltered.addAll(edits.unfiltered());
     if (query.versions() != null) {
       unfiltered.addAll(query.versions().unfiltered());
     }
@@ -122,6 +172,9 @@ public record FanOutPlan(
         sharesNetwork,
         soleSource,
         olderRules,
+        olderHub,
+        local,
+        edits,
         owned,
         name + " without " + peers);
   }

@@ -12,6 +12,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.forward.peer.PeerOutcomes;
 import org.mesohub.forward.peer.RowSource;
+import org.mesohub.quality.InapplicableRuleException;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
@@ -123,12 +124,17 @@ final class FederatedResult implements AnswerStream {
             },
             e -> {
               close();
-              promise.tryFail(
-                  e instanceof GridMerge.OverlapException
-                      ? new ApiException(
-                          ApiException.Reason.UNAVAILABLE, String.valueOf(e.getMessage()))
-                      : e);
+              promise.tryFail(translated(e));
             });
+  }
+
+  private static Throwable translated(Throwable e) {
+    if (e instanceof GridMerge.OverlapException) {
+      return new ApiException(ApiException.Reason.UNAVAILABLE, String.valueOf(e.getMessage()));
+    }
+    return e instanceof InapplicableRuleException
+        ? new ApiException(ApiException.Reason.INVALID, String.valueOf(e.getMessage()))
+        : e;
   }
 
   private <T> @Nullable T merged(Function<AnswerBatch, T> encode) {

@@ -69,6 +69,7 @@ public final class ForwardedQueryHandler {
     Order order = relayed.latest() ? Order.STATIONS : Order.KEYS;
     Query query =
         relayed.query().of(local.canonical(relayed.query().selection()), relayed.query().limit());
+    TimeRange days = query.selection().range();
     if (!parts.isEmpty()) {
       query = query.of(within(query.selection(), parts), query.limit());
     }
@@ -99,8 +100,41 @@ public final class ForwardedQueryHandler {
       result =
           result.map(rows -> new FilteredResult(rows, order, allParts ? List.of() : parts, denied));
     }
+    result =
+        withEdits(result, query.of(during(query.selection(), days), 0), denied, relayed, forwarder);
     TimeRange range = query.selection().range();
     return sums == null ? result : result.map(rows -> new SummedResult(rows, sums, range));
+  }
+
+  /** A rule also counts for the days of the query that the caller reads elsewhere. */
+  private static Selection during(Selection selection, TimeRange days) {
+    return selection.range().isEmpty()
+        ? selection
+        : new Selection(
+            days, selection.stations(), selection.networks(), selection.bbox(), selection.where());
+  }
+
+  /** The edits are read after the rows' snapshot was taken, so they include all of it. */
+  private Future<AnswerStream> withEdits(
+      Future<AnswerStream> result,
+      Query query,
+      Set<String> denied,
+      RelayedQuery relayed,
+      Forwarder forwarder) {
+    return result.compose(
+        rows ->
+            forwarder
+                .edits(query)
+                .map(
+                    all ->
+                        all.stream()
+                            .filter(edit -> !denied.contains(edit.station().network()))
+                            .toList())
+                .map(
+                    own ->
+                        ResultWithEdits.of(
+                            rows, query, own, relayed.knowsEdits(), settings.cluster()))
+                .onFailure(e -> rows.close()));
   }
 
   /** Filtering the rows is not enough: the header would list the columns of denied networks. */
@@ -147,6 +181,7 @@ public final class ForwardedQueryHandler {
         .variables(query.variables())
         .units(query.units())
         .quality(query.quality())
+        .rules(query.rules())
         .build();
   }
 

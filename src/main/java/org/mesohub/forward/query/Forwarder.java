@@ -19,6 +19,7 @@ import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.query.FanOut.Request;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.DayFilter;
 import org.mesohub.routing.PeerView;
@@ -26,6 +27,7 @@ import org.mesohub.routing.Scope;
 import org.mesohub.routing.Share;
 import org.mesohub.routing.Ticket;
 import org.mesohub.routing.Wanted;
+import org.mesohub.station.Edit;
 
 /**
  * Routes a query to this cluster and its peers. If the peers' Bloom filters rule them all out, it
@@ -55,6 +57,11 @@ public final class Forwarder {
   /** Supplies the Bloom filter of this cluster's days as of a commit or later; null if none. */
   public interface OwnFilter {
     @Nullable DayFilter of(long commit);
+  }
+
+  /** See {@link RoutePlanner#edits}. */
+  Future<List<Edit>> edits(Query query) {
+    return planner.edits(query);
   }
 
   /** Prepares and begins a query. */

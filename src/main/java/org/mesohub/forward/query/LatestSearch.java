@@ -27,6 +27,7 @@ import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Conditions;
 import org.mesohub.query.LatestFold;
 import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VersionMerge;
 import org.mesohub.query.VersionRead;
@@ -87,7 +88,7 @@ final class LatestSearch {
   /**
    * Computes an upper bound of the time of each unresolved station's matching row. A merged row
    * satisfies one condition only if it does so at the cluster that has the winning cell, unless a
-   * deletion or another cluster's station list decides.
+   * deletion, an edit or another cluster's station list decides.
    */
   private Future<Void> bound(VersionMerge merge) {
     Selection selection = Conditions.portable(query.selection());
@@ -102,7 +103,7 @@ final class LatestSearch {
             selection.bbox() == null ? selection.where().subList(0, 1) : List.of());
     return reader
         .read(
-            Query.builder(oneCondition).variables(Query.KEYS_ONLY).build(),
+            Query.builder(oneCondition).variables(Query.KEYS_ONLY).rules(RuleMode.RAW).build(),
             AnswerMerge.Order.STATIONS,
             failed())
         .compose(matches -> drain(matches, this::addPending))
@@ -111,7 +112,7 @@ final class LatestSearch {
                 workers.executeBlocking(
                     () -> {
                       pending.keySet().retainAll(unresolved.keySet());
-                      unresolved.forEach((station, time) -> widen(station, time, merge.context()));
+                      unresolved.forEach((station, time) -> widen(station, time, merge));
                       return null;
                     },
                     false));
@@ -123,8 +124,9 @@ final class LatestSearch {
     }
   }
 
-  private void widen(StationKey station, long latestMicros, VersionRead.Context context) {
-    if (context.listed().contains(station)) {
+  private void widen(StationKey station, long latestMicros, VersionMerge merge) {
+    VersionRead.Context context = merge.context();
+    if (context.inside().contains(station) || merge.isEdited(station)) {
       pending.put(station, latestMicros);
     }
     for (Tombstone deletion : context.deletions()) {

@@ -5,9 +5,12 @@ import io.vertx.core.WorkerExecutor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.Edits;
 import org.mesohub.catalog.SharedRows;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.LocalCommits;
@@ -17,6 +20,8 @@ import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.Query;
+import org.mesohub.query.QueryEdits;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.Forwarding;
@@ -26,6 +31,7 @@ import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.PeerView;
 import org.mesohub.routing.Share;
 import org.mesohub.routing.Wanted;
+import org.mesohub.station.Edit;
 
 /** Plans which peers a read queries, from the catalogue and the peers' state. Thread-safe. */
 public record RoutePlanner(
@@ -88,14 +94,25 @@ public record RoutePlanner(
         new TimeRange(
             new Day(wanted.firstDay()).startMicros(), new Day(wanted.lastDay()).endMicros());
     NotedDays deleted = new NotedDays(SharedRows.deleted(state, range)).within(wanted);
+    Set<String> queried = shares.stream().map(Share::peer).collect(Collectors.toSet());
+    List<PeerTracker> targets =
+        peers.stream().filter(peer -> queried.contains(peer.cluster())).toList();
     return FanOutPlan.of(
         shares,
         localDays.with(deleted.days()).days(),
         !state.stationPages().isEmpty() || !state.edits().isEmpty(),
-        peers.stream()
-            .filter(PeerTracker::hasOlderRules)
-            .anyMatch(older -> shares.stream().anyMatch(one -> one.peer().equals(older.cluster()))),
+        targets.stream().anyMatch(PeerTracker::hasOlderRules),
+        targets.stream().anyMatch(PeerTracker::mayBeOlderHub),
+        state.edits().ledger(),
         relation.owned(settings.owned(), settings.cluster(), wanted));
+  }
+
+  /** The edits of this cluster that can change the result of a query. */
+  public Future<List<Edit>> edits(Query query) {
+    Edits edits = commits.now().edits();
+    return edits.isEmpty()
+        ? Future.succeededFuture(List.of())
+        : workers.executeBlocking(() -> QueryEdits.of(edits.ledger(), query), false);
   }
 
   /**

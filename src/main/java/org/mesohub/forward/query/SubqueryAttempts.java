@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.RelayedQuery;
@@ -33,6 +34,7 @@ import org.mesohub.query.VersionRead;
 import org.mesohub.routing.Share;
 import org.mesohub.routing.Ticket;
 import org.mesohub.segment.RowKey;
+import org.mesohub.station.Renames;
 
 /**
  * Creates the attempts of a sub-query to one peer. Each retry or hedge has a new request id,
@@ -150,8 +152,14 @@ public final class SubqueryAttempts {
   }
 
   private Attempt attempt(Query query, Ticket ticket, WaitBudget attemptBudget, boolean hedge) {
+    var renames = new AtomicReference<>(Renames.NONE);
     var rows =
-        new PeerRows(share.peer(), check(), template.workers(), template.sources(), attemptBudget);
+        new PeerRows(
+            share.peer(),
+            check(renames::get),
+            template.workers(),
+            template.sources(),
+            attemptBudget);
     var relayed =
         new RelayedQuery(
             ticket,
@@ -161,7 +169,16 @@ public final class SubqueryAttempts {
             template.timeout().toMillis(),
             template.solePeer(),
             template.sums());
-    return new Attempt(rows, () -> rows.begin(client, hedge, relayed));
+    return new Attempt(
+        rows,
+        () ->
+            rows.begin(client, hedge, relayed)
+                .andThen(begun -> renames.set(renames(rows.context()))));
+  }
+
+  /** Resolved rows have the current id of their station, whichever was asked for. */
+  private Renames renames(VersionRead.@Nullable Context context) {
+    return context == null || readsVersions() ? Renames.NONE : new Renames(context.edits());
   }
 
   private Attempt legacy() {
@@ -170,7 +187,7 @@ public final class SubqueryAttempts {
             share.peer(),
             readsVersions() ? VersionRead.fallback(template.query(), null) : template.query(),
             template.order(),
-            check(),
+            check(() -> Renames.NONE),
             template.workers(),
             template.sources(),
             budget,
@@ -181,7 +198,7 @@ public final class SubqueryAttempts {
         rows, () -> rows.begin(client, template.settings().cluster(), share.parts(), deadline));
   }
 
-  private AnswerCheck check() {
+  private AnswerCheck check(Supplier<Renames> renames) {
     Selection selection = template.query().selection();
     SortedSet<String> networks = Forwarder.networks(selection);
     // Parts may cover more than the share, and a station's latest row may lie outside the share.
@@ -192,7 +209,8 @@ public final class SubqueryAttempts {
         selection.range().intersect(TimeRange.ALL),
         (day, station) ->
             has(networks, station.network())
-                && has(stations, station)
+                && (has(stations, station)
+                    || renames.get().idsOf(station).stream().anyMatch(id -> has(stations, id)))
                 && (latest || share.has(day, station.network())),
         readsVersions());
   }

@@ -36,7 +36,7 @@ final class SummedResult implements AnswerStream {
   /** Sums over {@code range}, the time range of the query. */
   SummedResult(AnswerStream rows, SumGrid grid, TimeRange range) {
     this.rows = rows;
-    this.header = new AnswerHeader(rows.header().commit(), grid.columns());
+    this.header = new AnswerHeader(rows.header().commit(), grid.columns(), rows.header().context());
     this.summer = new GridSummer(grid, rows.header().columns(), range);
   }
 

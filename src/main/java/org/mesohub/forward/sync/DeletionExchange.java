@@ -28,7 +28,7 @@ public final class DeletionExchange implements PeerDeletions {
   private static final Logger LOG = LoggerFactory.getLogger(DeletionExchange.class);
 
   /** Bounds on the registers of pulling clusters; with more networks, all are recorded. */
-  private static final int PULLERS_MAX = 1_000;
+  static final int PULLERS_MAX = 1_000;
 
   private static final int PULLER_BYTES_MAX = 1_024;
 

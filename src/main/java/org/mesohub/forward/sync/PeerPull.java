@@ -16,6 +16,7 @@ import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.forward.peer.SingleResponseCalls;
 import org.mesohub.grpc.PassedCodec;
+import org.mesohub.grpc.PeerEditCodec;
 import org.mesohub.grpc.VersionCodec;
 import org.mesohub.proto.v1.GiveRequest;
 import org.mesohub.proto.v1.GivenRows;
@@ -25,6 +26,7 @@ import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.PassCursor.ChoiceId;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Edit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +46,10 @@ public final class PeerPull implements AutoCloseable {
   private final ReplicationSink intake;
   private final SharingPolicies policies;
   private final DeletionExchange deletions;
+  private final EditExchange edits;
+
+  /** Edits up to this commit of the peer are stored; a new leader starts over. */
+  private long editsAfter;
 
   /** Deletions up to this commit of the peer were applied or declined; a new leader starts over. */
   private long deletionsAfter;
@@ -72,6 +78,7 @@ public final class PeerPull implements AutoCloseable {
       ReplicationSink intake,
       SharingPolicies policies,
       DeletionExchange deletions,
+      EditExchange edits,
       Pull pull) {
     this.vertx = vertx;
     this.commits = commits;
@@ -83,6 +90,7 @@ public final class PeerPull implements AutoCloseable {
     this.policies = policies;
     this.pull = pull;
     this.deletions = deletions;
+    this.edits = edits;
     this.log =
         new ReplicationCheckpoint(commits, "pull/" + book.cluster(), ChoiceId.of(pull.choice()));
     this.loop = new ReplicationLoop(book.cluster(), "pull", pull.every().toMillis(), this::fetch);
@@ -104,6 +112,7 @@ public final class PeerPull implements AutoCloseable {
     if (!commits.leads()) {
       mirrored = null;
       deletionsAfter = 0;
+      editsAfter = 0;
       return;
     }
     PassCursor at = log.current(commits.now(), Long.MAX_VALUE);
@@ -114,12 +123,16 @@ public final class PeerPull implements AutoCloseable {
       at = anew();
     }
     peer.note(); // only now: the cursor is of this one
+    boolean storesEdits = edits.isSupported();
+    if (storesEdits && editsAfter == 0) {
+      deletionsAfter = 0; // drops the gaps that stood for edits
+    }
     Copied before = mirrored;
     var gaps =
         new ArrayList<DaysPart>(before == null || deletionsAfter == 0 ? List.of() : before.gaps());
     boolean failed = false;
     long connects = book.connects();
-    try (var given = new PullStream(vertx, client, request(at))) {
+    try (var given = new PullStream(vertx, client, request(at, storesEdits))) {
       for (GivenRows part = given.next(); part != null; part = given.next()) {
         switch (part.getPartCase()) {
           case ROUND -> {
@@ -145,6 +158,7 @@ public final class PeerPull implements AutoCloseable {
       log.move(at.ended(), true);
     }
     deletionsAfter = failed ? 0 : at.round();
+    editsAfter = storesEdits ? at.round() : 0;
     mirrored = new Copied(at.round(), pull.choice(), "", DaysPart.covering(gaps));
     connectsBefore = connects;
   }
@@ -173,19 +187,20 @@ public final class PeerPull implements AutoCloseable {
         : mirrored;
   }
 
-  private GiveRequest request(PassCursor at) {
-    return GiveRequest.newBuilder()
-        .setCluster(cluster)
-        .setAfterCommit(at.commit())
-        .setDeletionsAfter(deletionsAfter)
-        .setAcceptsDeletions(deletions.accepts(book.cluster()))
-        .setUpToCommit(at.isBetweenRounds() ? 0 : at.round())
-        .setNextDay(at.nextDay())
-        .addAllNetworks(pull.choice().networks())
-        .setFirstDay(pull.choice().firstDay())
-        .setLastDay(pull.choice().lastDay())
-        .addAllGiven(policies.given(book.cluster()))
-        .build();
+  private GiveRequest request(PassCursor at, boolean storesEdits) {
+    var request =
+        GiveRequest.newBuilder()
+            .setCluster(cluster)
+            .setAfterCommit(at.commit())
+            .setDeletionsAfter(deletionsAfter)
+            .setAcceptsDeletions(deletions.accepts(book.cluster()))
+            .setUpToCommit(at.isBetweenRounds() ? 0 : at.round())
+            .setNextDay(at.nextDay())
+            .addAllNetworks(pull.choice().networks())
+            .setFirstDay(pull.choice().firstDay())
+            .setLastDay(pull.choice().lastDay())
+            .addAllGiven(policies.given(book.cluster()));
+    return (storesEdits ? request.setEditsAfter(editsAfter) : request).build();
   }
 
   private void keep(PassedPolicies told) {
@@ -193,6 +208,13 @@ public final class PeerPull implements AutoCloseable {
   }
 
   private void store(PassedRows passed) throws InterruptedException {
+    if (passed.hasEdits()) {
+      List<Edit> received = PeerEditCodec.read(passed.getEdits().getEditsList(), book.cluster());
+      if (!edits.take(book.cluster(), received, PassedCodec.sharing(passed))) {
+        throw new ApiException(ApiException.Reason.UNAVAILABLE, EditExchange.tooOld(cluster));
+      }
+      return;
+    }
     Taken taken =
         SingleResponseCalls.await(
             intake.take(
@@ -203,11 +225,12 @@ public final class PeerPull implements AutoCloseable {
 
   private PassCursor anew() {
     LOG.warn(
-        "peer {} may have lost commits, or changed its policies, since the last pull: pulling everything again",
+        "peer {} may have lost commits, changed its policies or released withheld rows since the last pull: pulling everything again",
         book.cluster());
     PassCursor start = PassCursor.start(ChoiceId.of(pull.choice()));
     mirrored = null;
     deletionsAfter = 0;
+    editsAfter = 0;
     log.move(start, true);
     return start;
   }

@@ -1,6 +1,7 @@
 package org.mesohub.forward.sync;
 
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -75,6 +76,7 @@ public final class PeerPush implements AutoCloseable {
   private final CheckpointIdentity peer;
   private final Way way;
   private final @Nullable DeletionPush deletions;
+  private final EditPush edits;
   private final Supplier<Choice> choice;
   private volatile Passing passing;
   private final ReplicationLoop loop;
@@ -103,6 +105,7 @@ public final class PeerPush implements AutoCloseable {
       PeerTracker book,
       Way way,
       @Nullable DeletionPush deletions,
+      EditPush edits,
       Supplier<Choice> choice,
       long lookMillis) {
     this.commits = commits;
@@ -111,6 +114,7 @@ public final class PeerPush implements AutoCloseable {
     this.peer = new CheckpointIdentity(commits, book, "push-to/" + book.cluster());
     this.way = way;
     this.deletions = deletions;
+    this.edits = edits;
     this.choice = choice;
     this.passing = passing(choice.get());
     this.loop = new ReplicationLoop(book.cluster(), "push", lookMillis, this::round);
@@ -130,9 +134,13 @@ public final class PeerPush implements AutoCloseable {
     return peer.noted();
   }
 
-  /** Days with deletions that the peer has not applied; for any thread. */
+  /** Days with deletions or edits that the peer has not applied; for any thread. */
   public List<DaysPart> gaps() {
-    return deletions == null ? List.of() : deletions.gaps(commits.now(), passing.choice);
+    var gaps = new ArrayList<>(edits.gaps(passing.choice));
+    if (deletions != null) {
+      gaps.addAll(deletions.gaps(commits.now(), passing.choice));
+    }
+    return DaysPart.covering(gaps);
   }
 
   /** How far it is; for any thread. */
@@ -141,7 +149,12 @@ public final class PeerPush implements AutoCloseable {
     long reached = passing.log.reached(now, now.commit(), commits.leads());
     long commit = peer.isAnother(reached > 0) ? 0 : reached;
     String trouble = loop.trouble().isEmpty() && commits.leads() ? way.owed() : loop.trouble();
-    return new Passed(commit, now.commit() - commit, rows.get(), news.get(), trouble);
+    return new Passed(
+        commit,
+        now.commit() - commit,
+        rows.get(),
+        news.get(),
+        trouble.isEmpty() ? edits.trouble(passing.choice) : trouble);
   }
 
   /** Passes on everything that was committed until now. */
@@ -152,7 +165,7 @@ public final class PeerPush implements AutoCloseable {
     Choice chosen = choice.get();
     if (!chosen.equals(passing.choice)) {
       passing = passing(chosen);
-      resetDeletions();
+      resetCursors();
     }
     ReplicationCheckpoint log = passing.log;
     if (book.trouble().isEmpty()) { // what else there is need not wait after a failure
@@ -175,6 +188,14 @@ public final class PeerPush implements AutoCloseable {
     if (deletions != null) {
       deletions.push(state, chosen);
     }
+    edits.push(state, chosen);
+    if (edits.needsRestart(chosen)) {
+      LOG.info(
+          "peer {}: pushing everything again, for the rows that were withheld", book.cluster());
+      at = PassCursor.start(ChoiceId.of(chosen));
+      log.move(at, true);
+      edits.restarted();
+    }
     if (at.isBetweenRounds()) {
       if (at.commit() == state.commit()) {
         if (way.owed().isEmpty()) {
@@ -191,8 +212,11 @@ public final class PeerPush implements AutoCloseable {
       for (ReplicationRoundReader.Part part = round.next(); part != null; part = round.next()) {
         AnswerBatch batch = part.rows();
         if (batch != null) { // read while those before are on their way
-          acknowledged(sent);
-          sent = way.send(batch);
+          AnswerBatch permitted = edits.permitted(batch);
+          if (permitted != null) {
+            acknowledged(sent);
+            sent = way.send(permitted);
+          }
         } else if (sent != null) {
           long told = acknowledged(sent);
           sent = null;
@@ -251,11 +275,12 @@ public final class PeerPush implements AutoCloseable {
     PassCursor start = PassCursor.start(ChoiceId.of(passing.choice));
     passing.log.move(start, true);
     way.anew();
-    resetDeletions();
+    resetCursors();
     return start;
   }
 
-  private void resetDeletions() {
+  private void resetCursors() {
+    edits.reset();
     if (deletions != null) {
       deletions.reset();
     }

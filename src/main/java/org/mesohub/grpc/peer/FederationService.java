@@ -22,6 +22,7 @@ import org.mesohub.api.Right;
 import org.mesohub.api.SharedPeers;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.PassedCodec;
+import org.mesohub.grpc.PeerEditCodec;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.VersionCodec;
@@ -216,8 +217,28 @@ public final class FederationService {
         .onComplete(list -> ObservationReads.writeDays(call, list), call::fail);
   }
 
+  private void takeEdits(Call call, PassedRows passed) {
+    String from = passed.getCluster();
+    demandName(call.principal(), from);
+    call.vertx()
+        .executeBlocking(
+            () ->
+                federation.takeEdits(
+                    from,
+                    new PeerScope(call)
+                        .edits(PeerEditCodec.read(passed.getEdits().getEditsList(), from)),
+                    PassedCodec.sharing(passed)),
+            false)
+        .map(accepted -> TakenRows.newBuilder().setEditsAccepted(accepted).build())
+        .onComplete(call::end, call::fail);
+  }
+
   private void take(Call call, PassedRows passed) {
     Principals.demand(call.principal(), Right.PUT);
+    if (passed.hasEdits()) {
+      takeEdits(call, passed);
+      return;
+    }
     call.vertx()
         .executeBlocking(() -> new PeerScope(call).require(PassedCodec.read(passed)), false)
         .compose(

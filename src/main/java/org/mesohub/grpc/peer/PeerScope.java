@@ -1,6 +1,7 @@
 package org.mesohub.grpc.peer;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,6 +20,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.routing.Digest;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.station.Edit;
 
 /**
  * Applies the network list of a peer's token to its calls. Like a sharing policy, it leaves other
@@ -50,7 +52,8 @@ final class PeerScope {
         asked.parts(),
         asked.patienceMillis(),
         asked.alone(),
-        asked.sums());
+        asked.sums(),
+        asked.knowsEdits());
   }
 
   Listed<StationInfo> stations(Listed<StationInfo> all) {
@@ -105,6 +108,12 @@ final class PeerScope {
       scope.require(batch.rows().stationAt(row).network());
     }
     return batch;
+  }
+
+  List<Edit> edits(List<Edit> all) {
+    return all.stream()
+        .filter(edit -> scope.isAll() || scope.networks().contains(edit.station().network()))
+        .toList();
   }
 
   void require(Tombstone deletion) {

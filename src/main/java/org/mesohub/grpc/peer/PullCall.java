@@ -5,23 +5,31 @@ import static org.mesohub.grpc.wire.Invalid.invalid;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Given;
 import org.mesohub.api.FederationApi.GivenPart;
 import org.mesohub.grpc.PassedCodec;
+import org.mesohub.grpc.PeerEditCodec;
 import org.mesohub.grpc.VersionCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.wire.RequestCodec;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.GiveRequest;
 import org.mesohub.proto.v1.GivenRows;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.routing.Choice;
+import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.PassCursor.ChoiceId;
 import org.mesohub.routing.Sharing;
+import org.mesohub.segment.Tombstone;
 
 /**
  * Serves {@code Give} of {@code mesohub.v1.FederationService}: streams the rows that another
@@ -50,31 +58,49 @@ final class PullCall {
             ask.getFirstDay(),
             ask.getLastDay());
     var at = new PassCursor(after, round, ask.getNextDay(), 0, UNNAMED);
-    federation
-        .give(ask.getCluster(), at, choice, call.principal().authenticatedName())
-        .onComplete(
-            given -> {
-              call.cleanup(given::close);
-              call.vertx()
-                  .executeBlocking(() -> deletions(federation, ask, choice), false)
-                  .onComplete(
-                      deletions -> write(call, federation, ask, given, deletions), call::fail);
-            },
-            call::fail);
+    String caller = call.principal().authenticatedName();
+    Future<Given> pulled =
+        ask.hasEditsAfter()
+            ? federation.give(ask.getCluster(), at, choice, caller, ask.getEditsAfter())
+            : federation.give(ask.getCluster(), at, choice, caller);
+    pulled.onComplete(
+        given -> {
+          call.cleanup(given::close);
+          call.vertx()
+              .executeBlocking(() -> beforeRows(federation, ask, choice, given), false)
+              .onComplete(first -> write(call, federation, ask, given, first), call::fail);
+        },
+        call::fail);
   }
 
-  private static List<Buffer> deletions(FederationApi federation, GiveRequest ask, Choice choice) {
+  private static List<Buffer> beforeRows(
+      FederationApi federation, GiveRequest ask, Choice choice, Given given) {
     long after = ask.hasDeletionsAfter() ? ask.getDeletionsAfter() : Long.MAX_VALUE;
-    return federation
-        .deletions()
-        .pull(ask.getCluster(), choice, after, ask.getAcceptsDeletions())
-        .stream()
-        .map(deletion -> buffer(GivenRows.newBuilder().setDeletion(VersionCodec.write(deletion))))
+    var deletions =
+        new ArrayList<>(
+            federation
+                .deletions()
+                .pull(ask.getCluster(), choice, after, ask.getAcceptsDeletions()));
+    given.gaps().forEach(days -> deletions.add(gap(days)));
+    Sharing sharing = federation.policies().toldTo(ask.getCluster());
+    return Stream.concat(
+            deletions.stream()
+                .map(deletion -> GivenRows.newBuilder().setDeletion(VersionCodec.write(deletion))),
+            PeerEditCodec.messages(federation.cluster(), given.edits(), sharing).stream()
+                .map(edits -> GivenRows.newBuilder().setRows(edits)))
+        .map(PullCall::buffer)
         .toList();
   }
 
+  /** No release applies a deletion without an author: it only stops taking its days as complete. */
+  private static Tombstone gap(DaysPart days) {
+    var range =
+        new TimeRange(new Day(days.firstDay()).startMicros(), new Day(days.lastDay()).endMicros());
+    return new Tombstone(1, range, Set.of(), List.of());
+  }
+
   private static void write(
-      Call call, FederationApi federation, GiveRequest ask, Given given, List<Buffer> deletions) {
+      Call call, FederationApi federation, GiveRequest ask, Given given, List<Buffer> first) {
     if (call.isDone()) {
       return;
     }
@@ -84,7 +110,7 @@ final class PullCall {
       var told = PassedCodec.policies(federation.cluster(), ask.getGivenList(), sharing);
       call.write(GivenRows.newBuilder().setPolicies(told).build());
     }
-    var ready = new ArrayDeque<>(deletions);
+    var ready = new ArrayDeque<>(first);
     Outbound.pumpLater(
         call,
         () ->

@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.CatalogueState;
-import org.mesohub.catalog.Edits;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
@@ -25,11 +24,7 @@ public record EditCopies(EditWriter writer) {
   /** The edits that were committed after a commit, those in pages too, in {@link Edit#ORDER}. */
   public List<Edit> after(long commit) {
     try (Pins.Pinned pinned = writer.pins().pin(writer.catalogue()::state)) {
-      Edits edits = pinned.state().edits();
-      boolean paged =
-          edits.batches().stream()
-              .anyMatch(batch -> batch.stamp().commit() > commit && !batch.pages().isEmpty());
-      Ledger ledger = paged ? writer.described(pinned.state()).ledger() : edits.ledger();
+      Ledger ledger = writer.ledger(pinned.state(), stamp -> stamp.commit() > commit);
       return ledger.all().stream().filter(edit -> edit.stamp().commit() > commit).toList();
     }
   }
@@ -65,9 +60,9 @@ public record EditCopies(EditWriter writer) {
             .setPrincipal(from)
             .addPuts(RecordedPut.newBuilder().setStored(added.size()));
     Map<Stamp, List<Edit>> shortened =
-        added.stream().allMatch(edit -> edit.stamp().source().isEmpty())
+        added.stream().noneMatch(edit -> edit.stamp().isOfList())
             ? Map.of()
-            : new ListDiff(described, List.of()).shortened(ListDiff.SURPLUS_MAX);
+            : new ListDiff(described, List.of()).shortened(ListDiff.surplusMax(state.edits()));
     return writer.commit(state, added, shortened, CommitRows.newBuilder(), record) == null
         ? null
         : true;

@@ -43,9 +43,12 @@ import org.mesohub.query.Selection;
 import org.mesohub.routing.FilterKeeper;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
+import org.mesohub.station.Renames;
 
 /** What a hub named {@code here} does for the cluster {@code asker}; behind it is {@code spoke}. */
 class AskedByOthersTest {
+  private static final StationListing STATIONS =
+      new StationListing(() -> Renames.NONE, network -> false);
   private static final CatalogueState NOTHING = CatalogueState.empty("here");
   private static final Ticket TICKET = Ticket.issue(RequestIds.random(), "asker", 3);
 
@@ -152,7 +155,7 @@ class AskedByOthersTest {
     Listed<NodeApi.StationInfo> stations =
         lister(List.of(book), Map.of())
             .answer(
-                new StationListing(),
+                STATIONS,
                 local,
                 new RelayedList(TICKET, ofNetwork("meso"), 0),
                 null,
@@ -206,7 +209,7 @@ class AskedByOthersTest {
                     vertx.runOnContext(
                         turn ->
                             lister(books, clients)
-                                .list(new StationListing(), local, Selection.ALL, anywhere)
+                                .list(STATIONS, local, Selection.ALL, anywhere)
                                 .onComplete(listed)))
             .await(60, TimeUnit.SECONDS);
     assertThat(stations.peers())

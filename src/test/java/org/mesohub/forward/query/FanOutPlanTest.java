@@ -11,6 +11,7 @@ import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.station.Ledger;
 
 class FanOutPlanTest {
   @ParameterizedTest
@@ -35,6 +36,7 @@ class FanOutPlanTest {
   }
 
   private static FanOutPlan plan(boolean olderRules) {
-    return FanOutPlan.of(List.of(), new TreeMap<>(), false, olderRules, Set.of());
+    return FanOutPlan.of(
+        List.of(), new TreeMap<>(), false, olderRules, false, Ledger.EMPTY, Set.of());
   }
 }

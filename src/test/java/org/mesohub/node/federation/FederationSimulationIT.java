@@ -3,17 +3,23 @@ package org.mesohub.node.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,16 +31,19 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
+import org.mesohub.node.StationCalls;
 import org.mesohub.node.UnionOracle;
 import org.mesohub.proto.v1.BoundingBox;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.DeleteRequest;
+import org.mesohub.proto.v1.Quality;
+import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
 
 /**
- * Scatters rows, partial corrections and deletions over two to five clusters, with random links,
- * owners, push, pull and failures. Every default query equals the {@link UnionOracle} or is visibly
- * incomplete. {@code -Dfederation.seed} names the first seed of the slow run.
+ * Scatters rows, partial corrections, deletions and edits over two to five clusters, with random
+ * links, owners, push, pull and failures. Every default query equals the {@link UnionOracle} or is
+ * visibly incomplete. {@code -Dfederation.seed} names the first seed of the slow run.
  */
 class FederationSimulationIT {
   private static final long HOUR = 3_600_000_000L;
@@ -45,6 +54,11 @@ class FederationSimulationIT {
 
   @TempDir Path folder;
   private final Map<String, Callable<NodeFixture>> starts = new HashMap<>();
+
+  /** By cluster, the networks that it has edited. */
+  private final Map<String, Set<String>> edited = new TreeMap<>();
+
+  private final Set<String> described = new HashSet<>();
   private Random random;
   private List<String> names;
   private Federation federation;
@@ -86,6 +100,11 @@ class FederationSimulationIT {
         for (int step = 0; step < 20; step++) {
           change(pick(names));
         }
+        federation.settle();
+        for (int step = 0; step < 3 * round; step++) {
+          edit(pick(names));
+        }
+        edited.forEach((name, networks) -> networks.forEach(network -> anchor(name, network)));
         federation.settle();
         for (String name : names) {
           check(name, false);
@@ -160,13 +179,23 @@ class FederationSimulationIT {
       if (owned && at.equals(OWNER)) {
         keys.addStations(station(network()));
       }
+      // A cluster deletes under those ids of a station that it knows.
+      for (String named : List.copyOf(keys.getStationsList())) {
+        keys.addAllStations(
+            Stream.of("S", "R")
+                .flatMap(
+                    prefix ->
+                        Stream.of(0, 1).map(number -> prefix + named.substring(1, 3) + number))
+                .filter(id -> oracle.edits().current(id).equals(oracle.edits().current(named)))
+                .toList());
+      }
       federation.at(at).delete(DeleteRequest.newBuilder().setSelection(keys).build());
       oracle.delete(at, keys.build());
     } else {
       var keys = new LinkedHashSet<Key>();
       for (int left = 1 + random.nextInt(12); left > 0; left--) {
         String network = network();
-        int days = at.equals(OWNER) && network.equals(OWNED) ? 2 : DAYS;
+        int days = days(at, network);
         keys.add(new Key(network, station(network), START + random.nextInt(2 * days) * 12 * HOUR));
       }
       put(
@@ -174,6 +203,66 @@ class FederationSimulationIT {
           pick(List.of(List.of("TMPF"), List.of("RELH"), List.of("SLAT", "SLON", "TMPF", "RELH"))),
           keys);
     }
+  }
+
+  /** The edits of a cluster count where it is queried, so it gets a row on every day. */
+  private void anchor(String at, String network) {
+    put(
+        at,
+        List.of("TMPF"),
+        IntStream.range(0, days(at, network))
+            .mapToObj(day -> new Key(network, "ANCHOR", START + day * 24 * HOUR))
+            .collect(Collectors.toSet()));
+  }
+
+  private static int days(String at, String network) {
+    return at.equals(OWNER) && network.equals(OWNED) ? 2 : DAYS;
+  }
+
+  private void edit(String at) throws InterruptedException {
+    var calls = new StationCalls(federation.at(at));
+    List<String> own = oracle.edits().idsOf(at);
+    if (!own.isEmpty() && random.nextInt(3) == 0) {
+      String id = pick(own);
+      calls.edit("withdraw: '" + id + "'");
+      oracle.edits().withdraw(id);
+    } else {
+      String network = network();
+      String station = station(network);
+      put(at, List.of("RELH"), Set.of(new Key(network, station, START)));
+      edited.computeIfAbsent(at, absent -> new TreeSet<>()).add(network);
+      calls
+          .edit(
+              "network: '%s' station: '%s' reason: 'test' %s"
+                  .formatted(network, station, change(at, network, station)))
+          .getEditsList()
+          .forEach(edit -> oracle.edits().add(at, edit));
+    }
+    federation.settle();
+  }
+
+  /** Stations that end in 2 may be described once, and the others renamed or merged. */
+  private String change(String at, String network, String station) {
+    int halves = 2 * days(at, network);
+    int from = random.nextInt(halves);
+    String period =
+        "from_us: %d to_us: %d "
+            .formatted(
+                START + from * 12 * HOUR,
+                START + (from + 1 + random.nextInt(halves - from)) * 12 * HOUR);
+    int kind = random.nextInt(network.equals(OWNED) ? 3 : 6);
+    if (kind > 2 && !station.endsWith("2")) {
+      return "rename: '%s%s%d'".formatted(pick(List.of("R", "S")), network, random.nextInt(2));
+    }
+    if (kind > 2 && described.add(station)) {
+      return period + "describe {latitude: '10' longitude: '10'}";
+    }
+    return period
+        + (kind == 0
+            ? "flag {variable: 'relative_humidity' grade: %s}"
+                .formatted(pick(List.of("BAD", "BAD", "GOOD")))
+            : "adjust {variable: 'relative_humidity' offset: '%d' unit: '%%'}"
+                .formatted(1 + random.nextInt(5)));
   }
 
   private void put(String at, List<String> labels, Set<Key> keys) {
@@ -213,7 +302,15 @@ class FederationSimulationIT {
           i == 0
               ? Selection.newBuilder().setFromUs(START).setToUs(START + DAYS * 24 * HOUR).build()
               : filtered(keys());
-      for (InterfaceReads.Read read : reads.all(selection, oracle.rows(at, selection))) {
+      var all = new ArrayList<>(reads.all(selection, oracle.rows(at, selection)));
+      QueryRequest query = QueryRequest.newBuilder().setSelection(selection).build();
+      for (QueryRequest other :
+          List.of(
+              query.toBuilder().setRaw(true).build(),
+              query.toBuilder().setQuality(Quality.QUALITY_REMOVE).build())) {
+        all.add(reads.values(other, oracle.rows(at, other)));
+      }
+      for (InterfaceReads.Read read : all) {
         Supplier<String> what =
             () -> "%s at %s of %s: %s".formatted(read.name(), at, selection, read.incomplete());
         if (read.incomplete().isEmpty()) {

@@ -176,6 +176,6 @@ class LaterPeerIT {
     assertThatThrownBy(
             () ->
                 NodeFixture.await(here.call(FederationServiceGrpcClient.Digests, List.of(asking))))
-        .hasMessageContaining("supports protocols 1 to 3, not 4 to 4");
+        .hasMessageContaining("supports protocols 1 to 4, not 5 to 5");
   }
 }

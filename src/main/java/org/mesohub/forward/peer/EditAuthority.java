@@ -1,0 +1,38 @@
+package org.mesohub.forward.peer;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.mesohub.forward.FederationSettings;
+import org.mesohub.station.Edit;
+
+/** Decides which edits that arrive from other clusters count here. Immutable. */
+public final class EditAuthority {
+  private final String cluster;
+  private final Map<String, Set<String>> owners = new HashMap<>();
+
+  public EditAuthority(FederationSettings settings) {
+    this.cluster = settings.cluster();
+    for (String pair : settings.owned()) {
+      int tab = pair.lastIndexOf('\t');
+      String network = pair.substring(0, tab);
+      owners
+          .computeIfAbsent(
+              settings.aliases().getOrDefault(network, network), absent -> new HashSet<>())
+          .add(pair.substring(tab + 1));
+    }
+  }
+
+  /** Only the owner edits an owned network, and no peer speaks for this cluster. */
+  public boolean accepts(Edit edit) {
+    String author = edit.stamp().cluster();
+    Set<String> own = owners.get(edit.station().network());
+    return !author.equals(cluster) && (own == null || own.contains(author));
+  }
+
+  /** Whether this cluster owns a network. */
+  public boolean owns(String network) {
+    return owners.getOrDefault(network, Set.of()).contains(cluster);
+  }
+}

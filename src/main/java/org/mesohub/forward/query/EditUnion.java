@@ -1,0 +1,112 @@
+package org.mesohub.forward.query;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.query.Query;
+import org.mesohub.query.QueryEdits;
+import org.mesohub.query.VersionRead.Days;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
+
+/**
+ * The rules and renames of a federated read, as far as its clusters have reported them. A cluster
+ * resolves and filters its rows by its own edits, which is wrong where those differ from the union.
+ * Immutable.
+ *
+ * @param local all edits of this cluster
+ * @param union the edits that count for the read
+ * @param disputed by network, the days on which a cluster with rows differs from the union
+ */
+record EditUnion(Ledger local, Ledger union, Map<String, Days> disputed) {
+  /**
+   * What one cluster has.
+   *
+   * @param holdings by epoch day, the networks of which it may have rows; null for any
+   */
+  record Report(@Nullable SortedMap<Integer, SortedSet<String>> holdings, List<Edit> edits) {
+    private boolean mayHold(Days days) {
+      return holdings == null
+          || holdings.subMap(days.first(), days.last() + 1).values().stream()
+              .anyMatch(networks -> networks.containsAll(days.networks()));
+    }
+  }
+
+  /** Before any query is known. */
+  static EditUnion of(Ledger local) {
+    return new EditUnion(local, Ledger.EMPTY, Map.of());
+  }
+
+  /**
+   * Adds the edits of this cluster and of peers. Takes time proportional to all local edits.
+   *
+   * @param accepted which edits of peers count
+   */
+  EditUnion with(
+      Query query,
+      SortedMap<Integer, SortedSet<String>> localHoldings,
+      List<Report> peers,
+      Predicate<Edit> accepted) {
+    var all = new ArrayList<>(union.all());
+    peers.forEach(peer -> peer.edits.stream().filter(accepted).forEach(all::add));
+    List<Edit> own = QueryEdits.of(local, QueryEdits.withAllIds(query, new Ledger(all).renames()));
+    all.addAll(own);
+    var next = new Ledger(all);
+    var days = new HashMap<>(disputed);
+    Stream.concat(Stream.of(new Report(localHoldings, own)), peers.stream())
+        .forEach(
+            report ->
+                differences(next, new Ledger(report.edits))
+                    .map(EditUnion::days)
+                    .filter(report::mayHold)
+                    .forEach(some -> add(days, some)));
+    return new EditUnion(local, next, days);
+  }
+
+  private static Stream<Edit> differences(Ledger one, Ledger other) {
+    return Stream.concat(onlyIn(one, other), onlyIn(other, one));
+  }
+
+  private static Stream<Edit> onlyIn(Ledger one, Ledger other) {
+    Set<String> ids = other.inForce().stream().map(Edit::id).collect(Collectors.toSet());
+    return one.inForce().stream().filter(edit -> !ids.contains(edit.id()));
+  }
+
+  private static Days days(Edit edit) {
+    return new Days(
+        edit.period().firstDay().epochDay(),
+        edit.period().lastDay().epochDay(),
+        Set.of(edit.station().network()));
+  }
+
+  private static void add(Map<String, Days> byNetwork, Days days) {
+    byNetwork.merge(
+        days.networks().iterator().next(),
+        days,
+        (a, b) ->
+            new Days(Math.min(a.first(), b.first()), Math.max(a.last(), b.last()), a.networks()));
+  }
+
+  /**
+   * Where no cluster may filter versions: they are tested only after the ids of a station are
+   * merged.
+   */
+  Collection<Days> unfiltered() {
+    var days = new TreeMap<>(disputed);
+    union.inForce().stream()
+        .filter(edit -> edit.change() instanceof Change.Rename)
+        .forEach(edit -> add(days, days(edit)));
+    return days.values();
+  }
+}

@@ -1,0 +1,153 @@
+package org.mesohub.forward.sync;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.protobuf.ByteString;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.catalog.Edits;
+import org.mesohub.catalog.Registers;
+import org.mesohub.forward.FederationSettings;
+import org.mesohub.forward.LocalCommits;
+import org.mesohub.forward.peer.EditAuthority;
+import org.mesohub.forward.peer.SharingPolicies;
+import org.mesohub.routing.Choice;
+import org.mesohub.routing.DaysPart;
+import org.mesohub.routing.Sharing;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+
+/**
+ * Selects the records and rules of stations that go to other clusters, and stores those that come
+ * from them. Thread-safe.
+ */
+public final class EditExchange {
+  /** Prefix of the registers of pulling clusters that store edits. */
+  private static final String PULLED_BY = "edits-pulled-by/";
+
+  private static final ByteString YES = ByteString.copyFromUtf8("1");
+
+  private record GapsKey(long editsCommit, Choice choice) {}
+
+  private final String cluster;
+  private final LocalCommits commits;
+  private final SharingPolicies policies;
+  private final DeletionExchange deletions;
+  private final EditAuthority authority;
+  private final Cache<GapsKey, List<DaysPart>> gaps =
+      Caffeine.newBuilder().maximumSize(1_000).executor(Runnable::run).build();
+
+  public EditExchange(
+      FederationSettings settings,
+      LocalCommits commits,
+      SharingPolicies policies,
+      DeletionExchange deletions) {
+    this.cluster = settings.cluster();
+    this.commits = commits;
+    this.policies = policies;
+    this.deletions = deletions;
+    this.authority = new EditAuthority(settings);
+  }
+
+  /** Whether every member of this cluster can store edits. */
+  boolean isSupported() {
+    return commits.takeEdits(List.of(), cluster);
+  }
+
+  /** Stores the edits of a peer that count here; false if none can be stored. Blocks. */
+  public boolean take(String from, List<Edit> edits, Sharing sharing) {
+    List<Edit> accepted = edits.stream().filter(authority::accepts).toList();
+    if (accepted.isEmpty() || !isSupported()) {
+      return isSupported();
+    }
+    policies.keepGiven(
+        from,
+        accepted.stream().map(edit -> edit.station().network()).collect(Collectors.toSet()),
+        sharing);
+    return commits.takeEdits(accepted, from);
+  }
+
+  /** The edits after a commit for a cluster with copies of some networks, of any days. Blocks. */
+  public List<Edit> outgoing(String to, Choice choice, long after) {
+    return commits.now().edits().commit() <= after
+        ? List.of()
+        : commits.editsAfter(after).stream()
+            .filter(
+                edit -> choice.has(edit.station().network()) && !edit.stamp().cluster().equals(to))
+            .toList();
+  }
+
+  /** The days on which copies without rules and renames give other results than this cluster. */
+  public List<DaysPart> gaps(Choice choice) {
+    Edits edits = commits.now().edits();
+    return gaps.get(
+        new GapsKey(edits.commit(), choice),
+        key ->
+            DaysPart.covering(
+                edits.ledger().inForce().stream()
+                    .filter(edit -> changesCopies(edit, choice))
+                    .map(EditExchange::days)
+                    .toList()));
+  }
+
+  /** Whether an edit is a rule or a rename that concerns some replicated rows. */
+  public static boolean changesCopies(Edit edit, Choice choice) {
+    DaysPart days = days(edit);
+    return (edit.change() instanceof Change.Rule || edit.change() instanceof Change.Rename)
+        && choice.has(edit.station().network())
+        && days.firstDay() <= choice.lastDay()
+        && choice.firstDay() <= days.lastDay();
+  }
+
+  private static DaysPart days(Edit edit) {
+    return DaysPart.days(edit.period().firstDay().epochDay(), edit.period().lastDay().epochDay());
+  }
+
+  /** Records whether a pulling cluster stores edits. Blocks. */
+  public void pulledBy(String puller, boolean storesEdits) {
+    Registers registers = commits.now().registers();
+    Registers.Value before = registers.get(PULLED_BY + puller);
+    boolean changes =
+        storesEdits
+            ? before == null
+                && registers.startingWith(PULLED_BY).size() < DeletionExchange.PULLERS_MAX
+            : before != null;
+    if (changes && commits.leads()) {
+      commits.set(
+          PULLED_BY + puller,
+          before == null ? 0 : before.version(),
+          storesEdits ? YES : ByteString.EMPTY);
+    }
+  }
+
+  /** By name, what those clusters pull that are not known to store edits. */
+  public SortedMap<String, Choice> olderPullers() {
+    var older = new TreeMap<String, Choice>();
+    Registers registers = commits.now().registers();
+    for (DeletionExchange.Puller puller : deletions.pullers()) {
+      if (registers.get(PULLED_BY + puller.cluster()) == null) {
+        older.put(puller.cluster(), puller.choice().without(policies.closedTo(puller.cluster())));
+      }
+    }
+    return older;
+  }
+
+  /** One sentence for each pulling cluster that lacks rules or renames. */
+  public Stream<String> notices() {
+    return commits.now().edits().isEmpty()
+        ? Stream.empty()
+        : olderPullers().entrySet().stream()
+            .filter(puller -> !gaps(puller.getValue()).isEmpty())
+            .map(puller -> tooOld(puller.getKey()));
+  }
+
+  /** Says what it means that a receiver cannot store edits. */
+  public static String tooOld(String receiver) {
+    return ("cluster %1$s is too old to store flags, adjustments and renames: the copies that it has stay unchanged, and it gets no"
+            + " more rows with adjusted or bad values; upgrade all members of %1$s")
+        .formatted(receiver);
+  }
+}

@@ -1,0 +1,130 @@
+package org.mesohub.forward.sync;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.forward.LocalCommits;
+import org.mesohub.forward.peer.PeerTracker;
+import org.mesohub.forward.peer.SingleResponseCalls;
+import org.mesohub.grpc.PeerEditCodec;
+import org.mesohub.proto.v1.FederationServiceGrpcClient;
+import org.mesohub.proto.v1.PassedRows;
+import org.mesohub.proto.v1.TakenRows;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.routing.Choice;
+import org.mesohub.routing.DaysPart;
+import org.mesohub.routing.Sharing;
+import org.mesohub.station.Edit;
+
+/**
+ * Pushes the records and rules of stations to a peer. They are idempotent, so the cursor is in
+ * memory and a new leader sends them all again. Used by one thread, except for {@link #gaps} and
+ * {@link #trouble}.
+ */
+public final class EditPush {
+  private static final long RETRY_NANOS = 3_000_000_000L;
+  private static final long PROTOCOL_POLL_MS = 50;
+  private static final int PROTOCOL_POLLS_MAX = 60;
+  private static final List<DaysPart> ALL_DAYS =
+      List.of(DaysPart.days(Integer.MIN_VALUE, Integer.MAX_VALUE));
+
+  private final String cluster;
+  private final LocalCommits commits;
+  private final EditExchange exchange;
+  private final PeerTracker peer;
+  private final SingleResponseCalls call;
+  private final Supplier<Sharing> sharing;
+  private final WithheldRows withheld;
+
+  /** The peer has all edits up to this commit. */
+  private volatile long applied;
+
+  /** Whether the peer cannot store edits. */
+  private volatile boolean refused;
+
+  private long retryNanos = System.nanoTime();
+
+  public EditPush(
+      String cluster,
+      LocalCommits commits,
+      EditExchange exchange,
+      PeerTracker peer,
+      SingleResponseCalls call,
+      Supplier<Sharing> sharing) {
+    this.cluster = cluster;
+    this.commits = commits;
+    this.exchange = exchange;
+    this.peer = peer;
+    this.call = call;
+    this.sharing = sharing;
+    this.withheld = WithheldRows.ofPush(commits, peer.cluster());
+  }
+
+  /** Returns when the peer has the edits of a state, or is known not to store any. */
+  void push(CatalogueState state, Choice choice) throws InterruptedException {
+    long commit = state.edits().commit();
+    if (commit == applied || (refused && !isUpgraded())) {
+      return;
+    }
+    // An older release would refuse the edits with an unrelated error.
+    for (int polls = 0; polls < PROTOCOL_POLLS_MAX && peer.isProtocolUnknown(); polls++) {
+      Thread.sleep(PROTOCOL_POLL_MS);
+    }
+    boolean accepted = !peer.lacksEdits();
+    List<Edit> edits = accepted ? exchange.outgoing(peer.cluster(), choice, applied) : List.of();
+    for (PassedRows message : PeerEditCodec.messages(cluster, edits, sharing.get())) {
+      accepted = accepted && send(message);
+    }
+    refused = !accepted;
+    applied = accepted ? commit : 0;
+  }
+
+  private boolean isUpgraded() throws InterruptedException {
+    if (peer.lacksEdits() || System.nanoTime() - retryNanos < 0) {
+      return false;
+    }
+    retryNanos = System.nanoTime() + RETRY_NANOS;
+    return send(PeerEditCodec.probe(cluster));
+  }
+
+  private boolean send(PassedRows message) throws InterruptedException {
+    return SingleResponseCalls.<TakenRows>await(
+            call.begin(FederationServiceGrpcClient.Take, message))
+        .getEditsAccepted();
+  }
+
+  /** The rows that the peer may get; null for none. */
+  @Nullable AnswerBatch permitted(AnswerBatch rows) {
+    return refused ? withheld.remove(rows) : rows;
+  }
+
+  /** Whether the rows have to be pushed from the start; if so, {@link #restarted} follows. */
+  boolean needsRestart(Choice choice) {
+    return withheld.areDue(choice, !refused);
+  }
+
+  void restarted() {
+    withheld.forget();
+  }
+
+  /** Starts over, for a peer that has lost commits or is to get other rows. */
+  void reset() {
+    applied = 0;
+  }
+
+  /** Days on which the peer's copies may give other results than this cluster. */
+  List<DaysPart> gaps(Choice choice) {
+    if (refused) {
+      return exchange.gaps(choice);
+    }
+    return applied == commits.now().edits().commit() && !withheld.exist() ? List.of() : ALL_DAYS;
+  }
+
+  /** Why the peer's copies are incomplete; empty if they are not. */
+  String trouble(Choice choice) {
+    return refused && commits.leads() && !exchange.gaps(choice).isEmpty()
+        ? EditExchange.tooOld(peer.cluster())
+        : "";
+  }
+}
