@@ -58,14 +58,14 @@ public record CommitService(
       return withdrawn != null ? withdrawn : reverter.revert(request);
     }
     Reverted lists = edits.revert(dryRun(request));
-    if (lists == null || lists.alreadyReverted()) {
-      return revertRows(request, lists);
+    if (lists == null) {
+      return reverter.revert(request);
     }
     // A source with both takes two commits. The response names that of the rows.
-    Reverted rows = revertRows(request, lists);
+    Reverted rows = revertRowsIfAny(request);
     Reverted withdrawn =
         request.dryRun() ? lists : Objects.requireNonNullElse(edits.revert(request), lists);
-    if (rows == lists || rows.alreadyReverted()) {
+    if (rows == null || rows.alreadyReverted()) {
       return withdrawn;
     }
     return new Reverted(
@@ -80,15 +80,14 @@ public record CommitService(
         withdrawn.edits());
   }
 
-  /** Returns {@code lists}, unless that is null, for a source without rows. */
-  private Reverted revertRows(Revert request, @Nullable Reverted lists) {
+  private @Nullable Reverted revertRowsIfAny(Revert request) {
     try {
       return reverter.revert(request);
     } catch (ApiException e) {
-      if (lists == null || e.reason() != Reason.NOT_FOUND) {
+      if (e.reason() != Reason.NOT_FOUND) {
         throw e;
       }
-      return lists;
+      return null;
     }
   }
 
