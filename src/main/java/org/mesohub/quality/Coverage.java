@@ -106,14 +106,27 @@ public final class Coverage {
     return adjusted;
   }
 
+  /** Rows with a flag. */
+  @Internal(shared = true)
+  public record Flagged(int from, int to, Grade grade) {}
+
+  /** The flags of a column. Where they overlap, the later one applies. */
+  public List<Flagged> flags(Column column) {
+    var flags = new ArrayList<Flagged>();
+    for (Span span : spans(column)) {
+      if (span.rule.edit.change() instanceof Change.Flag flag) {
+        flags.add(new Flagged(span.from, span.to, flag.grade()));
+      }
+    }
+    return flags;
+  }
+
   /** Per row the grade of the latest flag of a column, or null; null if no row has one. */
   public @Nullable Grade @Nullable [] grades(Column column) {
     @Nullable Grade[] grades = null;
-    for (Span span : spans(column)) {
-      if (span.rule.edit.change() instanceof Change.Flag flag) {
-        grades = grades == null ? new @Nullable Grade[rows] : grades;
-        Arrays.fill(grades, span.from, span.to, flag.grade());
-      }
+    for (Flagged flag : flags(column)) {
+      grades = grades == null ? new @Nullable Grade[rows] : grades;
+      Arrays.fill(grades, flag.from, flag.to, flag.grade);
     }
     return grades;
   }

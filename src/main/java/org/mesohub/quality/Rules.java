@@ -214,6 +214,16 @@ public final class Rules {
     return spans.isEmpty() ? Coverage.NONE : new Coverage(rows, spans);
   }
 
+  /** Finds the rules of rows of one station whose times ascend. */
+  public Coverage cover(StationKey id, long[] times) {
+    RuleIndex.Station station = isEmpty() ? null : index.station(id);
+    var spans = new ArrayList<Coverage.Span>();
+    if (station != null) {
+      addSpans(station, times, 0, times.length, spans);
+    }
+    return spans.isEmpty() ? Coverage.NONE : new Coverage(times.length, spans);
+  }
+
   /** For rows whose times ascend. */
   private void addSpans(
       RuleIndex.Station station, long[] times, int from, int to, List<Coverage.Span> spans) {

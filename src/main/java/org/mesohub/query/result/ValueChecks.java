@@ -89,18 +89,18 @@ public final class ValueChecks {
   /** Adds the flags of people to the failures of some values. */
   private static byte @Nullable [] graded(
       byte @Nullable [] failures, Coverage coverage, ColumnVector cells, int rows) {
-    @Nullable Grade[] grades = coverage.grades(cells.column());
-    if (grades == null) {
+    List<Coverage.Flagged> flags = coverage.flags(cells.column());
+    if (flags.isEmpty()) {
       return failures;
     }
     byte[] all = failures == null ? new byte[rows] : failures;
-    for (int row = 0; row < rows; row++) {
-      if (grades[row] != null && cells.isPresent(row)) {
-        all[row] =
-            (byte)
-                (grades[row] == Grade.GOOD
-                    ? 0
-                    : all[row] | (grades[row] == Grade.BAD ? BAD : SUSPECT));
+    byte[] states = cells.states();
+    byte[] automatic = failures == null ? null : failures.clone();
+    for (Coverage.Flagged flag : flags) {
+      int mark = flag.grade() == Grade.BAD ? BAD : SUSPECT;
+      for (int row = flag.from(); row < flag.to(); row++) {
+        boolean passes = flag.grade() == Grade.GOOD || states[row] < 0;
+        all[row] = (byte) (passes ? 0 : mark | (automatic == null ? 0 : automatic[row]));
       }
     }
     return all;
@@ -148,9 +148,10 @@ public final class ValueChecks {
       return cells;
     }
     byte[] states = Arrays.copyOf(cells.states(), rows);
-    for (int row = 0; row < rows; row++) {
+    for (int row = 0, end; row < rows; row = end) {
+      end = Vectors.runEnd(failures, row, rows);
       if ((failures[row] & ~SUSPECT) != 0) {
-        states[row] = CellState.MISSING;
+        Arrays.fill(states, row, end, CellState.MISSING);
       }
     }
     return cells instanceof ColumnVector.Decimals decimals

@@ -2,6 +2,7 @@ package org.mesohub.query.series;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.Review;
+import org.mesohub.query.result.Vectors;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.tile.Tile;
 import org.mesohub.query.tile.TileBlock;
@@ -31,7 +33,8 @@ import org.mesohub.query.tile.TileReader;
 /**
  * Drops rows that cannot have their station's extreme. The bounds of blocks that lie wholly in the
  * query's range give each station a value that it surely reaches; only rows near or beyond it pass.
- * The consumer still compares those, so ties and rounding are as without the filter. Thread-safe.
+ * Where rules cover parts of blocks, the most promising one is decoded for such a value. The
+ * consumer still compares those, so ties and rounding are as without the filter. Thread-safe.
  */
 final class ExtremeFilter {
   /** Converted values have at least two decimals, so rounding reorders only closer ones. */
@@ -48,6 +51,9 @@ final class ExtremeFilter {
     double low = Double.POSITIVE_INFINITY;
     double high = Double.NEGATIVE_INFINITY;
   }
+
+  /** A block whose values after its rules are known only to lie within some bounds. */
+  private record Candidate(int block, Bounds bounds, Limits limits) {}
 
   private static final Limits UNKNOWN = new Limits();
 
@@ -101,32 +107,30 @@ final class ExtremeFilter {
   void mark(SeriesBlock block, boolean[] keep) {
     Limits own = limitsOf(block);
     Coverage coverage = block.cover(review);
-    if (!coverage.isEmpty()) {
-      ColumnVector.Decimals values =
-          Objects.requireNonNull(block.reviewed(column, review, coverage));
-      for (int row = 0; row < keep.length; row++) {
-        double value =
-            values.isPresent(row)
-                ? Decimal.toDouble(values.unscaled()[row], values.states()[row])
-                : Double.NaN;
-        keep[row] = passes(own, value, value);
+    if (coverage.isEmpty()) {
+      TileBlock cells = Objects.requireNonNull(block.cells(block.tile.columns.indexOf(column)));
+      for (int from = 0, run = 0; from < keep.length; from = cells.runEnd(run++)) {
+        mark(own, cells.values(), cells.runState(run), from, cells.runEnd(run), keep);
       }
       return;
     }
-    TileBlock cells = Objects.requireNonNull(block.cells(block.tile.columns.indexOf(column)));
-    long[] digits = cells.values();
-    for (int from = 0, run = 0; from < keep.length; from = cells.runEnd(run++)) {
-      byte state = cells.runState(run);
-      if (state < 0) {
-        continue;
-      }
-      double factor = (double) Decimal.pow10(CellState.scale(state));
-      long low = wanted.minimum() ? (long) Math.ceil(own.low * factor) : Long.MIN_VALUE;
-      long high = wanted.maximum() ? (long) Math.floor(own.high * factor) : Long.MAX_VALUE;
-      for (int row = from, to = cells.runEnd(run); row < to; row++) {
-        if (digits[row] >= high || digits[row] <= low) {
-          keep[row] = true;
-        }
+    ColumnVector.Decimals cells = reviewed(block, coverage);
+    for (int from = 0, to; from < keep.length; from = to) {
+      to = Vectors.runEnd(cells.states(), from, keep.length);
+      mark(own, cells.unscaled(), cells.states()[from], from, to, keep);
+    }
+  }
+
+  private void mark(Limits own, long[] digits, byte state, int from, int to, boolean[] keep) {
+    if (state < 0) {
+      return;
+    }
+    double factor = (double) Decimal.pow10(CellState.scale(state));
+    long low = wanted.minimum() ? (long) Math.ceil(own.low * factor) : Long.MIN_VALUE;
+    long high = wanted.maximum() ? (long) Math.floor(own.high * factor) : Long.MAX_VALUE;
+    for (int row = from; row < to; row++) {
+      if (digits[row] >= high || digits[row] <= low) {
+        keep[row] = true;
       }
     }
   }
@@ -154,31 +158,78 @@ final class ExtremeFilter {
       TileIndex keys = reader.index(read.keyFile());
       TileIndex cells = reader.index(read.files().get(read.scan().columns().indexOf(column)));
       for (int tile : read.tiles()) {
-        tighten(read, reader.tile(keys, tile), reader.tile(cells, tile), found);
+        tighten(read, tile, reader.tile(keys, tile), reader.tile(cells, tile), found);
       }
     } catch (IOException discarded) {
       // Looser limits only let more rows pass.
     }
   }
 
-  private void tighten(PeriodRead read, Tile keys, Tile cells, Map<StationKey, Limits> found) {
+  private void tighten(
+      PeriodRead read, int tile, Tile keys, Tile cells, Map<StationKey, Limits> found)
+      throws IOException {
     TimeRange range = read.range();
+    var highest = new HashMap<StationKey, Candidate>();
+    var lowest = new HashMap<StationKey, Candidate>();
     for (int block = 0; block < keys.blocks(); block++) {
       Bounds bounds = Bounds.of(cells.min(block), cells.max(block));
+      if (Double.isNaN(bounds.min())
+          || !range.contains(keys.firstMicros(block))
+          || !range.contains(keys.lastMicros(block))) {
+        continue;
+      }
       if (!review.rules().isEmpty()) {
         bounds = SeriesBlock.reviewed(bounds, column, review.rules(), keys, block);
       }
-      double min = bounds.min() + bounds.error();
-      double max = bounds.max() - bounds.error();
-      if (bounds.attained()
-          && min > -MAGNITUDE_MAX
-          && max < MAGNITUDE_MAX
-          && range.contains(keys.firstMicros(block))
-          && range.contains(keys.lastMicros(block))) {
-        Limits own = found.computeIfAbsent(keys.station(block), station -> new Limits());
-        own.low = Math.min(own.low, min + margin + FLOAT_ERROR * Math.abs(min));
-        own.high = Math.max(own.high, max - margin - FLOAT_ERROR * Math.abs(max));
+      StationKey station = keys.station(block);
+      Limits own = found.computeIfAbsent(station, absent -> new Limits());
+      if (bounds.attained()) {
+        reach(own, bounds.min() + bounds.error(), bounds.max() - bounds.error());
+      } else {
+        var one = new Candidate(block, bounds, own);
+        highest.merge(station, one, (a, b) -> a.bounds.max() >= b.bounds.max() ? a : b);
+        lowest.merge(station, one, (a, b) -> a.bounds.min() <= b.bounds.min() ? a : b);
       }
     }
+    var candidates = new HashSet<>(wanted.maximum() ? highest.values() : List.of());
+    candidates.addAll(wanted.minimum() ? lowest.values() : List.of());
+    OpenTile open = null;
+    for (Candidate one : candidates) {
+      if (passes(one.limits, one.bounds.lower(), one.bounds.upper())) {
+        open = open == null ? read.open(tile) : open;
+        reach(one.limits, new SeriesBlock(open, one.block));
+      }
+    }
+  }
+
+  /** Notes that a station has two values. */
+  private void reach(Limits own, double min, double max) {
+    if (min > -MAGNITUDE_MAX && max < MAGNITUDE_MAX) {
+      own.low = Math.min(own.low, min + margin + FLOAT_ERROR * Math.abs(min));
+      own.high = Math.max(own.high, max - margin - FLOAT_ERROR * Math.abs(max));
+    }
+  }
+
+  private void reach(Limits own, SeriesBlock block) {
+    ColumnVector.Decimals cells = reviewed(block, block.cover(review));
+    byte[] states = cells.states();
+    long[] digits = cells.unscaled();
+    for (int from = 0, to; from < cells.size(); from = to) {
+      to = Vectors.runEnd(states, from, cells.size());
+      long min = Long.MAX_VALUE;
+      long max = Long.MIN_VALUE;
+      for (int row = from; row < to; row++) {
+        min = Math.min(min, digits[row]);
+        max = Math.max(max, digits[row]);
+      }
+      if (states[from] >= 0) {
+        reach(own, Decimal.toDouble(min, states[from]), Decimal.toDouble(max, states[from]));
+      }
+    }
+  }
+
+  /** Of a block that has values. */
+  private ColumnVector.Decimals reviewed(SeriesBlock block, Coverage coverage) {
+    return Objects.requireNonNull(block.reviewed(column, review, coverage));
   }
 }

@@ -73,7 +73,7 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
 
   /** The rules of its rows. */
   Coverage cover(Review review) {
-    return review.cover(this, timeMicros().length);
+    return review.rules().cover(key(), timeMicros());
   }
 
   /** The cells of a decimal column after a review; null if all are absent. */

@@ -17,6 +17,7 @@ import org.mesohub.query.result.ConvertedSum;
 import org.mesohub.query.result.Hits;
 import org.mesohub.query.result.PartialSums;
 import org.mesohub.query.result.Review;
+import org.mesohub.query.result.Vectors;
 import org.mesohub.query.tile.TileBlock;
 
 /**
@@ -153,7 +154,7 @@ final class SeriesSums {
           end = Math.min(to, own.runEnd(runs[i]));
           state = own.runState(runs[i]);
         } else {
-          end = runEnd(changed.states(), row, to);
+          end = Vectors.runEnd(changed.states(), row, to);
           state = changed.states()[row];
         }
         int trace = firstTrace(storedTraces[i], values, state, row, end);
@@ -172,14 +173,6 @@ final class SeriesSums {
       counts[i][rows] = (long) sum.count() + traces;
     }
     return true;
-  }
-
-  private static int runEnd(byte[] states, int from, int to) {
-    int end = from + 1;
-    while (end < to && states[end] == states[from]) {
-      end++;
-    }
-    return end;
   }
 
   /** The first row of a run of one state that has a trace; {@code to} for none. */
