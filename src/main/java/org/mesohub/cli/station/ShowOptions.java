@@ -48,6 +48,11 @@ final class ShowOptions {
       var request =
           ListEditsRequest.newBuilder().addKinds("flag").addKinds("adjust").setAsOfCommit(commit);
       keys.forEach(key -> request.addStations(StationArguments.selector(key)));
+      // A peer may have renamed a station for which this cluster has rules.
+      for (KnownStation known : found.stations()) {
+        Stream.concat(Stream.of(known.key().station()), known.history().formerIds().stream())
+            .forEach(id -> request.addStations(known.key().network() + "/" + id));
+      }
       List<StationEdit> rules = StationCalls.list(client, request.build());
       found.stations().forEach(known -> add(list, known));
       rules.forEach(list::add);
