@@ -42,7 +42,7 @@ import org.mesohub.proto.v1.Scope;
  * next, and its messages have fields that nobody here knows.
  */
 class LaterPeerIT {
-  private static final int LATEST = 4;
+  private static final int LATEST = 5;
 
   /** What later releases add. */
   private static final UnknownFieldSet NEWS =
@@ -154,7 +154,7 @@ class LaterPeerIT {
     var talk = here.talk(FederationServiceGrpcClient.Digests);
     talk.send(asking);
     talk.end();
-    assertThat(talk.next().getProtocol()).isEqualTo(3);
+    assertThat(talk.next().getProtocol()).isEqualTo(4);
     talk.cancel();
   }
 
