@@ -1,11 +1,9 @@
 package org.mesohub.query;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
@@ -16,9 +14,8 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
 /**
- * Finds, in rows that come in order of time for each station, values that stay the same for too
- * long and values that jump. What is found is told as spans. Holds the last value of every station
- * and column. Not thread-safe.
+ * The persistence and rate checks of the Mesonet API, with fixed limits, for rows in time order for
+ * each station. Reports spans. Holds the last value of every station and column. Not thread-safe.
  */
 public final class StuckValues {
   /**
@@ -79,12 +76,6 @@ public final class StuckValues {
 
   public StuckValues(Consumer<Span> found) {
     this.found = found;
-  }
-
-  /** The variables that have checks, ascending. */
-  @Internal(shared = true)
-  public static List<String> variables() {
-    return LIMITS.keySet().stream().sorted().toList();
   }
 
   public void take(ObservationBatch batch) {

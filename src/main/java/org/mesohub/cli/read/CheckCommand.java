@@ -1,39 +1,61 @@
 package org.mesohub.cli.read;
 
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.client.QueryResultReader;
+import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.format.RowStyle;
-import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.StuckValues;
+import org.mesohub.proto.v1.Selection;
+import org.mesohub.proto.v1.StationInfo;
+import org.mesohub.quality.check.Checks;
+import org.mesohub.quality.check.Site;
 import org.mesohub.query.VariableNames;
+import org.mesohub.station.Change.Grade;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** Lists sensors that are stuck, and values that jump. */
+/** Lists values that fail a quality check, and can flag them. */
 @Command(
     name = "check",
     description =
-        "List stuck sensors (persistence check) and values that jumped within an hour (step"
-            + " check). Reads every selected row, so limit the time range.")
+        "Find faulty sensors: stuck, jumping or inconsistent values, and those that disagree with"
+            + " the station's history or its neighbours. Reads every selected row, so limit the"
+            + " time range.")
 public final class CheckCommand implements Callable<Integer>, RefusesOptions {
-  /** Spans listed; a listing of more helps nobody. */
-  private static final int SPANS_MAX = 100_000;
-
   private final Console console;
 
   @Mixin ReadOptions read = new ReadOptions();
+
+  @Option(
+      names = "--unchecked",
+      description = "List what could not be checked, and why, instead of the findings.")
+  boolean unchecked;
+
+  @Option(names = "--flag", description = "Store the findings as flags, which can be withdrawn.")
+  boolean flag;
+
+  @Option(
+      names = "--as",
+      paramLabel = "GRADE",
+      description = "With --flag: bad (the default) or suspect.")
+  @Nullable String grade;
+
+  @Option(names = "--dry-run", description = "With --flag: count the flags without storing them.")
+  boolean dryRun;
 
   public CheckCommand(Console console) {
     this.console = console;
@@ -48,7 +70,8 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
 
   @Override
   public Integer call() {
-    read.filter.variables.forEach(CheckCommand::requireChecked);
+    Set<String> variables = variables();
+    Grade flagged = grade();
     QueryRequest query =
         read.query()
             .setUnits(read.filter.units("dictionary"))
@@ -58,43 +81,78 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
     ResultFormat format = output.summaryFormat(console);
     RowStyle style = output.style(format, read.filter.keys.zone());
     var contents = new ResultContents(query);
-    List<StuckValues.Span> spans = new ArrayList<>();
-    var checks =
-        new StuckValues(
-            span -> {
-              if (spans.size() == SPANS_MAX) {
-                throw CliException.usage(
-                    "more than " + SPANS_MAX + " spans; select fewer days or stations");
-              }
-              spans.add(span);
-            });
-    try (NodeClient client = read.connect(console, query);
-        var answer = QueryResultReader.open(client, ObservationServiceGrpcClient.Query, query)) {
-      for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
-        checks.take(batch.rows());
-        contents.add(batch.rows());
+    try (NodeClient client = read.connect(console, query)) {
+      var node = new NodeObservations(client, query, contents);
+      CheckOutcomes outcomes = run(node, query.getSelection(), variables);
+      SpanListing listing =
+          unchecked
+              ? SpanListing.ofUnchecked(outcomes.unchecked(), style)
+              : SpanListing.ofFindings(outcomes.findings(), style);
+      output.write(console, listing.render(console, format, output.guard()));
+      if (!output.quiet) {
+        outcomes.summary(contents.rows(), !unchecked).forEach(console::message);
       }
-      checks.finish();
-      spans.sort(
-          Comparator.comparing(StuckValues.Span::station)
-              .thenComparing(StuckValues.Span::column)
-              .thenComparing(StuckValues.Span::fromMicros));
-      output.write(console, new SpanListing(spans, style).render(console, format, output.guard()));
-      if (spans.isEmpty() && contents.rows() > 0 && !output.quiet) {
-        console.message(
-            "no stuck sensor and no jump in " + Numbers.grouped(contents.rows()) + " rows");
+      if (flag && PeerOutcomeText.isIncomplete(node.end().getPeersList())) {
+        console.message("nothing flagged: rows may be missing; repeat it, or add --scope local");
+      } else if (flag) {
+        new FindingFlags(console, client, flagged, dryRun).store(outcomes.findings());
       }
       return new ReadNotices(console, client, query, style.zone(), output.quiet)
-          .print(answer.end(), contents, "");
+          .print(node.end(), contents, "");
     }
   }
 
-  private static void requireChecked(String name) {
-    String id = VariableNames.find(name).map(named -> named.variable().id()).orElse(name);
-    List<String> checked = StuckValues.variables();
-    if (!checked.contains(id) && VariableNames.common(name).stream().noneMatch(checked::contains)) {
-      throw CliException.usage(
-          "--var %s has no checks; use %s".formatted(name, String.join(", ", checked)));
+  private static CheckOutcomes run(
+      NodeObservations node, Selection selection, Set<String> variables) {
+    var outcomes = new CheckOutcomes();
+    if (node.hasRows()) {
+      List<StationInfo> all = node.stations(Selection.getDefaultInstance());
+      boolean restricted =
+          selection.getStationsCount() + selection.getNetworksCount() > 0 || selection.hasBbox();
+      Set<StationKey> selected =
+          (restricted ? node.stations(selection) : all)
+              .stream().map(StationSites::key).collect(Collectors.toSet());
+      List<Site> sites = all.stream().flatMap(one -> StationSites.of(one).stream()).toList();
+      TimeRange range =
+          selection.getFromUs() == 0 && selection.getToUs() == 0
+              ? TimeRange.ALL
+              : new TimeRange(selection.getFromUs(), selection.getToUs());
+      new Checks(node, sites, node.flags()).run(selected::contains, variables, range, outcomes);
     }
+    return outcomes;
+  }
+
+  private Grade grade() {
+    if (!flag && (grade != null || dryRun)) {
+      throw CliException.usage((dryRun ? "--dry-run" : "--as") + " applies to --flag; add it");
+    }
+    if (flag && (read.filter.raw || read.filter.asOf() != 0)) {
+      throw CliException.usage(
+          "--flag must judge the values as they are now; remove --raw and --as-of");
+    }
+    return switch (grade == null ? "bad" : grade) {
+      case "bad" -> Grade.BAD;
+      case "suspect" -> Grade.SUSPECT;
+      default -> throw CliException.usage("--as " + grade + ": use bad or suspect");
+    };
+  }
+
+  /** The dictionary ids of {@code --var}; all that have checks without it. */
+  private Set<String> variables() {
+    List<String> checked = Checks.variables();
+    var ids = new TreeSet<>(read.filter.variables.isEmpty() ? checked : List.of());
+    for (String name : read.filter.variables) {
+      String id = VariableNames.find(name).map(named -> named.variable().id()).orElse(name);
+      List<String> meant =
+          Stream.concat(Stream.of(id), VariableNames.common(name).stream())
+              .filter(checked::contains)
+              .toList();
+      if (meant.isEmpty()) {
+        throw CliException.usage(
+            "--var %s has no checks; use %s".formatted(name, String.join(", ", checked)));
+      }
+      ids.addAll(meant);
+    }
+    return ids;
   }
 }

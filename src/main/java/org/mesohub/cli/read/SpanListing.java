@@ -1,95 +1,139 @@
 package org.mesohub.cli.read;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
-import org.mesohub.observation.Units;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
-import org.mesohub.observation.VariableDictionary;
-import org.mesohub.query.StuckValues;
-import org.mesohub.query.StuckValues.Span;
+import org.mesohub.quality.check.Check;
+import org.mesohub.quality.check.Finding;
+import org.mesohub.quality.check.Unchecked;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableWriter;
 
-/** Renders the findings of {@code check}. */
-record SpanListing(List<Span> spans, RowStyle style) {
-  private static final List<String> HEADING =
-      List.of("network", "station", "variable", "check", "from", "to", "rows", "value", "next");
-  private static final int TEXTS = 4;
-  private static final int FIRST_NUMBER = 6;
+/**
+ * Renders the outcomes of {@code check}.
+ *
+ * @param kinds a letter for each column: t for text, n for a number, and i for an instant
+ */
+record SpanListing(List<String> heading, String kinds, List<Line> lines, RowStyle style) {
+  /** The cells of a span; its two times are also in the cells, as text. */
+  record Line(long fromMicros, long toMicros, List<String> cells) {}
+
+  private static final String SPAN_HEADING = "network,station,variable,check,from,to,rows,";
+  private static final String SPAN_KINDS = "ttttiin";
+
+  static SpanListing ofFindings(List<Finding> findings, RowStyle style) {
+    List<Line> lines = new ArrayList<>();
+    for (Finding one : findings) {
+      boolean isMean = one.check() == Check.OFFSET || one.check() == Check.LEVEL;
+      lines.add(
+          new Line(
+              one.fromMicros(),
+              one.toMicros(),
+              List.of(
+                  one.station().network(),
+                  one.station().station(),
+                  style.heading(one.column()),
+                  one.check().toString(),
+                  style.time(one.fromMicros()),
+                  style.time(one.toMicros()),
+                  Long.toString(one.rows()),
+                  number(one.value(), isMean ? 1e2 : 1e6),
+                  number(one.next(), 1e6),
+                  number(one.expected(), 1e2),
+                  one.neighbours().stream()
+                      .map(StationKey::toString)
+                      .collect(Collectors.joining(" ")),
+                  one.evidence())));
+    }
+    return of("value,next,expected,neighbours,evidence", "nnntt", lines, style);
+  }
+
+  static SpanListing ofUnchecked(List<Unchecked> unchecked, RowStyle style) {
+    List<Line> lines = new ArrayList<>();
+    for (Unchecked one : unchecked) {
+      lines.add(
+          new Line(
+              one.fromMicros(),
+              one.toMicros(),
+              List.of(
+                  one.station().network(),
+                  one.station().station(),
+                  style.heading(one.column()),
+                  one.check().toString(),
+                  style.time(one.fromMicros()),
+                  style.time(one.toMicros()),
+                  Long.toString(one.rows()),
+                  one.reason().toString())));
+    }
+    return of("reason", "t", lines, style);
+  }
+
+  private static SpanListing of(String heading, String kinds, List<Line> lines, RowStyle style) {
+    return new SpanListing(
+        List.of((SPAN_HEADING + heading).split(",")), SPAN_KINDS + kinds, lines, style);
+  }
+
+  private static String number(double value, double steps) {
+    return Double.isNaN(value) ? "" : Double.toString(Math.rint(value * steps) / steps + 0.0);
+  }
 
   byte[] render(Console console, ResultFormat format, FormulaGuard guard) {
-    List<String[]> lines = spans.stream().map(this::cells).toList();
     if (format == ResultFormat.table || format == ResultFormat.csv) {
-      var listing = new ListOutput(console, format.name(), HEADING.toArray(String[]::new));
-      lines.forEach(listing::row);
+      var listing = new ListOutput(console, format.name(), heading.toArray(String[]::new));
+      for (Line line : lines) {
+        listing.row(line.cells.toArray(String[]::new));
+      }
       return listing.render(guard).getBytes(StandardCharsets.UTF_8);
     }
     var table = new TypedTable(format, style);
     List<TableColumn> columns =
-        IntStream.range(0, HEADING.size()).mapToObj(at -> column(table, at)).toList();
+        IntStream.range(0, heading.size()).mapToObj(at -> column(table, at)).toList();
     TableWriter writer = StatisticsFormats.writer(format.name(), columns, guard);
     var out = new ByteBuilder(1 << 12);
     writer.head(out);
-    if (!spans.isEmpty()) {
+    if (!lines.isEmpty()) {
       List<Cells> cells =
-          IntStream.range(0, HEADING.size()).mapToObj(at -> cells(table, lines, at)).toList();
-      writer.rows(new Rows(spans.size(), cells), out);
+          IntStream.range(0, heading.size()).mapToObj(at -> cells(table, at)).toList();
+      writer.rows(new Rows(lines.size(), cells), out);
     }
     writer.tail(out, Map.of());
     return out.toBytes();
   }
 
-  private static TableColumn column(TypedTable table, int at) {
-    return at >= TEXTS && at < FIRST_NUMBER
-        ? table.timeColumn(HEADING.get(at))
-        : TypedTable.column(HEADING.get(at), at < TEXTS ? ValueKind.TEXT : ValueKind.DECIMAL);
+  private TableColumn column(TypedTable table, int at) {
+    char kind = kinds.charAt(at);
+    return kind == 'i'
+        ? table.timeColumn(heading.get(at))
+        : TypedTable.column(heading.get(at), kind == 't' ? ValueKind.TEXT : ValueKind.DECIMAL);
   }
 
-  private Cells cells(TypedTable table, List<String[]> lines, int at) {
-    if (at < TEXTS) {
-      return TypedTable.texts(lines.size(), row -> lines.get(row)[at]);
-    }
-    if (at < FIRST_NUMBER) {
-      return table.times(
-          spans.size(),
-          spans.stream().mapToLong(at == TEXTS ? Span::fromMicros : Span::toMicros).toArray());
-    }
-    return TypedTable.numbers(
-        lines.size(), row -> lines.get(row)[at].isEmpty() ? null : lines.get(row)[at]);
-  }
-
-  private String[] cells(Span span) {
-    return new String[] {
-      span.station().network(),
-      span.station().station(),
-      style.heading(span.column()),
-      span.check().name().toLowerCase(Locale.ROOT),
-      style.time(span.fromMicros()),
-      style.time(span.toMicros()),
-      Long.toString(span.rows()),
-      value(span, span.from()),
-      span.check() == StuckValues.Check.STEP ? value(span, span.to()) : ""
+  private Cells cells(TypedTable table, int at) {
+    IntFunction<String> text = row -> lines.get(row).cells.get(at);
+    return switch (kinds.charAt(at)) {
+      case 't' -> TypedTable.texts(lines.size(), text);
+      case 'i' ->
+          table.times(
+              lines.size(),
+              lines.stream()
+                  .mapToLong(at == kinds.indexOf('i') ? Line::fromMicros : Line::toMicros)
+                  .toArray());
+      default ->
+          TypedTable.numbers(
+              lines.size(), row -> text.apply(row).isEmpty() ? null : text.apply(row));
     };
-  }
-
-  /** A span's values are in the dictionary's unit, and are shown in that of its column. */
-  private static String value(Span span, double value) {
-    String unit = VariableDictionary.variable(span.column().variable()).orElseThrow().unit();
-    if (unit.equals(span.column().unit())) {
-      return Double.toString(value);
-    }
-    double converted = Units.convert(value, unit, span.column().unit());
-    return Double.toString(Math.rint(converted * 1e6) / 1e6);
   }
 }

@@ -92,7 +92,7 @@ class ReadOptionsIT {
                 """);
     assertThat(ok("latest -f ndjson" + MARCH).out).contains("\"2018-03-11T03:00:00-06:00\"");
     assertThat(ok("check --units english" + MARCH).out)
-        .endsWith("TMPF,step,2018-03-11T01:30:00-07:00,2018-03-11T03:00:00-06:00,2,32.0,104.0\n");
+        .contains("TMPF,step,2018-03-11T01:30:00-07:00,2018-03-11T03:00:00-06:00,2,32.0,104.0,");
     assertThat(ok("export -o DIR/march" + MARCH).out).contains(": 2 rows");
     assertThat(ok("stats -v TMPF --stat count --every all" + MARCH).out).contains("[degF],2.0,");
     assertThat(ok("get --history" + MARCH).out).doesNotContain("Z,");
@@ -112,7 +112,7 @@ class ReadOptionsIT {
     assertThat(ok(highest + " --as-of FIRST").out).contains(",95.0,");
     assertThat(node.page("/stats?var=TMPF&stat=max&every=all&as-of=" + firstCommit))
         .contains(",95.0,");
-    assertThat(ok("check --as-of FIRST" + MARCH).out).endsWith(",0.0,35.0\n");
+    assertThat(ok("check --as-of FIRST" + MARCH).out).contains(",2,0.0,35.0,");
     assertThat(ok("export DIR/past --as-of FIRST").out).contains("4 rows at commit " + firstCommit);
     assertThat(ok("export DIR/past").out).contains("6 rows");
     assertThat(ok("export DIR/past --as-of FIRST").out).contains("4 rows", "1 removed");
@@ -188,11 +188,16 @@ class ReadOptionsIT {
         "get -s UM01 -v DWPF,heat_index --derive",
         "stats -s UM01 -v TMPF,RELH",
         "stats -s UM01 -v temp,humidity",
-        "check -s UM01 -v temp",
         "get -s UM99 -q"
       })
   void nothing_is_said_if_nothing_is_missing(String line) {
     assertThat(ok(line).err).isEmpty();
+  }
+
+  @Test
+  void a_check_that_misses_no_rows_prints_only_its_summary() {
+    assertThat(ok("check -s UM01 -v temp").err.lines())
+        .allMatch(line -> line.contains("1 finding") || line.contains("not checked"));
   }
 
   @ParameterizedTest
@@ -205,7 +210,7 @@ class ReadOptionsIT {
         "get --object a --as-of 1 | --as-of does not apply",
         "get --count -f xlsx | write text",
         "check -w TMPF>1 | --where does not apply",
-        "check -v RELH | has no checks",
+        "check -v visibility_in_air | has no checks",
         "check -f mesowest | only observations",
         "stats -v TMPF --qc mark | --qc mark does not apply",
         "stats | --var is required",

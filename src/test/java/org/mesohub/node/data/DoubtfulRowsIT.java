@@ -34,9 +34,8 @@ class DoubtfulRowsIT {
       assertThat(mesohub(node, "check", "--from", "2018-03-16", "--to", "2018-03-18"))
           .isEqualTo(
               """
-              network,station,variable,check,from,to,rows,value,next
-              8,ROOF,air_temperature[Cel],persistence,2018-03-16T10:00:00Z,2018-03-17T11:00:00Z,2,10.0,
-              8,ROOF,air_temperature[Cel],step,2018-03-17T11:00:00Z,2018-03-17T11:30:00Z,2,10.0,260.0
+              network,station,variable,check,from,to,rows,value,next,expected,neighbours,evidence
+              8,ROOF,air_temperature[Cel],range,2018-03-17T11:30:00Z,2018-03-17T11:30:00Z,1,260.0,,60.0,,260 Cel is 200 Cel above what is possible (60 Cel)
               """);
       assertThat(mesohub(node, "stations", "--moves"))
           .isEqualTo(

@@ -1,0 +1,213 @@
+package org.mesohub.cli.read;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.mesohub.catalog.EditCodec;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.QueryResultReader;
+import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.cli.client.StationCalls;
+import org.mesohub.cli.option.PeerOutcomeText;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
+import org.mesohub.proto.v1.ListEditsRequest;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.PeerOutcome;
+import org.mesohub.proto.v1.QueryEnd;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.Selection;
+import org.mesohub.proto.v1.StationInfo;
+import org.mesohub.proto.v1.StationsRequest;
+import org.mesohub.proto.v1.StationsResponse;
+import org.mesohub.proto.v1.StatsRequest;
+import org.mesohub.proto.v1.StatsResponse;
+import org.mesohub.proto.v1.StatsRow;
+import org.mesohub.quality.check.Observations;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.station.Edit;
+
+/** The reads of {@code check}, with the options of one query. */
+final class NodeObservations implements Observations {
+  /** For more stations than this, a request names none. */
+  private static final int NAMED_MAX = 2_000;
+
+  private final NodeClient client;
+  private final QueryRequest query;
+  private final ResultContents contents;
+  private final Map<String, PeerOutcome> failedPeers = new LinkedHashMap<>();
+  private QueryEnd end = QueryEnd.getDefaultInstance();
+
+  /**
+   * @param contents receives the selected rows
+   */
+  NodeObservations(NodeClient client, QueryRequest query, ResultContents contents) {
+    this.client = client;
+    this.query = query;
+    this.contents = contents;
+  }
+
+  /** The stations of a selection, whatever their times. */
+  List<StationInfo> stations(Selection selection) {
+    StationsRequest.Builder request =
+        StationsRequest.newBuilder()
+            .addAllStations(selection.getStationsList())
+            .addAllNetworks(selection.getNetworksList())
+            .setMaxStalenessMs(query.getMaxStalenessMs())
+            .setScope(query.getScope());
+    if (selection.hasBbox()) {
+      request.setBbox(selection.getBbox());
+    }
+    var stations = new ArrayList<StationInfo>();
+    try (var pages =
+        ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request.build())) {
+      for (StationsResponse page = pages.next(); page != null; page = pages.next()) {
+        stations.addAll(page.getStationsList());
+        note(page.getPeersList());
+      }
+    }
+    return stations;
+  }
+
+  /** The flags that apply to the query. */
+  List<Edit> flags() {
+    if (query.getRaw()) {
+      return List.of();
+    }
+    var request = ListEditsRequest.newBuilder().addKinds("flag").addKinds("rename");
+    try {
+      return StationCalls.list(client, request.setAsOfCommit(query.getAsOfCommit()).build())
+          .stream()
+          .map(EditCodec::read)
+          .toList();
+    } catch (CliException olderRelease) {
+      if (olderRelease.exitCode() != ExitCode.REFUSED) {
+        throw olderRelease;
+      }
+      return List.of();
+    }
+  }
+
+  @Override
+  public void read(
+      Set<StationKey> stations,
+      Set<String> variables,
+      TimeRange range,
+      Consumer<ObservationBatch> rows) {
+    read(selection(stations, range).build(), variables, rows);
+  }
+
+  @Override
+  public void readSelected(
+      Set<StationKey> stations,
+      Set<String> variables,
+      TimeRange range,
+      Consumer<ObservationBatch> rows) {
+    Selection.Builder selection = selection(stations, range);
+    selection.addAllNetworks(query.getSelection().getNetworksList());
+    if (query.getSelection().hasBbox()) {
+      selection.setBbox(query.getSelection().getBbox());
+    }
+    // The notices explain each requested variable that the rows lack.
+    var named = new TreeSet<>(variables);
+    named.addAll(query.getVariablesList());
+    end = read(selection.build(), named, rows.andThen(contents::add));
+  }
+
+  /** Whether the query has any row. The node thereby validates it. */
+  boolean hasRows() {
+    QueryRequest first = query.toBuilder().setLimit(1).build();
+    try (var result = QueryResultReader.open(client, ObservationServiceGrpcClient.Query, first)) {
+      boolean found = false;
+      for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
+        found |= batch.rows().rows() > 0;
+      }
+      note(result.peers());
+      return found;
+    }
+  }
+
+  private QueryEnd read(
+      Selection selection, Set<String> variables, Consumer<ObservationBatch> rows) {
+    QueryRequest request =
+        query.toBuilder()
+            .setSelection(selection)
+            .clearVariables()
+            .addAllVariables(variables)
+            .build();
+    try (var result = QueryResultReader.open(client, ObservationServiceGrpcClient.Query, request)) {
+      for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
+        rows.accept(batch.rows());
+      }
+      note(result.peers());
+      return result.end();
+    }
+  }
+
+  @Override
+  public void readTotals(Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> totals) {
+    // An amount at midnight closes the day before, which the local range allows for.
+    StatsRequest request =
+        StatsRequest.newBuilder()
+            .setSelection(selection(stations, TimeRange.ALL))
+            .setLocalFrom(range.firstDay().toString())
+            .setLocalTo(Day.of(range.toMicros()).toString())
+            .addVariables("precipitation")
+            .addStatistics("sum")
+            .setEvery("day")
+            .setUnits("metric")
+            .setRaw(query.getRaw())
+            .setAsOfCommit(query.getAsOfCommit())
+            .setMaxStalenessMs(query.getMaxStalenessMs())
+            .setScope(query.getScope())
+            .build();
+    try (var pages = ResponseReader.open(client, ObservationServiceGrpcClient.Stats, request)) {
+      for (StatsResponse page = pages.next(); page != null; page = pages.next()) {
+        note(page.getEnd().getPeersList());
+        for (StatsRow row : page.getRows().getRowsList()) {
+          if (row.getValues(0).hasNumber() && Units.convertible(row.getUnit(), "mm")) {
+            var station = new StationKey(row.getStation().getNetwork(), row.getStation().getId());
+            double sum = Units.convert(row.getValues(0).getNumber(), row.getUnit(), "mm");
+            totals.accept(
+                new DailyTotal(station, Day.of(row.getStartUs()), sum, row.getCoverage()));
+          }
+        }
+      }
+    }
+  }
+
+  private static Selection.Builder selection(Set<StationKey> stations, TimeRange range) {
+    var selection = Selection.newBuilder().setFromUs(range.fromMicros()).setToUs(range.toMicros());
+    if (stations.size() <= NAMED_MAX) {
+      stations.forEach(station -> selection.addStations(station.toString()));
+    }
+    return selection;
+  }
+
+  private void note(List<PeerOutcome> peers) {
+    peers.stream()
+        .filter(peer -> PeerOutcomeText.isIncomplete(List.of(peer)))
+        .forEach(peer -> failedPeers.putIfAbsent(peer.getCluster(), peer));
+  }
+
+  /** The end of the selected rows, with the peers that failed in any read. */
+  QueryEnd end() {
+    return end.toBuilder()
+        .clearPeers()
+        .addAllPeers(
+            end.getPeersList().stream()
+                .filter(peer -> !failedPeers.containsKey(peer.getCluster()))
+                .toList())
+        .addAllPeers(failedPeers.values())
+        .build();
+  }
+}

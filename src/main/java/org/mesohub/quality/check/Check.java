@@ -1,0 +1,25 @@
+package org.mesohub.quality.check;
+
+import java.util.Locale;
+import org.mesohub.Internal;
+
+/** The checks, as docs/CHECKS.md describes them. */
+@Internal(shared = true)
+public enum Check {
+  RANGE,
+  PERSISTENCE,
+  SPIKE,
+  STEP,
+  CONSISTENCY,
+  CLIMATE,
+  NEIGHBOURS,
+  OFFSET,
+  LEVEL,
+  DRY_GAUGE,
+  WET_GAUGE;
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

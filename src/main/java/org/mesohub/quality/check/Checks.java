@@ -1,0 +1,156 @@
+package org.mesohub.quality.check;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.Rules;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Ledger;
+
+/**
+ * Runs all checks on some stations. It reads their history and their neighbours first, then the
+ * selected rows. Blocks; not thread-safe.
+ */
+@Internal(shared = true)
+public final class Checks {
+  /** Receives the outcomes, in no particular order. */
+  @Internal(shared = true)
+  public interface Outcomes {
+    Outcomes IGNORED = finding -> {};
+
+    void found(Finding finding);
+
+    default void unchecked(Unchecked values) {}
+  }
+
+  private final Observations observations;
+  private final List<Site> sites;
+  private final List<Edit> flags;
+  private final long groupHoursMax;
+
+  /**
+   * @param sites of all stations that may serve as neighbours
+   * @param flags those in force, of any station and time
+   */
+  public Checks(Observations observations, List<Site> sites, List<Edit> flags) {
+    this(observations, sites, flags, ReadPlan.GROUP_HOURS_MAX);
+  }
+
+  Checks(Observations observations, List<Site> sites, List<Edit> flags, long groupHoursMax) {
+    this.observations = observations;
+    this.sites = sites;
+    this.flags = flags;
+    this.groupHoursMax = groupHoursMax;
+  }
+
+  /** The variables that have checks, ascending. */
+  public static List<String> variables() {
+    return Stream.concat(Limits.BY_VARIABLE.keySet().stream(), Gauges.VARIABLES.stream())
+        .sorted()
+        .toList();
+  }
+
+  /**
+   * @param variables some of {@link #variables()}
+   * @return the period that was read for comparison; empty if no station has rows in the range
+   */
+  public TimeRange run(
+      Predicate<StationKey> stations, Set<String> variables, TimeRange range, Outcomes outcomes) {
+    List<Site> selected =
+        sites.stream()
+            .filter(site -> stations.test(site.station()))
+            .filter(site -> !site.stored().intersect(range).isEmpty())
+            .toList();
+    if (selected.isEmpty()) {
+      return new TimeRange(0, 0);
+    }
+    TimeRange stored =
+        new TimeRange(
+                selected.stream().mapToLong(site -> site.stored().fromMicros()).min().orElseThrow(),
+                selected.stream().mapToLong(site -> site.stored().toMicros()).max().orElseThrow())
+            .intersect(range);
+    List<ReadPlan> plans = ReadPlan.of(sites, selected, variables, stored, groupHoursMax);
+    Rules rules = Rules.of(new Ledger(flags));
+    Rules forHistory = withoutOwnFlags(stations, range);
+    for (ReadPlan plan : plans) {
+      checkValues(plan, variables, stored, rules, forHistory, outcomes);
+      if (Gauges.VARIABLES.stream().anyMatch(variables::contains)) {
+        checkGauges(plan, stored, rules, outcomes);
+      }
+    }
+    return plans.get(0).context();
+  }
+
+  /**
+   * The flags without those that this very check may have stored. Their values are analysed again,
+   * so that a repeated check sees the same data and finds nothing new. They are never reported.
+   */
+  private Rules withoutOwnFlags(Predicate<StationKey> stations, TimeRange range) {
+    Predicate<Edit> own =
+        edit ->
+            Finding.isFlag(edit)
+                && stations.test(edit.station())
+                && edit.period().intersect(range).equals(edit.period());
+    return Rules.of(new Ledger(flags.stream().filter(own.negate()).toList()));
+  }
+
+  private void checkValues(
+      ReadPlan plan,
+      Set<String> variables,
+      TimeRange range,
+      Rules rules,
+      Rules forHistory,
+      Outcomes outcomes) {
+    var read = new TreeSet<>(variables);
+    read.retainAll(Limits.BY_VARIABLE.keySet());
+    Set<StationKey> checked = stations(plan.checked());
+    if (read.isEmpty()) {
+      observations.readSelected(checked, variables, range, rows -> {});
+      return;
+    }
+    Consistency.ALL.stream()
+        .filter(rule -> variables.contains(rule.variable()))
+        .forEach(rule -> read.add(rule.other()));
+    if (read.contains("wind_from_direction")) {
+      read.add("wind_speed");
+    }
+    var background = new Background(plan.needed(), forHistory, plan.context());
+    for (TimeRange months : plan.earlierYears()) {
+      if (plan.checked().stream().anyMatch(site -> !site.stored().intersect(months).isEmpty())) {
+        observations.read(checked, read, months, background::add);
+      }
+    }
+    observations.read(stations(plan.needed()), read, plan.context(), background::add);
+    background.finish(plan.checked(), range);
+    var rows = new RowChecks(background, plan.checked(), variables, rules, outcomes);
+    observations.readSelected(checked, read, range, rows::add);
+    rows.finish();
+  }
+
+  private void checkGauges(ReadPlan plan, TimeRange range, Rules rules, Outcomes outcomes) {
+    if (plan.checked().stream().noneMatch(Site::hasGauge)) {
+      return;
+    }
+    List<Site> needed = plan.needed().stream().filter(Site::hasGauge).toList();
+    TimeRange days =
+        new TimeRange(
+                range.firstDay().startMicros() - Gauges.HISTORY_DAYS * Day.MICROS,
+                range.lastDay().endMicros() + Day.MICROS)
+            .intersect(plan.context());
+    var gauges = new Gauges(needed, days);
+    observations.readTotals(stations(needed), days, gauges::add);
+    gauges.check(plan.checked(), range, rules, outcomes);
+  }
+
+  private static Set<StationKey> stations(Collection<Site> sites) {
+    return sites.stream().map(Site::station).collect(Collectors.toCollection(TreeSet::new));
+  }
+}

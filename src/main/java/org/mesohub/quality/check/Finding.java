@@ -1,0 +1,94 @@
+package org.mesohub.quality.check;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.Target;
+import org.mesohub.station.Change;
+import org.mesohub.station.Change.Grade;
+import org.mesohub.station.Edit;
+
+/**
+ * Consecutive values of a column that failed a check. Numbers are in the column's unit, and NaN
+ * where they do not apply.
+ *
+ * @param toMicros inclusive
+ * @param rows the number of values; of days for a gauge
+ * @param value the worst one; the mean for an offset or a level, and the total for a gauge
+ * @param next the value after a step
+ * @param expected the estimate, or the limit that was passed
+ * @param neighbours the stations that it was compared with, nearest first
+ * @param wrong the period to flag; null if another finding has it, or the wrong rows are unknown
+ */
+@Internal(shared = true)
+public record Finding(
+    StationKey station,
+    Column column,
+    Check check,
+    long fromMicros,
+    long toMicros,
+    long rows,
+    double value,
+    double next,
+    double expected,
+    List<StationKey> neighbours,
+    String evidence,
+    @Nullable TimeRange wrong) {
+  public static final Comparator<Finding> ORDER =
+      Comparator.comparing(Finding::station)
+          .thenComparing(Finding::column)
+          .thenComparingLong(Finding::fromMicros)
+          .thenComparing(Finding::check);
+
+  private static final String REASON_PREFIX = "check ";
+
+  /** The flag of its values; null without {@link #wrong}. */
+  public @Nullable Edit flag(Grade grade) {
+    if (wrong == null) {
+      return null;
+    }
+    // A lasting fault of an instrument also spoils its extremes and totals.
+    Target target =
+        switch (check) {
+          case PERSISTENCE, OFFSET, LEVEL -> Target.ofInstrument(column);
+          case DRY_GAUGE, WET_GAUGE -> new Target(column.variable(), null, Target.ANY, Target.ANY);
+          default ->
+              new Target(
+                  column.variable(), column.level(), column.sensor(), column.intervalSeconds());
+        };
+    String reason = REASON_PREFIX + check + ": " + evidence;
+    if (!neighbours.isEmpty()) {
+      reason +=
+          neighbours.stream()
+              .limit(5)
+              .map(StationKey::toString)
+              .collect(Collectors.joining(" ", "; neighbours ", ""));
+    }
+    return new Edit(station, wrong, new Change.Flag(target.toString(), grade), reason);
+  }
+
+  /** Whether an edit was made by {@link #flag}. */
+  static boolean isFlag(Edit edit) {
+    return edit.reason().startsWith(REASON_PREFIX)
+        && Stream.of(Check.values())
+            .anyMatch(check -> edit.reason().startsWith(check + ": ", REASON_PREFIX.length()));
+  }
+
+  /** A number for evidence: at most two decimal places, and its unit. */
+  static String amount(double value, String unit) {
+    return BigDecimal.valueOf(value)
+            .setScale(2, RoundingMode.HALF_UP)
+            .stripTrailingZeros()
+            .toPlainString()
+        + " "
+        + unit;
+  }
+}

@@ -1,0 +1,292 @@
+package org.mesohub.quality.check;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.Rules;
+import org.mesohub.quality.Target;
+import org.mesohub.station.Change.Grade;
+
+/** Compares the daily totals of rain gauges with those of their nearest neighbours. */
+final class Gauges {
+  static final Column TOTAL = Column.decimal(PlainNames.PRECIPITATION, 86_400, "mm");
+  static final List<String> VARIABLES = Target.ofInstrument(TOTAL).variables();
+
+  /** Earlier days that may belong to a dry spell. */
+  static final int HISTORY_DAYS = 7;
+
+  private static final double RADIUS_KM = 100;
+  private static final int NEIGHBOURS_MAX = 5;
+  private static final double COVERAGE_MIN = 0.8;
+
+  /** Millimetres: a total below the first is dry, and one from the second on is wet. */
+  private static final double DRY = 0.1;
+
+  private static final double WET = 1;
+
+  /**
+   * The rain that a gauge must miss, or invent, in millimetres. Showers pass between distant
+   * gauges, so it grows with the distance to the neighbours.
+   */
+  private static final double AMOUNT_MIN = 10;
+
+  private static final double AMOUNT_PER_KM = 0.7;
+
+  /** A wet gauge must also exceed this multiple of its wettest neighbour. */
+  private static final double WET_FACTOR = 5;
+
+  /** The nearest neighbours with a total on a day; the amounts ascend. */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Around(List<Site> sites, double[] amounts, double limit) {
+    double median() {
+      return Sample.median(amounts);
+    }
+  }
+
+  private final Map<StationKey, List<Site>> sites;
+  private final Map<Site, float[]> totals = new LinkedHashMap<>();
+  private final int firstDay;
+  private final int days;
+
+  Gauges(Collection<Site> sites, TimeRange context) {
+    this.sites = sites.stream().collect(Collectors.groupingBy(Site::station));
+    firstDay = context.firstDay().epochDay();
+    days = context.lastDay().epochDay() + 1 - firstDay;
+  }
+
+  /** A day with low coverage is stored as infinity: it has reports, but no total. */
+  void add(Observations.DailyTotal total) {
+    int day = total.day().epochDay() - firstDay;
+    for (Site site : sites.getOrDefault(total.station(), List.of())) {
+      if (day >= 0 && day < days && site.period().contains(total.day().startMicros())) {
+        float[] own = totals.get(site);
+        if (own == null) {
+          own = new float[days];
+          Arrays.fill(own, Float.NaN);
+          totals.put(site, own);
+        }
+        own[day] =
+            total.coverage() >= COVERAGE_MIN
+                ? (float) total.millimetres()
+                : Float.POSITIVE_INFINITY;
+      }
+    }
+  }
+
+  void check(Set<Site> checked, TimeRange range, Rules rules, Checks.Outcomes outcomes) {
+    var index = new NearestSites<>(totals.keySet().stream(), site -> site);
+    totals.forEach(
+        (site, own) -> {
+          if (checked.contains(site)) {
+            List<Site> near = index.near(site, Background.NEIGHBOURS_MAX, RADIUS_KM);
+            new Gauge(site, own, near, range, rules, outcomes).check();
+          }
+        });
+  }
+
+  private double total(Site site, int day) {
+    float[] own = totals.get(site);
+    return own != null && day >= 0 && day < days && Float.isFinite(own[day])
+        ? own[day]
+        : Double.NaN;
+  }
+
+  private long start(int day) {
+    return (firstDay + day) * Day.MICROS;
+  }
+
+  private final class Gauge {
+    private final Site site;
+    private final float[] own;
+    private final List<Site> near;
+    private final TimeRange range;
+    private final Rules rules;
+    private final Checks.Outcomes outcomes;
+    private final @Nullable Around[] around = new @Nullable Around[days];
+
+    Gauge(
+        Site site,
+        float[] own,
+        List<Site> near,
+        TimeRange range,
+        Rules rules,
+        Checks.Outcomes outcomes) {
+      this.site = site;
+      this.own = own;
+      this.near = near;
+      this.range = range;
+      this.rules = rules;
+      this.outcomes = outcomes;
+    }
+
+    void check() {
+      var omitted = new EnumMap<Unchecked.Reason, List<Integer>>(Unchecked.Reason.class);
+      for (int day = 0; day < days; day++) {
+        if (!Float.isNaN(own[day]) && !isSettled(day)) {
+          around[day] = Float.isFinite(own[day]) ? around(day) : null;
+          if (around[day] == null && isSelected(day)) {
+            Unchecked.Reason reason =
+                !site.hasPosition()
+                    ? Unchecked.Reason.NO_POSITION
+                    : Float.isFinite(own[day])
+                        ? Unchecked.Reason.TOO_FEW_NEIGHBOURS
+                        : Unchecked.Reason.TOO_FEW_REPORTS;
+            omitted.computeIfAbsent(reason, absent -> new ArrayList<>()).add(day);
+          }
+        }
+      }
+      omitted.forEach(this::omit);
+      forEachSpell(day -> own[day] < DRY, this::checkDry);
+      forEachSpell(day -> own[day] >= WET + WET_FACTOR * wettestAround(day), this::checkWet);
+    }
+
+    private void omit(Unchecked.Reason reason, List<Integer> omitted) {
+      long from = start(omitted.get(0));
+      long to = start(omitted.get(omitted.size() - 1) + 1);
+      for (Check check : List.of(Check.DRY_GAUGE, Check.WET_GAUGE)) {
+        outcomes.unchecked(
+            new Unchecked(site.station(), TOTAL, check, reason, from, to, omitted.size()));
+      }
+    }
+
+    private boolean isSelected(int day) {
+      return range.overlapsClosed(start(day), start(day + 1) - 1);
+    }
+
+    /** Whether a flag of good or bad covers a part of a day. */
+    private boolean isSettled(int day) {
+      @Nullable Grade[] grades =
+          rules
+              .cover(96, row -> site.station(), row -> start(day) + (row + 1) * Day.MICROS / 96 - 1)
+              .grades(TOTAL);
+      return grades != null
+          && Stream.of(grades).anyMatch(grade -> grade == Grade.GOOD || grade == Grade.BAD);
+    }
+
+    private @Nullable Around around(int day) {
+      List<Site> used =
+          near.stream()
+              .filter(other -> !Double.isNaN(total(other, day)))
+              .limit(NEIGHBOURS_MAX)
+              .toList();
+      if (used.size() < Background.NEIGHBOURS_MIN) {
+        return null;
+      }
+      return new Around(
+          used,
+          used.stream().mapToDouble(other -> total(other, day)).sorted().toArray(),
+          AMOUNT_MIN + AMOUNT_PER_KM * site.kilometresTo(used.get(1)));
+    }
+
+    private Around at(int day) {
+      return Objects.requireNonNull(around[day]);
+    }
+
+    /** Includes the adjacent days for observers, whose days end at other hours. */
+    private double wettestAround(int day) {
+      double wettest = 0;
+      for (Site other : at(day).sites) {
+        int margin = isDaily(site) || isDaily(other) ? 1 : 0;
+        for (int adjacent = day - margin; adjacent <= day + margin; adjacent++) {
+          wettest = total(other, adjacent) > wettest ? total(other, adjacent) : wettest;
+        }
+      }
+      return wettest;
+    }
+
+    private void forEachSpell(IntPredicate belongs, Consumer<List<Integer>> action) {
+      var spell = new ArrayList<Integer>();
+      for (int day = 0; day <= days; day++) {
+        if (day < days && around[day] != null && belongs.test(day)) {
+          spell.add(day);
+        } else if (!spell.isEmpty()) {
+          action.accept(List.copyOf(spell));
+          spell.clear();
+        }
+      }
+    }
+
+    private void checkDry(List<Integer> spell) {
+      List<Integer> missed = spell.stream().filter(this::missesRain).toList();
+      if (!missed.isEmpty()
+          && missed.stream().mapToDouble(day -> at(day).median()).sum()
+              >= at(missed.get(0)).limit) {
+        int first = spell.indexOf(missed.get(0));
+        int last = spell.indexOf(missed.get(missed.size() - 1));
+        report(Check.DRY_GAUGE, spell.subList(first, last + 1));
+      }
+    }
+
+    /** Whether all neighbours but one were wet, and the gauge did not report it a day off. */
+    private boolean missesRain(int day) {
+      double[] amounts = at(day).amounts;
+      return amounts[amounts.length > Background.NEIGHBOURS_MIN ? 1 : 0] >= WET
+          && IntStream.of(day - 1, day + 1)
+              .noneMatch(
+                  adjacent -> {
+                    Around then = adjacent >= 0 && adjacent < days ? around[adjacent] : null;
+                    double surplus = total(site, adjacent) - (then == null ? 0 : then.median());
+                    return surplus > at(day).median() / 2;
+                  });
+    }
+
+    private void checkWet(List<Integer> spell) {
+      double surplus =
+          spell.stream().mapToDouble(day -> own[day] - WET_FACTOR * wettestAround(day)).sum();
+      // A shower over one gauge is more common than a gap in widespread rain.
+      if (surplus >= 2 * at(spell.get(0)).limit) {
+        report(Check.WET_GAUGE, spell);
+      }
+    }
+
+    private void report(Check check, List<Integer> spell) {
+      List<Integer> selected = spell.stream().filter(this::isSelected).toList();
+      if (selected.isEmpty()) {
+        return;
+      }
+      long from = start(selected.get(0));
+      long to = start(selected.get(selected.size() - 1) + 1);
+      double value = Math.rint(selected.stream().mapToDouble(day -> own[day]).sum() * 100) / 100;
+      double expected = selected.stream().mapToDouble(day -> at(day).median()).sum();
+      // An amount belongs to the day in which it ends. The time of a daily table's row depends on
+      // the zone of its put.
+      TimeRange wrong = isDaily(site) ? null : new TimeRange(from + 1, to + 1);
+      outcomes.found(
+          new Finding(
+              site.station(),
+              TOTAL,
+              check,
+              from,
+              to,
+              selected.size(),
+              value,
+              Double.NaN,
+              expected,
+              at(selected.get(0)).sites.stream().map(Site::station).toList(),
+              "%s while its neighbours had %s"
+                  .formatted(Finding.amount(value, "mm"), Finding.amount(expected, "mm")),
+              wrong));
+    }
+  }
+
+  private static boolean isDaily(Site site) {
+    return site.rowsPerDay() < 2;
+  }
+}

@@ -1,0 +1,122 @@
+package org.mesohub.quality.check;
+
+import java.util.Map;
+import java.util.function.DoubleUnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The limits of a variable, in the dictionary's unit. NaN disables a check.
+ *
+ * @param climateMargin the least distance of a monthly limit from the usual daily extremes
+ * @param spatial null if the variable is not compared with neighbours
+ */
+record Limits(Step step, Persistence persistence, double climateMargin, @Nullable Spatial spatial) {
+  /**
+   * The greatest change between two reports: {@code base + perRootHour * sqrt(hours)}.
+   *
+   * @param smooth whether a change of half as much that is taken back at once is a fault too
+   */
+  record Step(double base, double perRootHour, boolean smooth) {
+    /** Beyond this, the diurnal cycle and fronts allow any change. */
+    static final long GAP_MAX = 3 * Series.HOUR;
+
+    double limit(long gapMicros) {
+      return gapMicros > GAP_MAX
+          ? Double.NaN
+          : base + perRootHour * Math.sqrt(gapMicros / (double) Series.HOUR);
+    }
+  }
+
+  /**
+   * The hours for which a value may stay unchanged.
+   *
+   * @param fineChange a series that often changes by no more than this has a fine resolution
+   * @param naturalMin values from here to {@code naturalMax} last by nature: calms, saturated air,
+   *     melting snow
+   */
+  record Persistence(
+      double fineChange,
+      double fineHours,
+      double coarseHours,
+      double naturalMin,
+      double naturalMax,
+      double naturalHours) {
+    boolean isNatural(double value) {
+      return value >= naturalMin && value <= naturalMax;
+    }
+  }
+
+  /**
+   * @param scale the difference that corresponds to 1 K of air temperature
+   * @param level the least departure from the neighbours' level that is a fault without history
+   * @param profile the usual value at an elevation in metres, up to a constant
+   * @param allowancePerKm the uncertainty of the profile
+   * @param warmSide the sign of the departures that an unknown elevation is unlikely to explain; 0
+   *     for neither
+   */
+  record Spatial(
+      double scale,
+      double level,
+      DoubleUnaryOperator profile,
+      double allowancePerKm,
+      int warmSide) {}
+
+  /** Metres per second; anemometers report their starting threshold in a calm. */
+  static final double CALM = 0.5;
+
+  private static final double NONE = Double.NaN;
+  private static final Step NO_STEP = new Step(NONE, NONE, false);
+  private static final Persistence TEMPERATURE = new Persistence(0.25, 6, 24, -0.5, 0.5, 24);
+  private static final Persistence WIND = new Persistence(0.25, 9, 48, 0, CALM, 72);
+  private static final Limits EXTREME =
+      new Limits(NO_STEP, new Persistence(0.25, 24, 48, NONE, NONE, NONE), 12, null);
+  private static final Limits ONLY_CONSISTENCY =
+      new Limits(NO_STEP, new Persistence(NONE, NONE, NONE, NONE, NONE, NONE), NONE, null);
+  private static final Limits SEA_LEVEL = pressure(new Spatial(70, 500, z -> 0, 400, 0));
+
+  static final Map<String, Limits> BY_VARIABLE =
+      Map.ofEntries(
+          Map.entry(
+              "air_temperature",
+              new Limits(
+                  new Step(3, 12, true),
+                  TEMPERATURE,
+                  10,
+                  new Spatial(1, 4.5, z -> -0.006 * z, 2, 1))),
+          Map.entry(
+              "dew_point_temperature",
+              new Limits(
+                  new Step(4, 16, true),
+                  new Persistence(0.25, 12, 36, -0.5, 0.5, 36),
+                  15,
+                  new Spatial(1.4, 6, z -> -0.004 * z, 3, 1))),
+          Map.entry(
+              "relative_humidity",
+              new Limits(
+                  new Step(25, 60, true),
+                  new Persistence(1, 18, 36, 90, Double.MAX_VALUE, NONE),
+                  NONE,
+                  new Spatial(6, 25, z -> 0, 20, 0))),
+          Map.entry("air_pressure_at_mean_sea_level", SEA_LEVEL),
+          Map.entry("altimeter_setting", SEA_LEVEL),
+          Map.entry(
+              "surface_air_pressure",
+              pressure(
+                  new Spatial(
+                      70, 700, z -> 101_325 * Math.pow(1 - 2.25577e-5 * z, 5.25588), 900, 0))),
+          Map.entry("wind_speed", new Limits(new Step(20, 20, false), WIND, NONE, null)),
+          Map.entry("wind_speed_of_gust", new Limits(NO_STEP, WIND, NONE, null)),
+          Map.entry(
+              "wind_from_direction",
+              new Limits(NO_STEP, new Persistence(4, 12, 48, 0, 0, 72), NONE, null)),
+          Map.entry("air_temperature_maximum", EXTREME),
+          Map.entry("air_temperature_minimum", EXTREME),
+          Map.entry("relative_humidity_maximum", ONLY_CONSISTENCY),
+          Map.entry("relative_humidity_minimum", ONLY_CONSISTENCY),
+          Map.entry("wind_speed_maximum", ONLY_CONSISTENCY));
+
+  private static Limits pressure(Spatial spatial) {
+    return new Limits(
+        new Step(150, 1_350, true), new Persistence(15, 8, 24, NONE, NONE, NONE), 4_000, spatial);
+  }
+}

@@ -1,0 +1,42 @@
+package org.mesohub.quality.check;
+
+import java.util.Set;
+import java.util.function.Consumer;
+import org.mesohub.Internal;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+
+/**
+ * The reads that the checks need. Calls block, and return adjusted values. They may return more
+ * stations than were requested.
+ */
+@Internal(shared = true)
+public interface Observations {
+  /** The precipitation of one UTC day, as statistics define it. */
+  @Internal(shared = true)
+  record DailyTotal(StationKey station, Day day, double millimetres, double coverage) {}
+
+  /** Reads rows of any station, in time order for each. */
+  void read(
+      Set<StationKey> stations,
+      Set<String> variables,
+      TimeRange range,
+      Consumer<ObservationBatch> rows);
+
+  /**
+   * As {@link #read}, in the same units, but only the rows that the caller wants checked. Called
+   * once for each group of stations, even if only gauges are checked.
+   */
+  default void readSelected(
+      Set<StationKey> stations,
+      Set<String> variables,
+      TimeRange range,
+      Consumer<ObservationBatch> rows) {
+    read(stations, variables, range, rows);
+  }
+
+  /** Reads the totals of whole days, without values that are flagged bad. */
+  void readTotals(Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> totals);
+}

@@ -1,0 +1,164 @@
+package org.mesohub.quality.check;
+
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
+
+/**
+ * The reads for one group of sites. Groups bound the heap, and the history shrinks with the number
+ * of rows to bound the time.
+ *
+ * @param checked the sites to report on
+ * @param needed these, their neighbours, and the neighbours that show whether those are faulty
+ * @param context the checked range with the history before and after it
+ * @param earlierYears the range's calendar months in earlier years, ascending, before the context
+ */
+record ReadPlan(
+    Set<Site> checked, Set<Site> needed, TimeRange context, List<TimeRange> earlierYears) {
+  private static final int DAYS_BEFORE_MAX = 120;
+  private static final int DAYS_AFTER_MAX = 35;
+  private static final int DAYS_MIN = 4;
+  private static final int YEARS_MAX = 5;
+  private static final double HISTORY_ROWS_MAX = 24e6;
+
+  /** The values that a group may hold of each variable. */
+  static final long GROUP_HOURS_MAX = 16_000_000;
+
+  /**
+   * @param range within the records of the selected sites
+   */
+  static List<ReadPlan> of(
+      List<Site> all, List<Site> selected, Set<String> variables, TimeRange range, long hoursMax) {
+    Map<Site, Set<Site>> neighbours = neighbours(all, selected, variables, range);
+    Set<Site> everyNeeded = new HashSet<>();
+    selected.forEach(site -> everyNeeded.addAll(needed(site, neighbours)));
+    // Analysing an hour costs about as much as reading two rows.
+    double rowsPerDay =
+        everyNeeded.stream().mapToDouble(site -> Math.max(48, site.rowsPerDay())).sum();
+    long days = Math.max(DAYS_MIN, (long) (HISTORY_ROWS_MAX / rowsPerDay));
+    long end = selected.stream().mapToLong(site -> site.stored().toMicros()).max().orElseThrow();
+    long after =
+        Math.min(Math.min(DAYS_AFTER_MAX, days / 3), (end - range.toMicros()) / Day.MICROS + 1);
+    long before = Math.min(DAYS_BEFORE_MAX, days - after);
+    TimeRange context =
+        new TimeRange(
+                range.firstDay().startMicros() - before * Day.MICROS,
+                range.lastDay().endMicros() + after * Day.MICROS)
+            .intersect(TimeRange.ALL);
+    List<TimeRange> years = earlierYears(range, context, days - before - after);
+
+    var plans = new ArrayList<ReadPlan>();
+    var checked = new LinkedHashSet<Site>();
+    var needed = new LinkedHashSet<Site>();
+    double hours = 0;
+    for (Site site : inBands(selected)) {
+      if (hours > hoursMax) {
+        plans.add(new ReadPlan(checked, needed, context, years));
+        checked = new LinkedHashSet<>();
+        needed = new LinkedHashSet<>();
+        hours = 0;
+      }
+      checked.add(site);
+      hours += 2 * hours(site, range);
+      for (Site other : needed(site, neighbours)) {
+        hours += needed.add(other) ? hours(other, context) : 0;
+      }
+    }
+    plans.add(new ReadPlan(checked, needed, context, years));
+    return plans;
+  }
+
+  private static double hours(Site site, TimeRange range) {
+    TimeRange held = site.stored().intersect(range);
+    return Math.max(0, held.toMicros() - held.fromMicros())
+        / (double) Day.MICROS
+        * Math.min(24, 6 * site.rowsPerDay());
+  }
+
+  /** An order in which consecutive sites share their neighbours. */
+  private static List<Site> inBands(List<Site> sites) {
+    return sites.stream()
+        .sorted(
+            Comparator.<Site>comparingDouble(site -> Math.floor(site.latitude() / 5))
+                .thenComparingDouble(Site::longitude))
+        .toList();
+  }
+
+  private static Set<Site> needed(Site site, Map<Site, Set<Site>> neighbours) {
+    var needed = new LinkedHashSet<>(List.of(site));
+    for (Site near : neighbours.getOrDefault(site, Set.of())) {
+      needed.add(near);
+      needed.addAll(neighbours.getOrDefault(near, Set.of()));
+    }
+    return needed;
+  }
+
+  /** The candidates, for any variable, of the selected sites and of their own candidates. */
+  private static Map<Site, Set<Site>> neighbours(
+      List<Site> all, List<Site> selected, Set<String> variables, TimeRange range) {
+    List<Site> active =
+        all.stream().filter(site -> !site.stored().intersect(range).isEmpty()).toList();
+    // Variables that the same sites have share one index.
+    Set<List<Site>> holders = new LinkedHashSet<>();
+    for (String variable : variables) {
+      Limits limits = Limits.BY_VARIABLE.get(variable);
+      if (limits == null) {
+        holders.add(active.stream().filter(Site::hasGauge).toList());
+      } else if (limits.spatial() != null) {
+        // Daily tables must not displace the stations that report by the hour.
+        List<Site> own =
+            active.stream().filter(site -> site.variables().contains(variable)).toList();
+        holders.add(own);
+        holders.add(own.stream().filter(site -> site.rowsPerDay() >= 2).toList());
+      }
+    }
+    var neighbours = new HashMap<Site, Set<Site>>();
+    for (List<Site> sites : holders) {
+      var index = new NearestSites<>(sites.stream(), site -> site);
+      var pending = new HashSet<>(sites);
+      Collection<Site> ring = selected;
+      for (int depth = 0; depth < 2; depth++) {
+        var next = new LinkedHashSet<Site>();
+        for (Site site : ring) {
+          if (pending.remove(site)) {
+            List<Site> near = index.near(site, Background.NEIGHBOURS_MAX, Background.RADIUS_KM);
+            neighbours.computeIfAbsent(site, absent -> new LinkedHashSet<>()).addAll(near);
+            next.addAll(near);
+          }
+        }
+        ring = next;
+      }
+    }
+    return neighbours;
+  }
+
+  private static List<TimeRange> earlierYears(TimeRange range, TimeRange context, long daysMax) {
+    YearMonth first = Climate.monthOf(range.fromMicros());
+    YearMonth last = Climate.monthOf(range.toMicros() - 1);
+    var years = new ArrayList<TimeRange>();
+    long end = context.fromMicros();
+    long days = 0;
+    for (int back = 1; back <= YEARS_MAX; back++) {
+      TimeRange months =
+          Climate.range(first.minusYears(back), last.minusYears(back))
+              .intersect(new TimeRange(TimeRange.TIME_MIN_MICROS, end));
+      if (!months.isEmpty()) {
+        days += (months.toMicros() - months.fromMicros()) / Day.MICROS;
+        if (days <= daysMax) {
+          years.add(0, months);
+        }
+        end = months.fromMicros();
+      }
+    }
+    return years;
+  }
+}

@@ -1,0 +1,155 @@
+package org.mesohub.quality.check;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.mesohub.observation.TimeRange;
+
+/** Finds spikes and frozen values in the reports of one series, which come in time order. */
+final class TemporalChecks {
+  /** Fewer equal reports prove nothing, however long they last. */
+  private static final int REPORTS_MIN = 10;
+
+  /** The shortest of all persistence limits. */
+  private static final long FROZEN_MIN = 6 * Series.HOUR;
+
+  /** A step that is taken back within this time makes the values between the two a spike. */
+  private static final long SPIKE_MAX = 6 * Series.HOUR;
+
+  private record Run(long from, long to, double value) {
+    double hours() {
+      return (to - from) / (double) Series.HOUR;
+    }
+
+    Fault fault() {
+      return new Fault(Check.PERSISTENCE, new TimeRange(from, to + 1), hours(), List.of());
+    }
+  }
+
+  private final Limits limits;
+  private final List<Run> runs = new ArrayList<>(0);
+  private final List<Fault> spikes = new ArrayList<>(0);
+  private long lastTime;
+  private double lastValue = Double.NaN;
+  private long runStart;
+  private int runReports;
+  private int changes;
+  private int fineChanges;
+  private boolean hasSteps;
+
+  /** The latest change of more than half the step limit: its time, and the value before it. */
+  private long jumpTime;
+
+  private double jumpBase;
+  private double jump;
+  private boolean jumpIsStep;
+
+  TemporalChecks(Limits limits) {
+    this.limits = limits;
+  }
+
+  void add(long time, double value) {
+    double change = value - lastValue;
+    hasSteps |= runReports > 0 && time - lastTime <= Limits.Step.GAP_MAX;
+    if (change == 0) {
+      runReports++;
+    } else {
+      endRun();
+      runStart = time;
+      runReports = 1;
+      changes++;
+      fineChanges += Math.abs(change) <= limits.persistence().fineChange() ? 1 : 0;
+      if (Math.abs(change) > limits.step().base() / 2) {
+        addChange(time, value, change);
+      }
+    }
+    lastTime = time;
+    lastValue = value;
+  }
+
+  private void addChange(long time, double value, double change) {
+    double limit = limits.step().limit(time - lastTime);
+    if (!(Math.abs(change) > (limits.step().smooth() ? limit / 2 : limit))) {
+      return;
+    }
+    boolean isStep = Math.abs(change) > limit;
+    boolean returns =
+        change * jump < 0
+            && Math.abs(value - jumpBase) < Math.min(Math.abs(jump), Math.abs(change));
+    if (returns
+        && (lastTime == jumpTime || (isStep && jumpIsStep && time - jumpTime <= SPIKE_MAX))) {
+      var period = new TimeRange(jumpTime, lastTime + 1);
+      spikes.add(new Fault(Check.SPIKE, period, (jumpBase + value) / 2, List.of()));
+      jump = 0;
+    } else {
+      jumpTime = time;
+      jumpBase = lastValue;
+      jump = change;
+      jumpIsStep = isStep;
+    }
+  }
+
+  private void endRun() {
+    if (runReports >= REPORTS_MIN && lastTime - runStart >= FROZEN_MIN) {
+      runs.add(new Run(runStart, lastTime, lastValue));
+    }
+    runReports = 0;
+  }
+
+  /** Whether any two reports were close enough for the step check. */
+  boolean hasSteps() {
+    return hasSteps;
+  }
+
+  private boolean isFrozen(Run run) {
+    Limits.Persistence limit = limits.persistence();
+    boolean fine = fineChanges * 10L >= changes;
+    return run.hours()
+        >= (limit.isNatural(run.value)
+            ? limit.naturalHours()
+            : fine ? limit.fineHours() : limit.coarseHours());
+  }
+
+  /**
+   * Rejects the faults of the series of one site, after their last values. A run that is too short
+   * for its own limit counts if another variable froze with it, as when a logger repeats a report.
+   */
+  static void finish(Collection<Series> site) {
+    var frozen = new ArrayList<Run>();
+    for (Series series : site) {
+      series.temporal.endRun();
+      series.temporal.runs.stream().filter(series.temporal::isFrozen).forEach(frozen::add);
+    }
+    for (Series series : site) {
+      TemporalChecks own = series.temporal;
+      own.spikes.forEach(series::reject);
+      for (Run run : own.runs) {
+        boolean fails =
+            own.isFrozen(run)
+                ? !isCalm(series, run, site)
+                : !own.limits.persistence().isNatural(run.value)
+                    && frozen.stream().anyMatch(other -> coincide(run, other));
+        if (fails) {
+          series.reject(run.fault());
+        }
+      }
+    }
+  }
+
+  private static boolean coincide(Run a, Run b) {
+    return Math.abs(a.from - b.from) <= Series.HOUR && Math.abs(a.to - b.to) <= Series.HOUR;
+  }
+
+  /** Whether a run is of a vane that rested in a calm for most of the time. */
+  private static boolean isCalm(Series series, Run run, Collection<Series> site) {
+    return series.quantity.variable().equals("wind_from_direction")
+        && site.stream()
+                .filter(other -> other.quantity.variable().equals("wind_speed"))
+                .flatMap(speed -> speed.temporal.runs.stream())
+                .filter(calm -> calm.value <= Limits.CALM)
+                .mapToLong(
+                    calm -> Math.max(0, Math.min(calm.to, run.to) - Math.max(calm.from, run.from)))
+                .sum()
+            > (run.to - run.from) / 2;
+  }
+}

@@ -1,0 +1,7 @@
+/**
+ * The checks that find faulty sensors; {@link org.mesohub.quality.check.Checks} runs them. Pure.
+ */
+@NullMarked
+package org.mesohub.quality.check;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,199 @@
+package org.mesohub.cli.read;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.SharedData;
+import org.mesohub.catalog.EditCodec;
+import org.mesohub.cli.Cli;
+import org.mesohub.cli.Console;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Timestamps;
+import org.mesohub.proto.v1.EditRequest;
+import org.mesohub.proto.v1.StationServiceGrpcClient;
+import org.mesohub.station.Change;
+import org.mesohub.station.Description;
+import org.mesohub.station.Edit;
+
+/** The command {@code check} against one node: ten days of eight stations in two networks. */
+class CheckIT {
+  private static final Instant START = Instant.parse("2024-05-01T00:00:00Z");
+
+  @TempDir static Path folder;
+  private static NodeFixture node;
+
+  private record Run(int exit, List<String> rows, String err) {}
+
+  /** S1 reads 8 K high from 8 May, the gauge of S2 is blocked, and S7 has no position. */
+  @BeforeAll
+  static void start() {
+    node = new NodeFixture(folder.resolve("node"));
+    var random = new Random(1);
+    var rows =
+        new StringBuilder(
+            "network,station,time,air_temperature[Cel],lwe_thickness_of_precipitation_amount[mm]/3600s\n");
+    var places = EditRequest.newBuilder();
+    for (int station = 0; station < 8; station++) {
+      for (int hour = 0; hour < 240; hour++) {
+        double error = station == 1 && hour >= 168 ? 8 : 0;
+        rows.append(
+            String.format(
+                Locale.ROOT,
+                "%s,S%d,%s,%.1f,%d%n",
+                station < 2 ? "own" : "other",
+                station,
+                START.plusSeconds(3_600L * hour),
+                15 + 5 * Math.sin(hour * Math.PI / 12) + random.nextGaussian() / 3 + error,
+                station != 2 && hour > 50 && hour <= 60 ? 4 : 0));
+      }
+      if (station < 7) {
+        places.addEdits(EditCodec.write(place(station, "45.0" + station, TimeRange.ALL)));
+      }
+    }
+    node.put(rows.toString().getBytes(UTF_8));
+    var lastDay =
+        new TimeRange(Timestamps.parse("2024-05-10T00:00:00Z"), TimeRange.TIME_END_MICROS);
+    places.addEdits(EditCodec.write(place(6, "55", lastDay)));
+    NodeFixture.await(node.call(StationServiceGrpcClient.Edit, List.of(places.build())));
+  }
+
+  private static Edit place(int station, String latitude, TimeRange period) {
+    return new Edit(
+        new StationKey(station < 2 ? "own" : "other", "S" + station),
+        period,
+        new Change.Describe(
+            Description.of(latitude, "10", "100"), Set.of(), Map.of(), Map.of(), false),
+        "");
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private static Run run(String line) {
+    var out = new ByteArrayOutputStream();
+    var err = new ByteArrayOutputStream();
+    var console =
+        new Console(
+            InputStream.nullInputStream(),
+            out,
+            new PrintStream(err, true, UTF_8),
+            false,
+            false,
+            false,
+            Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port()));
+    int exit = Cli.run(line.split(" ", -1), console);
+    return new Run(exit, out.toString(UTF_8).lines().skip(1).toList(), err.toString(UTF_8));
+  }
+
+  private static Run ok(String line) {
+    Run run = run(line);
+    assertThat(run.exit).as(run.err).isZero();
+    return run;
+  }
+
+  @Test
+  void one_station_is_compared_with_other_networks() {
+    Run run = ok("check -s S1 --from 2024-05-10 --units english");
+    assertThat(run.rows)
+        .singleElement()
+        .asString()
+        .startsWith("own,S1,TMPF,offset,2024-05-10T00:00:00Z,2024-05-10T23:00:00Z,24,")
+        .contains("other/S2", "on average 14.");
+    assertThat(run.err).contains("1 finding at 1 station in 24 rows: offset 1");
+    assertThat(ok("check -s S0").rows).isEmpty();
+    assertThat(ok("check -s S2 -v precipitation").err)
+        .isEqualTo("mesohub: 1 finding at 1 station in 240 rows: dry_gauge 1\n");
+  }
+
+  @Test
+  void what_was_not_checked_is_in_the_summary_and_has_its_own_listing() {
+    Run run = ok("check -s S6,S7 -v temp");
+    assertThat(run.rows).isEmpty();
+    assertThat(run.err).contains("not checked: neighbours, no position: 240 values of other/S7");
+    assertThat(ok("check -s S6 -v temp --unchecked").rows)
+        .contains(
+            "other,S6,air_temperature[Cel],neighbours,2024-05-10T00:00:00Z,2024-05-10T23:00:00Z,24,too few neighbours");
+  }
+
+  @Test
+  void findings_become_flags_once_and_can_be_withdrawn() {
+    String check = "check --from 2024-05-01";
+    List<String> found = ok(check).rows;
+    assertThat(found).hasSize(2);
+    assertThat(found.get(0))
+        .contains("S2,", "dry_gauge,2024-05-03T00:00:00Z,2024-05-04T00:00:00Z,1,0.0,,40.0,");
+    assertThat(ok(check + " --flag --dry-run").err).contains("would flag 2 spans as bad");
+    String suspect = withdrawal(ok(check + " --flag --as suspect"));
+    assertThat(ok(check + " --flag --as suspect").err).contains("nothing new to flag");
+    String bad = withdrawal(ok(check + " --flag"));
+
+    assertThat(ok("get -s S1 -v air_temperature --qc remove --from 2024-05-07T23:00:00Z").rows)
+        .filteredOn(row -> !row.endsWith(","))
+        .hasSize(1);
+    Run again = ok(check + " --flag");
+    assertThat(again.rows).isEmpty();
+    assertThat(again.err).contains("nothing new to flag");
+    assertThat(ok(check + " --raw").rows).isEqualTo(found);
+
+    ok(bad);
+    ok(suspect);
+    assertThat(ok(check).rows).isEqualTo(found);
+  }
+
+  private static String withdrawal(Run run) {
+    assertThat(run.err).contains("flagged 2 spans");
+    return run.err.split("undo with: mesohub ", -1)[1].lines().findFirst().orElseThrow();
+  }
+
+  @Test
+  void the_options_of_flags_need_each_other() {
+    for (String options : List.of("--as bad", "--dry-run", "--flag --as good", "--flag --raw")) {
+      assertThat(run("check " + options).exit).as(options).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void the_frozen_stations_of_vlinder_are_found() throws IOException {
+    var rows =
+        new StringBuilder(
+            "network,station,time,air_temperature[Cel],relative_humidity[%],surface_air_pressure[Pa]\n");
+    Path file = SharedData.file("qc/vlinder_2022-09.csv.gz");
+    try (var in = new GZIPInputStream(Files.newInputStream(file))) {
+      for (String line : new String(in.readAllBytes(), UTF_8).lines().skip(1).toList()) {
+        String[] cells = line.split(",", -1);
+        rows.append(
+            "vlinder,%s,%sT%sZ,%s,%s,%s\n"
+                .formatted(cells[13], cells[1], cells[2], cells[3], cells[4], cells[5]));
+      }
+    }
+    node.put(rows.toString().getBytes(UTF_8));
+    List<String> found = ok("check -n vlinder -v air_temperature").rows;
+    for (String start : List.of("2022-09-02T15:", "2022-09-07T06:")) {
+      assertThat(found).filteredOn(row -> row.contains(",persistence," + start)).hasSize(7);
+    }
+    assertThat(found)
+        .filteredOn(row -> !row.contains("vlinder05"))
+        .noneMatch(row -> row.matches(".*,persistence,2022-09-0[13-6].*"));
+  }
+}
