@@ -70,12 +70,13 @@ final class HourlyCheck {
       int i = hour - start;
       int ofDay = Math.floorMod(hour, 24);
 
-      boolean dominates =
-          !Double.isNaN(isolated[i])
-              && !explains(residuals, isolated, i - 1, i)
-              && !explains(residuals, isolated, i + 1, i);
       boolean oneSided = Double.isNaN(residuals[i - 1] + residuals[i + 1]);
       double limit = near[ofDay] * (oneSided ? ONE_SIDED : 1);
+      boolean dominates =
+          Math.abs(isolated[i]) <= limit
+              || !(Double.isNaN(isolated[i])
+                  || explains(residuals, isolated, i - 1, i)
+                  || explains(residuals, isolated, i + 1, i));
       expected[hour - firstHour] = (float) (estimates[i] + (dominates ? carried(residuals, i) : 0));
       tolerance[hour - firstHour] = (float) (dominates ? limit : far[ofDay]);
     }

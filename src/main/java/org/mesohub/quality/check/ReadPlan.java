@@ -28,7 +28,7 @@ record ReadPlan(
   private static final int DAYS_AFTER_MAX = 35;
   private static final int DAYS_MIN = 4;
   private static final int YEARS_MAX = 5;
-  private static final double HISTORY_ROWS_MAX = 24e6;
+  private static final double HISTORY_ROWS_MAX = 16e6;
 
   /** The values that a group may hold of each variable. */
   static final long GROUP_HOURS_MAX = 16_000_000;
