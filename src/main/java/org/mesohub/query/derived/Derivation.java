@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
@@ -56,6 +57,10 @@ public final class Derivation {
   private final Channels observedCells;
   private final List<Column> columns;
   private final RowPredicate predicate;
+  private final @Nullable AdjustedMarks adjusted;
+
+  /** Whether failed inputs are already missing, so that one out of range was flagged as good. */
+  private final boolean checked;
 
   /** Per column, its position among those that are read followed by those that are derived. */
   private final int[] positions;
@@ -86,6 +91,11 @@ public final class Derivation {
     UnitChoice units = UnitChoice.parse(query.units());
     List<Column> targets = derived.stream().map(one -> target(one, header, units)).toList();
     this.observedCells = Channels.withPlainNames(header, targets);
+    this.adjusted =
+        header.contains(Quality.ADJUSTED)
+            ? new AdjustedMarks(header, inputs, inputCells, derived, targets, observedCells)
+            : null;
+    this.checked = query.quality() == Quality.REMOVE;
     List<Column> available =
         Stream.concat(header.stream().map(column -> replacement(column, targets)), targets.stream())
             .toList();
@@ -103,7 +113,7 @@ public final class Derivation {
       shown.remove(Quality.FAILED_CHECKS);
       shown.add(Quality.FAILED_CHECKS);
     }
-    if (header.contains(Quality.ADJUSTED)) {
+    if (adjusted != null) {
       shown.remove(Quality.ADJUSTED);
       shown.add(Quality.ADJUSTED);
     }
@@ -241,13 +251,14 @@ public final class Derivation {
     int rows = batch.rows();
     List<ColumnVector> given =
         inputCells.applyPrecisely(batch).columns().stream()
-            .map(cells -> ValueChecks.inRange(cells, rows))
+            .map(cells -> checked ? cells : ValueChecks.inRange(cells, rows))
             .toList();
     List<ColumnVector> observed = observedCells.apply(batch).columns();
     var outputs = new DerivedCells[derived.size()];
     Arrays.setAll(outputs, i -> new DerivedCells(derived.get(i), observed.get(i), rows));
     var marks = new ColumnBuilder(MARKS, rows);
     var texts = new HashMap<Integer, String>();
+    var adjustedCells = new ColumnBuilder(Quality.ADJUSTED, adjusted == null ? 1 : rows);
     var air = new Air();
     for (int row = 0; row < rows; row++) {
       read(air, given, batch, row);
@@ -258,8 +269,14 @@ public final class Derivation {
       if (filled != 0) {
         marks.text(row, texts.computeIfAbsent(filled, this::names));
       }
+      if (adjusted != null) {
+        adjusted.write(batch, row, air, filled, adjustedCells);
+      }
     }
     var available = new ArrayList<>(batch.columns());
+    if (adjusted != null) {
+      available.set(adjusted.position, adjustedCells.vector(rows));
+    }
     Stream.of(outputs).forEach(output -> available.add(output.vector(rows)));
     available.add(marks.vector(rows));
     return new ObservationBatch(

@@ -9,6 +9,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationTimeline;
@@ -89,6 +90,7 @@ final class DerivedSensors {
                 cells.column(),
                 from(derived, inputs));
         series = series.with(sensor, cells);
+        series.inheritAdjusted(inputs);
       }
     }
     return series;
@@ -114,8 +116,13 @@ final class DerivedSensors {
             .filter(variable -> variable.kind() != ValueKind.TEXT)
             .map(variable -> variable.id() + "=" + request.units().of(variable))
             .orElse("source");
+    boolean checked = (request.checks().removedBits() & Checks.Check.RANGE.bit) != 0;
     var query =
-        Query.builder(Selection.ALL).variables(List.of(derived.variable())).units(units).build();
+        Query.builder(Selection.ALL)
+            .variables(List.of(derived.variable()))
+            .units(units)
+            .quality(checked ? Quality.REMOVE : Quality.KEEP)
+            .build();
     List<Column> header = inputs.sensors.stream().map(Sensor::column).toList();
     return new Derivation(query, List.of(derived), header, elevation(site))
         .apply(inputs.batch(site, inputs.vectors(request.checks())))

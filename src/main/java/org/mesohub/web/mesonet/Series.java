@@ -387,6 +387,22 @@ final class Series {
     return false;
   }
 
+  /** Marks the values of the last sensor that are derived from adjusted inputs of their rows. */
+  void inheritAdjusted(Series from) {
+    int last = sensors.size() - 1;
+    byte[] own = null;
+    for (Sensor used : sensors.get(last).derivedFrom()) {
+      int input = from.sensors.indexOf(used);
+      for (int row = 0; from.failures[input] != null && row < rows; row++) {
+        if (states[last][row] >= 0 && (from.marks(input, row) & ADJUSTED) != 0) {
+          own = own == null ? new byte[rows] : own;
+          own[row] = ADJUSTED;
+        }
+      }
+    }
+    failures[last] = own;
+  }
+
   private int marks(int sensor, int row) {
     byte[] own = failures[sensor];
     return own == null || row >= own.length ? 0 : own[row];

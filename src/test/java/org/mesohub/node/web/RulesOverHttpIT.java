@@ -14,7 +14,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -316,6 +318,68 @@ class RulesOverHttpIT {
         .contains("\"maximum\":15");
     assertThat(synoptic("V2", "qcsegments?qc_checks=flagged_bad&" + range).encode())
         .contains("\"qc_flag\":1002,\"start\":\"2021-06-01T04:00:00Z\"");
+  }
+
+  @Test
+  void aDerivedValueIsMarkedIfItDependsOnAnAdjustedOne() {
+    Curator curator =
+        put(
+            "DERIVED",
+            "air_temperature[Cel],relative_humidity[%],surface_air_pressure[hPa],surface_altitude[m]",
+            List.of(hour(1) + ",10,50,900,1000", hour(2) + ",12,50,900,1000"));
+    curator.adjust("temp", hour(2), hour(3), ValueAdjustment.newBuilder().setGain("2"));
+
+    // The temperature is an input of the altimeter setting only where the pressure is missing.
+    String table =
+        "/erddap/tabledap/observations.csv0?dew_point_temperature,altimeter_setting,adjusted"
+            + "&.derive&station=%22DERIVED%22";
+    assertThat(get(table).lines().map(line -> line.split(",", -1)[2]))
+        .containsExactly("", "air_temperature dew_point_temperature");
+    String hours = "/stats.ndjson?station=DERIVED&derive&every=hour&var=";
+    assertThat(bases(hours + "dew_point_temperature"))
+        .containsExactly("derived", "derived adjusted");
+    assertThat(bases(hours + "altimeter_setting")).containsExactly("derived", "derived");
+
+    String series = "timeseries?vars=dew_point_temperature&start=202106010000&end=20210601";
+    assertThat(synoptic("DERIVED", series + "0200").encode()).contains("\"adjusted\":true");
+    assertThat(synoptic("DERIVED", series + "0100").encode())
+        .contains("dew_point_temperature_set_1d")
+        .doesNotContain("adjusted");
+  }
+
+  private static List<String> bases(String path) {
+    return get(path).lines().map(line -> new JsonObject(line).getString("basis")).toList();
+  }
+
+  @Test
+  void goodRescuesTheInputOfADerivedValue() {
+    Curator curator =
+        put(
+            "OVEN",
+            "air_temperature[Cel],relative_humidity[%]",
+            List.of(hour(1) + ",30,5", hour(2) + ",75,5"));
+    String count = "&derive&var=dew_point_temperature&stat=count";
+    String series = "timeseries?vars=dew_point_temperature&start=202106010000&end=202106020000";
+    Supplier<JsonArray> dewPoints =
+        () ->
+            synoptic("OVEN", series)
+                .getJsonObject("OBSERVATIONS")
+                .getJsonArray("dew_point_temperature_set_1d");
+    assertThat(stats("OVEN", count).getInteger("count")).isEqualTo(1);
+    assertThat(dewPoints.get()).filteredOn(Objects::nonNull).hasSize(1);
+
+    curator.flag("temp", hour(2), hour(3), Grade.GOOD);
+    assertThat(stats("OVEN", count).getInteger("count")).isEqualTo(2);
+    assertThat(dewPoints.get()).filteredOn(Objects::nonNull).hasSize(2);
+  }
+
+  @Test
+  void aRenameChangesTheTagOfATable() {
+    Curator curator = put("BEFORE", "air_temperature[Cel]", List.of(hour(1) + ",10"));
+    String table = "/erddap/tabledap/observations.csv0?station,time&station=%22BEFORE%22";
+    String tag = http.get(table).expect(200).header("etag");
+    curator.commit(curator.always().setRename("AFTER"));
+    assertThat(http.get(table, "if-none-match", tag).expect(200).text()).startsWith("AFTER,");
   }
 
   @Test
