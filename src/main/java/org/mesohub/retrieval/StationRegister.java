@@ -55,11 +55,14 @@ public final class StationRegister implements ListedStations {
   private record Pages(
       SortedMap<StationKey, StationDescription> undated, Map<ChunkId, List<Edit>> edits) {}
 
+  /** An index, and all that it depends on: rules move no station. */
+  private record Positions(List<ChunkId> pages, List<EditBatch> records, PositionIndex index) {}
+
   private final ChunkStore store;
   private final Set<String> restricted;
   private final Cache<Key, DescribedStations> read = lastRead();
   private final Cache<List<ChunkId>, Pages> decoded = lastRead();
-  private final Cache<Key, PositionIndex> positions = lastRead();
+  private final Cache<Key, Positions> positions = lastRead();
   private final Cache<Map.Entry<Key, Long>, PositionIndex> earlierPositions = lastRead();
 
   private static <K, V> Cache<K, V> lastRead() {
@@ -114,22 +117,37 @@ public final class StationRegister implements ListedStations {
   @Internal(shared = true)
   public InsideStations periodsInside(
       CatalogueState at, long commit, BoundingBox box, TimeRange range) {
-    DescribedStations latest = described(at);
-    if (latest == NONE_DESCRIBED) {
+    if (at.stationPages().isEmpty() && at.edits().isEmpty()) {
       return InsideStations.NONE;
     }
     var key = new Key(at.stationPages(), at.edits());
     PositionIndex index =
         commit < at.edits().commit()
             ? earlierPositions.get(
-                Map.entry(key, commit), absent -> new PositionIndex(latest.asOf(commit)))
-            : positions.get(key, absent -> new PositionIndex(latest));
+                Map.entry(key, commit), absent -> new PositionIndex(described(at).asOf(commit)))
+            : positions.get(key, absent -> positions(at)).index;
     var networks = new HashSet<String>();
     if (!range.isEmpty()) {
       at.daysBetween(range.firstDay(), range.lastDay())
           .forEach(day -> networks.addAll(day.getValue().networks()));
     }
     return index.inside(box, new NetworkSpellings(networks));
+  }
+
+  /** Reuses the last index if only flags and adjustments were added. */
+  private Positions positions(CatalogueState at) {
+    List<EditBatch> records =
+        at.edits().batches().stream().filter(batch -> !hasOnlyRules(batch)).toList();
+    return positions.asMap().values().stream()
+        .filter(last -> last.pages.equals(at.stationPages()) && last.records.equals(records))
+        .findAny()
+        .orElseGet(
+            () -> new Positions(at.stationPages(), records, new PositionIndex(described(at))));
+  }
+
+  private static boolean hasOnlyRules(EditBatch batch) {
+    return batch.pages().isEmpty()
+        && batch.inline().stream().allMatch(edit -> edit.change() instanceof Change.Rule);
   }
 
   static boolean isInside(Located station, BoundingBox box) {

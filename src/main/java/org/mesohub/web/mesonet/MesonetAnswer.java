@@ -17,6 +17,7 @@ import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.AnswerSources.Source;
@@ -218,11 +219,13 @@ public final class MesonetAnswer {
     return row;
   }
 
+  /** A row beyond the range goes with its nearest end, or a counter would bridge the gap. */
   private boolean isElsewhere(StationKey key, long timeMicros) {
     StationTimeline timeline = partial.get(key);
+    TimeRange range = request.range();
     return timeline != null
-        && request.range().contains(timeMicros)
-        && !timeline.isSelected(timeMicros);
+        && !timeline.isSelected(
+            Math.max(range.fromMicros(), Math.min(timeMicros, range.toMicros() - 1)));
   }
 
   /** The stations that have rows and are not written yet. */

@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ import org.mesohub.proto.v1.StationSensor;
 import org.mesohub.proto.v1.StationServiceGrpcClient;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.ValueAdjustment;
+import org.mesohub.proto.v1.ValueFlag;
 
 /**
  * ROOF moves from Utah to California between its two rows. SHED stays at the old site and TWIN has
@@ -211,6 +213,22 @@ class MovedStationIT {
   }
 
   @Test
+  void aBoxFollowsAMoveBetweenRules() {
+    put(STATIONS.lines().findFirst().orElseThrow() + "\nbox,ROOF2,Roof,20.5,20.5,5,UTC\n");
+    put(HEADER + "box,ROOF2,2023-01-01T00:00Z,20.0,880.0\n");
+    var inside = QueryRequest.newBuilder().setSelection(roofIn(20, 20).setStations(0, "ROOF2"));
+    assertThat(node.count(inside.clone())).isEqualTo(1);
+
+    var curator = new Curator(node, "ROOF2");
+    curator.flag("temp", Instant.EPOCH, Instant.parse(MOVE), ValueFlag.Grade.SUSPECT);
+    assertThat(node.count(inside.clone())).isEqualTo(1);
+    String move = curator.commit(curator.always().setDescribe(california().setLatitude("0")));
+    assertThat(node.count(inside.clone())).isZero();
+    curator.withdraw(move);
+    assertThat(node.count(inside.clone())).isEqualTo(1);
+  }
+
+  @Test
   void tablesHaveThePositionOfEachRow() {
     String first = FIRST + ",40.5,-111.5,1300.0\n";
     String second = SECOND + ",38.5,-121.5,200.0\n";
@@ -331,6 +349,23 @@ class MovedStationIT {
     assertThat(ids("/v2/stations/metadata?" + OLD_BOX)).containsExactly("SHED");
     assertThat(ids("/v2/stations/metadata?obrange=20240601,20240602&" + OLD_BOX))
         .containsExactly("ROOF", "SHED");
+  }
+
+  @Test
+  void aTotalInABoxHasNoRainOfTheFormerSite() {
+    put(STATIONS.lines().findFirst().orElseThrow() + "\nwet,GAUGE,Gauge,30.5,30.5,5,UTC\n");
+    var rows = new StringBuilder("network,station,time,precipitation_gauge_total[mm]\n");
+    for (int hour = 0; hour < 8; hour++) {
+      rows.append("wet,GAUGE,2023-01-01T0%d:00Z,%d\n".formatted(hour, 100 + hour));
+    }
+    put(rows.toString());
+    edit(
+        of("GAUGE")
+            .setNetwork("wet")
+            .setFromUs(Timestamps.parse("2023-01-01T05:00:00Z"))
+            .setDescribe(StationFields.newBuilder().setLatitude("32.5").setLongitude("30.5")));
+    assertThat(text("/v2/stations/precip?bbox=30,32,31,33&start=202301010130&end=202301010700"))
+        .contains("\"total_precip_value_1\":2.0");
   }
 
   @Test
