@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,13 +29,15 @@ class HiddenMetadataIT {
      anonymous: [read]
      rateLimit: {burst: 10000}
      tokens:
-       - {principal: ops, token: ops-token, rights: [read, put, delete]}
+       - {principal: ops, token: ops-token, rights: [read, put, delete, curate]}
        - {principal: feed, token: feed-token, rights: [read], networks: [open]}
        - {principal: near, token: near-token, rights: [peer]}
    """;
   private static final String HEADER = "network,station,time,latitude,longitude,TMPF,SOLR,radon\n";
   private static final String HIDDEN = "secret|HIDDEN|radon|shortwave|solar_radiation|SOLR";
   private static final String CALL = "/mesohub.v1.ObservationService/";
+  private static final String MAY =
+      "/erddap/tabledap/observations.csv?&time%3E=2015-05-01&time%3C2015-05-02";
 
   @TempDir static Path shared;
   private static Federation nodes;
@@ -120,6 +123,36 @@ class HiddenMetadataIT {
           .contains("2017-05-01")
           .doesNotContain("2017-06", "2018-02");
     }
+  }
+
+  @Test
+  void tags_and_fingerprints_follow_only_visible_rules() {
+    put("open,R,2015-05-01T12:00:00Z,40,-111,50\nsecret,R,2015-05-01T12:00:00Z,43,-112,78");
+    String rule = " -v temp --from=2015-05-01 --to=2015-05-02 --reason=inspection --station=";
+    List<String> before = versions();
+
+    ops.ok("adjust --gain=2" + rule + "secret/R");
+    ops.ok("flag --as=bad" + rule + "secret/R");
+    ops.ok("station rename secret/R S");
+    assertThat(versions()).isEqualTo(before);
+    for (Client client : List.of(anonymous, feed)) {
+      assertThat(client.ok("get --from=2015-05-01 --to=2015-05-02")).doesNotContain("adjusted");
+      assertThat(client.get(MAY + "&station=%22R%22").expect(200).text())
+          .doesNotContain("adjusted");
+    }
+
+    ops.ok("flag --as=bad" + rule + "open/R");
+    List<String> flagged = versions();
+    assertThat(flagged).doesNotContainAnyElementsOf(before);
+    ops.ok("station rename open/R T");
+    assertThat(versions()).doesNotContainAnyElementsOf(flagged);
+  }
+
+  /** Of each limited caller, the entity tag of a table and the fingerprints of days. */
+  private static List<String> versions() {
+    return Stream.of(anonymous, feed)
+        .flatMap(client -> Stream.of(client.get(MAY).expect(200).header("etag"), days(client)))
+        .toList();
   }
 
   @ParameterizedTest
