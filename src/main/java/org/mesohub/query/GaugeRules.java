@@ -2,6 +2,7 @@ package org.mesohub.query;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -135,10 +136,13 @@ public final class GaugeRules {
     int[] picks = hits.picks();
     int[] stations = hits.station();
     ColumnBuilder cells = null;
+    var texts = new HashMap<StationKey, String>(); // rows may be in time order
     String text = "";
     for (int i = 0, last = -1; i < hits.count(); i++) {
       int station = stations[picks == null ? i : picks[i]];
-      text = station == last ? text : text(hits.stations().get(station), rules);
+      if (station != last) {
+        text = texts.computeIfAbsent(hits.stations().get(station), key -> text(key, rules));
+      }
       last = station;
       if (!text.isEmpty()) {
         cells = cells == null ? new ColumnBuilder(COLUMN, hits.count()) : cells;

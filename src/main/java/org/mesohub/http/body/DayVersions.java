@@ -39,20 +39,24 @@ public final class DayVersions {
     if (valid.isEmpty()) {
       return Future.succeededFuture("");
     }
-    return node.version()
-        .compose(
-            now -> {
-              var ofRows = new Key(view, now.epoch(), valid.firstDay(), valid.lastDay());
-              var ofRules = new Key(view, now.lists(), valid.firstDay(), valid.lastDay());
-              return Future.all(days(node, ofRows), rules(node, ofRules))
-                  .map(both -> both.list().toString());
-            });
+    Day first = valid.firstDay();
+    Day last = valid.lastDay();
+    // Each call may wait for the leader, so those of a short range run together.
+    Future<NodeApi.Version> version = node.version();
+    Future<Long> days =
+        last.epochDay() - first.epochDay() < SHORT_DAYS
+            ? node.days(range).map(DayVersions::hash)
+            : version.compose(now -> days(node, new Key(view, now.epoch(), first, last)));
+    Future<String> rules =
+        version.compose(
+            now ->
+                now.lists().equals(List.of())
+                    ? Future.succeededFuture("")
+                    : rules(node, new Key(view, now.lists(), first, last)));
+    return Future.all(days, rules).map(both -> both.list().toString());
   }
 
   private Future<Long> days(NodeApi node, Key key) {
-    if (key.last.epochDay() - key.first.epochDay() < SHORT_DAYS) {
-      return node.days(key.range()).map(DayVersions::hash);
-    }
     Long cached = hashes.getIfPresent(key);
     return cached != null
         ? Future.succeededFuture(cached)

@@ -5,6 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NewRounds;
 import org.mesohub.api.NewRounds.Round;
+import org.mesohub.api.NodeApi;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.Exchange;
@@ -21,6 +22,7 @@ final class EventStreamBody implements BodySource {
 
   private final NewRounds rounds;
   private final NewRows rows;
+  private final NodeApi node;
   private final StationCache stations;
   private final Runnable onClose;
   private final ByteBuilder text = new ByteBuilder(16 * 1024);
@@ -28,6 +30,9 @@ final class EventStreamBody implements BodySource {
   private boolean begun;
   private boolean closed;
   private @Nullable Round round;
+
+  /** The version of the station records whose positions the rows take. */
+  private @Nullable Object records;
 
   /**
    * @param since the commit after which rows are new; negative for the current one
@@ -37,6 +42,7 @@ final class EventStreamBody implements BodySource {
     this.rounds =
         new NewRounds(exchange.vertx(), exchange.local(), rows.query(), since, exchange.caller());
     this.rows = rows;
+    this.node = exchange.local();
     this.stations = stations;
     this.onClose = onClose;
   }
@@ -58,13 +64,24 @@ final class EventStreamBody implements BodySource {
     if (found == null || !rows.needsPlaces()) {
       return Future.succeededFuture(found);
     }
+    return node.version()
+        .compose(this::updatePlaces)
+        .onFailure(e -> found.rows().close())
+        .map(done -> found);
+  }
+
+  /** Only after an edit: new rows alone must not make every stream list the stations. */
+  private Future<?> updatePlaces(NodeApi.Version now) {
+    if (now.lists().equals(records)) {
+      return Future.succeededFuture();
+    }
     return stations
         .places()
-        .onFailure(e -> found.rows().close())
         .map(
             places -> {
               rows.update(places);
-              return found;
+              records = now.lists();
+              return places;
             });
   }
 

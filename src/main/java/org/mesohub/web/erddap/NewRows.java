@@ -18,7 +18,6 @@ import org.mesohub.web.table.Rows;
 public final class NewRows {
   private final TableRequest request;
   private volatile Matching matching;
-  private Places places;
   private final JsonLinesWriter writer;
   private final ByteBuilder lines = new ByteBuilder(16 * 1024);
 
@@ -29,7 +28,6 @@ public final class NewRows {
     }
     this.request = request;
     this.matching = new Matching(request);
-    this.places = request.places();
     this.writer = new JsonLinesWriter(request.columns(), true, false);
   }
 
@@ -47,10 +45,7 @@ public final class NewRows {
   /** Replaces the positions of stations; call it before {@link #begin}. */
   @Internal(shared = true)
   public void update(Places current) {
-    if (!current.toString().equals(places.toString())) {
-      places = current;
-      matching = new Matching(request.at(current));
-    }
+    matching = new Matching(request.at(current));
   }
 
   /** An answer begins, with the columns of its header. */

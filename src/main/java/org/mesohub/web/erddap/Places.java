@@ -119,6 +119,9 @@ public final class Places {
     }
     List<List<Stay>> stays =
         batch.stations().stream().map(key -> known.getOrDefault(key, List.of())).toList();
+    if (stays.stream().allMatch(List::isEmpty)) {
+      return said;
+    }
     byte[] states = said.states().clone();
     long[] unscaled = said.unscaled().clone();
     for (int row = 0; row < batch.rows(); row++) {

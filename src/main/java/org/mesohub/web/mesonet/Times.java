@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.function.Function;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Described;
 import org.mesohub.web.Site;
@@ -16,16 +17,15 @@ final class Times {
   static final long HOUR = 60 * MINUTE;
   static final long DAY = 24 * HOUR;
   static final ZoneId UTC = ZoneId.of("UTC");
-  private static final String LOCAL_COUNTER = "precipitation_since_local_midnight";
 
   private Times() {}
 
   /**
-   * The zone in which a station's daily counters reset. Throws as the other form if it has such a
-   * counter.
+   * The zone in which a station's daily counters reset. Throws InvalidQueryException if it has such
+   * a counter and its zone changed in the requested period.
    */
   static ZoneId zone(Site site) {
-    return site.variables().contains(LOCAL_COUNTER)
+    return site.variables().contains(PlainNames.SINCE_LOCAL_MIDNIGHT)
         ? zone(site, any -> TimeRange.ALL)
         : recorded(site);
   }
