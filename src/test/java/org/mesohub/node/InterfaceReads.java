@@ -12,6 +12,7 @@ import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
+import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Selection;
@@ -25,9 +26,13 @@ public record InterfaceReads(NodeFixture node) {
    */
   public record Read(String name, List<String> actual, List<String> expected, String incomplete) {}
 
-  public List<Read> all(Selection selection, List<Row> rows) throws Exception {
+  /**
+   * @param checked the rows without failed values
+   */
+  public List<Read> all(Selection selection, List<Row> rows, List<Row> checked) throws Exception {
     QueryRequest query = QueryRequest.newBuilder().setSelection(selection).build();
     var reads = new ArrayList<Read>();
+    reads.add(values(query.toBuilder().setQuality(Quality.QUALITY_REMOVE).build(), checked));
     reads.add(grpc("Query", query(query), rows));
     reads.add(
         grpc(
@@ -55,7 +60,7 @@ public record InterfaceReads(NodeFixture node) {
       reads.add(days(selection, rows));
     }
     if (!selection.hasBbox()) {
-      reads.addAll(new TextReads(node, selection, rows).all());
+      reads.addAll(new TextReads(node, selection, rows, checked).all());
     }
     return reads;
   }

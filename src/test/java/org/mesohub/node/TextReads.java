@@ -27,8 +27,10 @@ import org.mesohub.proto.v1.Selection;
 /**
  * The humidities of a selection through the 2018 contract and HTTP, as a client without trailers
  * sees them.
+ *
+ * @param checked the rows without failed values, which pages do not plot
  */
-record TextReads(NodeFixture node, Selection selection, List<Row> rows) {
+record TextReads(NodeFixture node, Selection selection, List<Row> rows, List<Row> checked) {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
@@ -141,7 +143,12 @@ record TextReads(NodeFixture node, Selection selection, List<Row> rows) {
                 (selection.getToUs() - selection.getFromUs()) / 3_600_000_000L);
     return get(
         url,
-        rows.stream().filter(row -> row.key().station().equals(key.station())).toList(),
+        checked.stream()
+            .filter(
+                row ->
+                    row.key().station().equals(key.station())
+                        && !"M".equals(row.cells().get("RELH")))
+            .toList(),
         body ->
             objects(new JsonObject(body).getJsonArray("columns"))
                 .filter(column -> column.getString("variable").equals("relative_humidity"))

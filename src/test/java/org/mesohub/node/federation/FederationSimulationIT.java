@@ -302,14 +302,13 @@ class FederationSimulationIT {
           i == 0
               ? Selection.newBuilder().setFromUs(START).setToUs(START + DAYS * 24 * HOUR).build()
               : filtered(keys());
-      var all = new ArrayList<>(reads.all(selection, oracle.rows(at, selection)));
-      QueryRequest query = QueryRequest.newBuilder().setSelection(selection).build();
-      for (QueryRequest other :
-          List.of(
-              query.toBuilder().setRaw(true).build(),
-              query.toBuilder().setQuality(Quality.QUALITY_REMOVE).build())) {
-        all.add(reads.values(other, oracle.rows(at, other)));
-      }
+      QueryRequest raw = QueryRequest.newBuilder().setSelection(selection).setRaw(true).build();
+      QueryRequest checked =
+          raw.toBuilder().setRaw(false).setQuality(Quality.QUALITY_REMOVE).build();
+      var all =
+          new ArrayList<>(
+              reads.all(selection, oracle.rows(at, selection), oracle.rows(at, checked)));
+      all.add(reads.values(raw, oracle.rows(at, raw)));
       for (InterfaceReads.Read read : all) {
         Supplier<String> what =
             () -> "%s at %s of %s: %s".formatted(read.name(), at, selection, read.incomplete());
