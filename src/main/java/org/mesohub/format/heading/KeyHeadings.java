@@ -28,7 +28,8 @@ public final class KeyHeadings {
           "siteid",
           "sitecode",
           "icao",
-          "wmoid");
+          "wmoid",
+          Heading.of("지점", "").key());
 
   /** Headings that name the station only for lack of a better one. */
   public static final List<String> STATION_FALLBACK =

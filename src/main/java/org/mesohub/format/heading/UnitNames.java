@@ -38,6 +38,7 @@ public final class UnitNames {
     spell(
         "deg",
         "deg degs degree degrees degt degtrue degreetrue degreestrue grad graus grados gradi degres degfromn 0360");
+    spell("deg", "degfromnorth degreefromnorth degreesfromnorth");
     spell("deg", "degreesnorth degreeseast degreenorth degreeeast degn dege");
     spell("W/m2", "wm2 wattm2 wattsm2 wattsmeter2 wpm2");
     spell("MJ/m2", "mjm2 mjmm");
@@ -77,7 +78,9 @@ public final class UnitNames {
    * ({@code ms} for milliseconds) are left to {@link #code(String, String)}.
    */
   public static Optional<String> code(String text) {
-    return Units.code(text).or(() -> text.strip().length() > 2 ? loose(text) : Optional.empty());
+    String unit = text.strip();
+    boolean isDistinct = unit.length() > 2 || unit.equals("℃") || unit.equals("℉");
+    return Units.code(text).or(() -> isDistinct ? loose(text) : Optional.empty());
   }
 
   /** The UCUM code of a unit, if it is one of the same quantity as {@code like}. */

@@ -381,6 +381,9 @@ final class MappedPlanner {
       plan.only(filter(table, false)).require(filter(table, true));
       mapping.filters().keySet().forEach(name -> used.add(find(table, name)));
     }
+    if (!mapping.source().emptyAfter().isEmpty()) {
+      plan.emptyAfter(find(table, mapping.source().emptyAfter()));
+    }
     if (!mapping.titles().templates().isEmpty()) {
       plan.titled();
     }
@@ -506,8 +509,9 @@ final class MappedPlanner {
     String hours = mapping.timing().hoursColumn();
     return hours.isEmpty() || !mapping.timing().periodic().contains(reference)
         ? field(index, reference, column)
-        : MappedTimes.byHours(
+        : MappedTimes.byInterval(
             hours,
+            mapping.timing().isDaily(),
             index(hours),
             index,
             seconds -> field(index, reference, ColumnNames.withInterval(column, seconds)));

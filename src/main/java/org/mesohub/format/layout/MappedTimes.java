@@ -153,8 +153,12 @@ final class MappedTimes {
     }
   }
 
-  /** A value whose interval, in hours, is in another column of its row. */
-  static Field byHours(String heading, int index, int value, IntFunction<Field> ofSeconds) {
+  /**
+   * A value whose interval is in another column of its row: in hours, or in a daily table in days,
+   * where an empty cell is one day.
+   */
+  static Field byInterval(
+      String heading, boolean isDaily, int index, int value, IntFunction<Field> ofSeconds) {
     Map<String, Field> fields = new HashMap<>();
     return new Field() {
       @Override
@@ -162,15 +166,16 @@ final class MappedTimes {
         if (row.fields().isEmpty(value)) {
           return;
         }
-        String hours = row.cell(index);
-        Field known = fields.get(hours);
-        if (known == null && !hours.matches("[0-9]{1,3}")) {
-          out.reject(heading + " is not a number of hours");
+        String cell = row.cell(index);
+        String count = isDaily && cell.isEmpty() ? "1" : cell;
+        Field known = fields.get(count);
+        if (known == null && !count.matches(isDaily ? "[1-9][0-9]{0,2}" : "[0-9]{1,3}")) {
+          out.reject(heading + " is not a number of " + (isDaily ? "days" : "hours"));
           return;
         }
         if (known == null) {
-          known = ofSeconds.apply(Integer.parseInt(hours) * HOUR_SECONDS);
-          fields.put(hours, known);
+          known = ofSeconds.apply(Integer.parseInt(count) * (isDaily ? DAY_SECONDS : HOUR_SECONDS));
+          fields.put(count, known);
         }
         known.read(row, out);
       }

@@ -13,6 +13,7 @@ import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.KeyHeadings;
 import org.mesohub.format.heading.Synonyms;
 import org.mesohub.format.table.CellKinds;
+import org.mesohub.format.table.HourCells;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TimeField;
 import org.mesohub.format.time.ClockTime;
@@ -219,10 +220,10 @@ record TimeColumns(List<Integer> indexes, String format) {
       return "";
     }
     List<String> hours = table.values(indexes.get(dateParts));
-    if (hours.stream().anyMatch(cell -> cell.contains(":"))) {
+    if (hours.stream().anyMatch(cell -> cell.contains(":") || cell.matches("[0-9]+[.,][0-9]+"))) {
       return "";
     }
-    return hours.stream().anyMatch(cell -> cell.length() > 2)
+    return HourCells.areHourMinute(table, indexes.get(dateParts))
         ? " HHmm"
         : " H m s".substring(0, 2 * (indexes.size() - dateParts));
   }
@@ -305,6 +306,9 @@ record TimeColumns(List<Integer> indexes, String format) {
   private static Kind kind(Table table, int index) {
     boolean named = KeyHeadings.isTime(table.heading(index));
     if (!named && index >= UNNAMED_COLUMNS_MAX) {
+      return Kind.OTHER;
+    }
+    if (named && HourCells.areDecimal(table.values(index))) {
       return Kind.OTHER;
     }
     List<String> cells =

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param hasOptionalColumns whether the table may lack the columns of variables
  * @param kept the patterns of further columns that are stored under their own names
  * @param ignored the exceptions from those
+ * @param emptyAfter the column after which a row without observations may end
  * @param stationDigits by column of the station, the least digits of a numeric id
  * @param stationPrefix what is removed from the beginning of ids
  * @param headingLines the lines over which each heading is spread
@@ -35,6 +36,7 @@ public record SourceRules(
     boolean hasOptionalColumns,
     List<String> kept,
     List<String> ignored,
+    String emptyAfter,
     List<Integer> stationDigits,
     String stationPrefix,
     int headingLines,

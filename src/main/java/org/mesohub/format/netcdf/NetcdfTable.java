@@ -40,7 +40,7 @@ final class NetcdfTable {
 
   /** Global attributes that name the only station of a file. */
   private static final List<String> STATION_ATTRIBUTES =
-      List.of("station_id", "station", "wmo_platform_code");
+      List.of("station_id", "station", "wmo_platform_code", "Site_ID");
 
   private final Layer layer;
   private final Header header;
@@ -153,6 +153,7 @@ final class NetcdfTable {
                 && entry.variable().shape().isEmpty()
                 && !values(entry.variable()).isPresent(0));
     warnOfIndexIds();
+    warnOfZone();
     Times times = times();
     var csv = new CsvFeed(layer, "netCDF", readers.open(layer.options(), layer.sink()));
     var rows = new TableRows(outputs(times, csv), times, geometry.isArray(), csv);
@@ -162,6 +163,18 @@ final class NetcdfTable {
       if (values(entry.variable()).hasInvalid()) {
         ValidRange.warn(entry.variable().name(), layer.sink());
       }
+    }
+  }
+
+  /** FLUXNET's files count local time, and state its offset only in a global attribute. */
+  private void warnOfZone() {
+    String zone = header.texts().getOrDefault("TimeZone", "").strip();
+    if (zone.matches("[-+]?[0-9.]*[1-9][0-9.]*")) {
+      layer
+          .sink()
+          .warn(
+              "the netCDF attribute TimeZone is %s, but the times were read by their units, as UTC unless those have an offset; if they are local, add the offset to the units and put the file with --replace"
+                  .formatted(Members.label(zone)));
     }
   }
 

@@ -63,6 +63,8 @@ public final class Profiles {
                 "wunderground",
                 "weatherlink",
                 "zentra",
+                "ecowitt",
+                "seklima",
                 "bom",
                 "bdmep",
                 "jma",

@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.Trace;
 
-/** The words that stand for numbers in some columns: compass points, and a trace. */
+/** The words that stand for numbers in some columns: compass points, a trace, a lower bound. */
 final class NumberWords {
   private static final List<String> POINTS =
       List.of(
@@ -32,6 +33,9 @@ final class NumberWords {
           "VARIABLE WIND DIRECTION",
           "ШТИЛЬ, БЕЗВЕТРИЕ",
           "ПЕРЕМЕННОЕ НАПРАВЛЕНИЕ");
+
+  private static final Pattern AT_LEAST =
+      Pattern.compile("([0-9]{1,5}(?:\\.[0-9])?) (?:AND MORE|И БОЛЕЕ)");
 
   private static final Set<String> DRY = Set.of("NO PRECIPITATION", "ОСАДКОВ НЕТ");
   private static final Set<String> TRACES =
@@ -66,6 +70,10 @@ final class NumberWords {
     }
     if (upper.equals("CALM") && column.variable().equals("wind_speed")) {
       return BigDecimal.ZERO;
+    }
+    if (column.variable().equals("visibility_in_air")) {
+      Matcher bound = AT_LEAST.matcher(upper);
+      return bound.matches() ? new BigDecimal(bound.group(1)) : null;
     }
     if (DRY.contains(upper) && Trace.occursIn(column.variable())) {
       return BigDecimal.ZERO;

@@ -35,6 +35,7 @@ final class ObservationSection implements TableSection {
   private int groupKeyEnd;
   private long groupMicros;
   private long skipped;
+  private long empty;
 
   ObservationSection(TablePlan plan) {
     this.plan = plan;
@@ -72,6 +73,10 @@ final class ObservationSection implements TableSection {
     }
     if (row.hasStrayQuote && !plan.allowsStrayQuotes) {
       return "a double quote is not closed or stands inside a field";
+    }
+    if (row.count() == plan.emptyWidth) {
+      empty++;
+      return null;
     }
     if (row.count() < plan.widthMin || !row.isEmptyFrom(paddedWidth)) {
       return "row has " + row.count() + " fields, expected " + width;
@@ -221,6 +226,9 @@ final class ObservationSection implements TableSection {
     writeGroup();
     plan.time.finish();
     plan.series.forEach(series -> series.fields().forEach(Field::finish));
+    if (empty > 0) {
+      context.sink().note(empty + " rows without observations were skipped");
+    }
     if (skipped > 0) {
       context.sink().note(skipped + " rows of other kinds were skipped");
     }

@@ -23,6 +23,7 @@ public final class TablePlan {
   @Nullable Predicate<TableRow> requirement;
   int variableIndex = -1;
   int widthMin;
+  int emptyWidth = -1;
   boolean allowsStrayQuotes;
   boolean joinsReports;
   String titleText = "";
@@ -85,6 +86,12 @@ public final class TablePlan {
   /** Accepts short rows that reach this position; no field may read beyond it. */
   public TablePlan lastUsedIndex(int index) {
     widthMin = index + 1;
+    return this;
+  }
+
+  /** Skips the rows that end after this position, and reports their number; -1 for none. */
+  public TablePlan emptyAfter(int index) {
+    emptyWidth = index < 0 || index + 1 == table.width() ? -1 : index + 1;
     return this;
   }
 

@@ -85,7 +85,7 @@ public final class TimeField {
     this.zone = new TableZone(context, givenZone, known.zone);
     String given = context.settings().timeFormat();
     String format = given.isEmpty() ? known.format : given;
-    this.joiner = new TimeJoiner(table, indexes, format.isEmpty());
+    this.joiner = new TimeJoiner(table, indexes, format);
     List<String> texts = table.rows().stream().map(joiner::text).toList();
     context.sink().applied(ReadOption.TIME_FORMAT);
     if (format.isEmpty()) {

@@ -1,12 +1,14 @@
 package org.mesohub.format.table;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import org.mesohub.format.text.CsvFields;
 
 /** Joins the columns of a time into one text. */
 final class TimeJoiner {
   private static final String SPREADSHEET_MIDNIGHT = "00:00:00";
   private static final int NONE = Integer.MAX_VALUE;
+  private static final Pattern DATE_FORMAT = Pattern.compile("[yMdD ./-]+");
 
   /** The length of a date. */
   static final int CELL_BYTES_MAX = 10;
@@ -19,19 +21,30 @@ final class TimeJoiner {
   /** Whether that column is hours and minutes without leading zeros: 30 for 00:30. */
   private final boolean isHourMinute;
 
+  /** Whether the last column is the time of day in decimal hours. */
+  private final boolean endsInDecimalHours;
+
   /**
-   * @param asClock whether to write bare hours, minutes and seconds as {@code HH:mm:ss}
+   * @param format of the joined text; if empty, bare hours, minutes and seconds become {@code
+   *     HH:mm:ss}. Decimal hours do so also after the format of a date.
    */
-  TimeJoiner(Table table, int[] indexes, boolean asClock) {
+  TimeJoiner(Table table, int[] indexes, String format) {
+    boolean asClock = format.isEmpty();
     this.indexes = indexes;
     int dateParts = indexes.length > 2 && isBare(table.values(indexes[0]), 4) ? 3 : 1;
+    int last = indexes.length - 1;
+    this.endsInDecimalHours =
+        (asClock
+                ? last == dateParts
+                : DATE_FORMAT.matcher(format).matches() && last == format.split(" ", -1).length)
+            && HourCells.areDecimal(table.values(indexes[last]));
     List<String> clock =
-        asClock && dateParts < indexes.length ? table.values(indexes[dateParts]) : List.of();
+        asClock && !endsInDecimalHours && dateParts < indexes.length
+            ? table.values(indexes[dateParts])
+            : List.of();
     this.firstClockPart = isBare(clock, 4) ? dateParts : NONE;
     this.isHourMinute =
-        firstClockPart != NONE
-            && (clock.stream().anyMatch(cell -> cell.matches("[0-9]{3,4}"))
-                || table.heading(indexes[dateParts]).key().matches("h+r?m+n?|hourminute"));
+        firstClockPart != NONE && HourCells.areHourMinute(table, indexes[dateParts]);
   }
 
   private static boolean isBare(List<String> cells, int digitsMax) {
@@ -45,7 +58,7 @@ final class TimeJoiner {
     int end = 0;
     for (int i = 0; i < indexes.length; i++) {
       int length = fields.end(indexes[i]) - fields.start(indexes[i]);
-      if (firstClockPart != NONE || length == 0 || length > CELL_BYTES_MAX) {
+      if (firstClockPart != NONE || endsInDecimalHours || length == 0 || length > CELL_BYTES_MAX) {
         return 0;
       }
       System.arraycopy(fields.bytes(), fields.start(indexes[i]), out, end, length);
@@ -64,7 +77,9 @@ final class TimeJoiner {
         return "";
       }
       text.append(i == 0 ? "" : i > firstClockPart ? ":" : " ");
-      if (i >= firstClockPart) {
+      if (endsInDecimalHours && i == indexes.length - 1) {
+        text.append(HourCells.clock(cell));
+      } else if (i >= firstClockPart) {
         int digits = i == firstClockPart && isHourMinute ? 4 : 2;
         text.append("0".repeat(Math.max(0, digits - cell.length()))).append(cell);
       } else {

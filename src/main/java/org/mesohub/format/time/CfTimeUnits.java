@@ -11,7 +11,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.format.FormatException;
 
-/** Units such as "seconds since 1970-01-01" (CF conventions, section 4.4). */
+/**
+ * Units such as "seconds since 1970-01-01" (CF conventions, section 4.4). The standard calendar is
+ * Julian before 1582-10-15.
+ */
 public record CfTimeUnits(long originMicros, double microsPerUnit) {
   private static final Pattern UNITS =
       Pattern.compile(
@@ -42,7 +45,10 @@ public record CfTimeUnits(long originMicros, double microsPerUnit) {
           LocalDate.of(number(units, 2), number(units, 3), number(units, 4))
               .atTime(number(units, 5), number(units, 6));
       if (MIXED_CALENDARS.contains(calendar) && origin.toLocalDate().isBefore(GREGORIAN_REFORM)) {
-        throw unsupported.apply("units");
+        if (origin.getYear() == 0) {
+          throw unsupported.apply("units");
+        }
+        origin = origin.plusDays(julianLagDays(origin.toLocalDate()));
       }
       int sign = "-".equals(units.group(8)) ? -1 : 1;
       var offset = ZoneOffset.ofHoursMinutes(sign * number(units, 9), sign * number(units, 10));
@@ -52,6 +58,12 @@ public record CfTimeUnits(long originMicros, double microsPerUnit) {
     } catch (DateTimeException e) {
       throw unsupported.apply("units");
     }
+  }
+
+  /** The days from a Gregorian date to the Julian date with the same year, month and day. */
+  private static int julianLagDays(LocalDate date) {
+    int century = (date.getYear() - (date.getMonthValue() <= 2 ? 1 : 0)) / 100;
+    return century - century / 4 - 2;
   }
 
   private static double microsOf(String unit) {

@@ -160,7 +160,17 @@ public final class PatternTimeSyntax implements TimeSyntax {
     out.shownMicros = date + clock;
     out.offsetSeconds = (int) get(fields, ChronoField.OFFSET_SECONDS, ClockTime.NO_OFFSET);
     out.hasShortYear = hasShortYear;
-    return position.getIndex() == text.length() || rest(text.substring(position.getIndex()), out);
+    boolean isWhole = position.getIndex() == text.length();
+    if (!isWhole && !rest(text.substring(position.getIndex()), out)) {
+      return false;
+    }
+    return !followsYear(fields) || ((hasClock || !isWhole) && out.shownMicros == date);
+  }
+
+  /** Flux towers write the midnight that ends a year as 00:00 of its day 366 or 367. */
+  private static boolean followsYear(TemporalAccessor fields) {
+    return get(fields, ChronoField.DAY_OF_YEAR, 0)
+        > (Year.isLeap(get(fields, ChronoField.YEAR, 0)) ? 366 : 365);
   }
 
   private boolean rest(String text, ClockTime out) {
@@ -195,7 +205,7 @@ public final class PatternTimeSyntax implements TimeSyntax {
     }
     long first = ClockTime.date(year, 1, 1);
     long day = fields.getLong(ChronoField.DAY_OF_YEAR);
-    return first == Timestamps.INVALID || day < 1 || day > (Year.isLeap(year) ? 366 : 365)
+    return first == Timestamps.INVALID || day < 1 || day > (Year.isLeap(year) ? 367 : 366)
         ? Timestamps.INVALID
         : first + (day - 1) * Day.MICROS;
   }

@@ -69,7 +69,12 @@ class NetcdfTableReaderTest {
     assertThat(time(45_411 + 1 / 24.0, "units", "days since 1900-01-01 11:00 UTC")).isEqualTo(noon);
     assertThatThrownBy(() -> time(1, "units", "months since 2024-01-01"))
         .hasMessageContaining("unsupported units");
-    assertThatThrownBy(() -> time(1, "units", "days since 0001-01-01"))
+    assertThat(time(17_067_072, "units", "hours since 1-1-1 00:00:0.0"))
+        .isEqualTo("1948-01-01T00:00:00Z");
+    assertThat(time(711_126, "units", "days since 1-1-1", "calendar", "proleptic_gregorian"))
+        .isEqualTo("1948-01-01T00:00:00Z");
+    assertThat(time(141_428, "units", "days since 1582-10-04")).isEqualTo("1970-01-01T00:00:00Z");
+    assertThatThrownBy(() -> time(1, "units", "days since 0000-01-01"))
         .hasMessageContaining("unsupported units");
     assertThatThrownBy(() -> time(1, "units", "days since 2024-01-01", "calendar", "noleap"))
         .hasMessageContaining("unsupported calendar");
