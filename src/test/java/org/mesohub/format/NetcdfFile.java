@@ -27,6 +27,7 @@ public final class NetcdfFile {
   private final int version;
   private final List<Variable> variables = new ArrayList<>();
   private final List<Map<String, Object>> records = new ArrayList<>();
+  private final Map<String, Object> globals = new LinkedHashMap<>(Map.of("title", "synthetic"));
   private boolean recordsKnown = true;
 
   public NetcdfFile(int version) {
@@ -40,6 +41,11 @@ public final class NetcdfFile {
       all.put((String) attributes[i], attributes[i + 1]);
     }
     variables.add(new Variable(name, type, width, all));
+    return this;
+  }
+
+  public NetcdfFile global(String name, String text) {
+    globals.put(name, text);
     return this;
   }
 
@@ -82,7 +88,7 @@ public final class NetcdfFile {
         name(out, "width of " + variable.name);
         number(out, variable.width);
       }
-      attributes(out, Map.of("title", "synthetic"));
+      attributes(out, globals);
       out.writeInt(11);
       number(out, variables.size());
       long begin = dataAt;

@@ -114,6 +114,22 @@ class NetcdfShapesTest {
   }
 
   @Test
+  void a_site_names_its_station_and_its_zone_gives_a_warning() {
+    NetcdfFile file =
+        new NetcdfFile(1)
+            .global("Site_ID", "XX-Top")
+            .variable("time", NetcdfFile.DOUBLE, 1, "units", "hours since 2024-05-01")
+            .variable("air_temperature", NetcdfFile.FLOAT, 1, "units", "degC")
+            .record("time", 12.0, "air_temperature", 5f);
+
+    assertThat(rows(file.bytes()))
+        .containsExactly("2024-05-01T12:00:00Z XX-Top air_temperature[Cel]=5");
+    assertThat(Collected.of(file.global("TimeZone", "+0.0").bytes()).warnings).isEmpty();
+    assertThat(Collected.of(file.global("TimeZone", "+1.0").bytes()).warnings)
+        .anyMatch(one -> one.contains("TimeZone is"));
+  }
+
+  @Test
   void irregular_bounds_give_the_time_but_no_interval() {
     NetcdfFile file = totals(2);
     for (int i = 1, start = 0; i <= 40; start += i, i++) {
