@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -31,6 +32,7 @@ public final class Edits {
   private final long bytes;
   private final long listBytes;
   private volatile @Nullable Index index;
+  private volatile Map.@Nullable Entry<Long, Index> past;
 
   private Edits(List<EditBatch> batches, long bytes, long listBytes) {
     this.batches = batches;
@@ -82,7 +84,25 @@ public final class Edits {
 
   /** The rules in force after a commit. */
   public Rules rulesAsOf(long asOf) {
-    return asOf >= commit() ? rules() : Rules.of(ledger().asOf(asOf));
+    return indexAsOf(asOf).rules;
+  }
+
+  /** The {@link #ledger} after a commit. */
+  public Ledger ledgerAsOf(long asOf) {
+    return indexAsOf(asOf).ledger;
+  }
+
+  /** Caches the last past index, which a read needs several times and an export for each day. */
+  private Index indexAsOf(long asOf) {
+    if (asOf >= commit()) {
+      return index();
+    }
+    Map.Entry<Long, Index> known = past;
+    if (known == null || known.getKey() != asOf) {
+      Ledger ledger = ledger().asOf(asOf);
+      past = known = Map.entry(asOf, new Index(ledger, Rules.of(ledger)));
+    }
+    return known.getValue();
   }
 
   /** Whether {@link #ledger} and {@link #rules} take no time. */

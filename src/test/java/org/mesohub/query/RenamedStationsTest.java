@@ -14,6 +14,7 @@ import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.Rules;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.station.Change;
@@ -65,6 +66,26 @@ class RenamedStationsTest {
     assertThat(rows)
         .extracting(row -> row.cells().get(HistoryColumns.DELETED))
         .containsExactly(new Decimal(3, 0), null);
+  }
+
+  @Test
+  void theEditsAsOfACommitAreIndexedOnceAndNotUsedForAnother() {
+    world.put(new RowKey(OLD, DAY));
+    rename();
+    var gain = new Change.Adjust("own", Change.Operation.GAIN, BigDecimal.TEN, "");
+    world.edit(++world.commit, NEW, TimeRange.ALL, gain);
+    world.edit(++world.commit, NEW, TimeRange.ALL, new Change.Rename("LAST"));
+    CatalogueState at = world.state();
+
+    for (int commit : List.of(1, 3, 2, 4, 1)) {
+      Query query = Query.builder(of(OLD)).asOfCommit(commit).build();
+      assertThat(QueryEngineTest.rows(engine.open(at, query)))
+          .extracting(row -> row.key().station().station())
+          .containsExactly(List.of("OLD", "NEW", "NEW", "LAST").get(commit - 1));
+      Rules rules = at.edits().rulesAsOf(commit);
+      assertThat(rules.edits()).hasSize(commit < 3 ? 0 : 1);
+      assertThat(at.edits().rulesAsOf(commit)).isSameAs(rules);
+    }
   }
 
   @Test

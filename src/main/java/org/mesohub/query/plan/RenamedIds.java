@@ -6,14 +6,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.mesohub.catalog.CatalogueState;
-import org.mesohub.catalog.Edits;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.result.StationSubset;
-import org.mesohub.station.Ledger;
 import org.mesohub.station.Renames;
 
 /**
@@ -38,10 +36,7 @@ public record RenamedIds(Renames renames, Selection selection, List<StationKey> 
   }
 
   private static Renames renames(CatalogueState at, long asOfCommit) {
-    Edits edits = at.edits();
-    Ledger ledger = edits.ledger();
-    boolean isPast = asOfCommit != 0 && asOfCommit < edits.commit();
-    return (isPast ? ledger.asOf(asOfCommit) : ledger).renames();
+    return at.edits().ledgerAsOf(asOfCommit == 0 ? at.commit() : asOfCommit).renames();
   }
 
   public static RenamedIds of(Renames renames, Selection selection) {
