@@ -1,8 +1,7 @@
 package org.mesohub.query.series;
 
 import java.io.IOException;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,8 +32,9 @@ import org.mesohub.query.tile.TileReader;
 /**
  * Drops rows that cannot have their station's extreme. The bounds of blocks that lie wholly in the
  * query's range give each station a value that it surely reaches; only rows near or beyond it pass.
- * Where rules cover parts of blocks, the most promising one is decoded for such a value. The
- * consumer still compares those, so ties and rounding are as without the filter. Thread-safe.
+ * Where rules cover parts of blocks, a station's most promising one is decoded for such a value.
+ * The consumer still compares the rows, so ties and rounding are as without the filter.
+ * Thread-safe.
  */
 final class ExtremeFilter {
   /** Converted values have at least two decimals, so rounding reorders only closer ones. */
@@ -50,10 +50,17 @@ final class ExtremeFilter {
   private static final class Limits {
     double low = Double.POSITIVE_INFINITY;
     double high = Double.NEGATIVE_INFINITY;
+    @Nullable Candidate lowest;
+    @Nullable Candidate highest;
+
+    void consider(Candidate one) {
+      lowest = lowest == null || one.bounds.min() < lowest.bounds.min() ? one : lowest;
+      highest = highest == null || one.bounds.max() > highest.bounds.max() ? one : highest;
+    }
   }
 
   /** A block whose values after its rules are known only to lie within some bounds. */
-  private record Candidate(int block, Bounds bounds, Limits limits) {}
+  private record Candidate(PeriodRead read, int tile, int block, Bounds bounds) {}
 
   private static final Limits UNKNOWN = new Limits();
 
@@ -143,9 +150,13 @@ final class ExtremeFilter {
   private synchronized Map<StationKey, Limits> load() {
     Map<StationKey, Limits> found = limits;
     if (found == null) {
-      found = new HashMap<>();
+      found = new LinkedHashMap<>(); // in the order of tiles
       for (PeriodRead read : reads) {
         tighten(read, found);
+      }
+      for (Limits own : found.values()) {
+        decode(own, wanted.minimum() ? own.lowest : null);
+        decode(own, wanted.maximum() ? own.highest : null);
       }
       limits = found;
     }
@@ -166,11 +177,8 @@ final class ExtremeFilter {
   }
 
   private void tighten(
-      PeriodRead read, int tile, Tile keys, Tile cells, Map<StationKey, Limits> found)
-      throws IOException {
+      PeriodRead read, int tile, Tile keys, Tile cells, Map<StationKey, Limits> found) {
     TimeRange range = read.range();
-    var highest = new HashMap<StationKey, Candidate>();
-    var lowest = new HashMap<StationKey, Candidate>();
     for (int block = 0; block < keys.blocks(); block++) {
       Bounds bounds = Bounds.of(cells.min(block), cells.max(block));
       if (Double.isNaN(bounds.min())
@@ -181,23 +189,21 @@ final class ExtremeFilter {
       if (!review.rules().isEmpty()) {
         bounds = SeriesBlock.reviewed(bounds, column, review.rules(), keys, block);
       }
-      StationKey station = keys.station(block);
-      Limits own = found.computeIfAbsent(station, absent -> new Limits());
+      Limits own = found.computeIfAbsent(keys.station(block), absent -> new Limits());
       if (bounds.attained()) {
         reach(own, bounds.min() + bounds.error(), bounds.max() - bounds.error());
       } else {
-        var one = new Candidate(block, bounds, own);
-        highest.merge(station, one, (a, b) -> a.bounds.max() >= b.bounds.max() ? a : b);
-        lowest.merge(station, one, (a, b) -> a.bounds.min() <= b.bounds.min() ? a : b);
+        own.consider(new Candidate(read, tile, block, bounds));
       }
     }
-    var candidates = new HashSet<>(wanted.maximum() ? highest.values() : List.of());
-    candidates.addAll(wanted.minimum() ? lowest.values() : List.of());
-    OpenTile open = null;
-    for (Candidate one : candidates) {
-      if (passes(one.limits, one.bounds.lower(), one.bounds.upper())) {
-        open = open == null ? read.open(tile) : open;
-        reach(one.limits, new SeriesBlock(open, one.block));
+  }
+
+  private void decode(Limits own, @Nullable Candidate one) {
+    if (one != null && passes(own, one.bounds.lower(), one.bounds.upper())) {
+      try {
+        reach(own, new SeriesBlock(one.read.open(one.tile), one.block));
+      } catch (IOException discarded) {
+        // Looser limits only let more rows pass.
       }
     }
   }
