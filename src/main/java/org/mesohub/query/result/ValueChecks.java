@@ -18,6 +18,7 @@ import org.mesohub.observation.Verdict;
 import org.mesohub.quality.Coverage;
 import org.mesohub.quality.Rules;
 import org.mesohub.query.Quality;
+import org.mesohub.query.ValueMark;
 import org.mesohub.station.Change.Grade;
 
 /**
@@ -33,7 +34,8 @@ public final class ValueChecks {
   private static final int SUSPECT = 8;
 
   /** By bit. */
-  private static final List<String> WORDS = List.of("range", "source", "bad", "suspect");
+  private static final List<String> WORDS =
+      List.of(ValueMark.RANGE, ValueMark.SOURCE, ValueMark.BAD, ValueMark.SUSPECT);
 
   private ValueChecks() {}
 
