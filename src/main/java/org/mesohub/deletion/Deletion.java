@@ -223,6 +223,10 @@ public final class Deletion {
                 .build());
       }
     }
+    // Days count stored keys, but a time under two ids of a renamed station is one row to users.
+    if (deleted > 1 && isIntact() && QueryEngine.coversRenamed(state, selection)) {
+      deleted = engine.count(state, Query.of(selection));
+    }
     Tombstone tombstone = tombstone(state, selection, days);
     var command =
         DeleteRows.newBuilder()
@@ -256,10 +260,13 @@ public final class Deletion {
         new Tombstone.Author("", 0, state.timeMicros()));
   }
 
+  private boolean isIntact() {
+    return repairer == null || repairer.monitor().latest().isEmpty();
+  }
+
   private Set<String> networks(CatalogueState state, Selection selection, TimeRange span) {
     var networks = new TreeSet<String>();
-    boolean intact = repairer == null || repairer.monitor().latest().isEmpty();
-    if (intact && !selection.stations().isEmpty()) {
+    if (isIntact() && !selection.stations().isEmpty()) {
       try (Answer latest = engine.latest(state, selection, Query.KEYS_ONLY, "source")) {
         for (AnswerBatch batch = latest.next(); batch != null; batch = latest.next()) {
           batch.rows().stations().forEach(station -> networks.add(station.network()));

@@ -482,6 +482,12 @@ public final class QueryEngine {
         + new RenamedRead(this, at, renamed, scan).count();
   }
 
+  /** Whether a selection includes a renamed station. */
+  @Internal(shared = true)
+  public static boolean coversRenamed(CatalogueState at, Selection selection) {
+    return !selection.renamed(at.edits().ledger().renames()).isEmpty();
+  }
+
   /** A selection that names every id of the renamed stations that it names by one. */
   @Internal(shared = true)
   public static Selection withAllIds(CatalogueState at, Selection selection) {

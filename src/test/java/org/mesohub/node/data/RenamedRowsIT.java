@@ -59,6 +59,9 @@ class RenamedRowsIT {
       assertThat(lines(node, "latest -s OLD -v TMPF,RELH"))
           .endsWith("7,A,2024-01-02T00:00:00Z,52,71");
 
+      assertThat(lines(node, "delete -s OLD --purge --dry-run"))
+          .containsExactly("2 rows match, 3 stored versions would be erased");
+
       lines(node, "delete -s A --purge --yes");
 
       assertThat(lines(node, "get --history --deletions").stream().skip(1))
@@ -66,6 +69,14 @@ class RenamedRowsIT {
           .asString()
           .contains("7,M,");
       assertThat(lines(node, "get --count")).containsExactly("1");
+
+      // A put is compared with the rows of its own id only.
+      put(node, "7,A,2024-01-03T00:00:00Z,60,70\n");
+      put(node, "7,OLD,2024-01-03T00:00:00Z,61,70\n");
+      put(node, "7,A,2024-01-03T00:00:00Z,60,70\n");
+      assertThat(lines(node, "get -s A -v TMPF")).endsWith("7,A,2024-01-03T00:00:00Z,61");
+      put(node, "7,OLD,2024-01-03T00:00:00Z,60,70\n");
+      assertThat(lines(node, "get -s A -v TMPF")).endsWith("7,A,2024-01-03T00:00:00Z,60");
     }
   }
 }
