@@ -64,6 +64,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.IdleThreads;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.retrieval.Retrieval;
 import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
@@ -366,8 +367,8 @@ public final class Ingest implements AutoCloseable {
   }
 
   @Internal(shared = true)
-  public StationEdits edits() {
-    return new EditService(vertx, editWriter, editors, settings.networks);
+  public StationEdits edits(Retrieval reads) {
+    return new EditService(vertx, editWriter, reads, editors, settings.networks);
   }
 
   /** The edits that were committed after a commit, for other clusters. Blocks. */

@@ -176,9 +176,15 @@ public final class StationRegister implements ListedStations {
   private Pages decode(List<ChunkId> pages, Set<ChunkId> ofEdits) {
     var undated = new TreeMap<StationKey, StationDescription>();
     var edits = new HashMap<ChunkId, List<Edit>>();
-    // Successive lists repeat most of their lines.
+    // A new list leaves the earlier pages as they are, and repeats most of their lines.
+    decoded.asMap().values().forEach(earlier -> edits.putAll(earlier.edits));
+    edits.keySet().retainAll(new HashSet<>(pages));
     var changes = new HashMap<Change, Change>();
+    edits.values().forEach(own -> own.forEach(edit -> changes.put(edit.change(), edit.change())));
     for (ChunkId page : pages) {
+      if (edits.containsKey(page)) {
+        continue;
+      }
       byte[] bytes = Blocking.await(store.get(page), GET_TIMEOUT_MS, "the store");
       if (ofEdits.contains(page)) {
         edits.put(

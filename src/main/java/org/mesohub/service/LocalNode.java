@@ -465,7 +465,7 @@ public final class LocalNode implements NodeApi {
   @Override
   @Internal(shared = true)
   public StationEdits edits() {
-    return parts.ingest.edits();
+    return parts.ingest.edits(parts.retrieval);
   }
 
   @Override

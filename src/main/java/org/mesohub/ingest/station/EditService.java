@@ -20,7 +20,7 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.Selection;
 import org.mesohub.retrieval.ApiErrors;
-import org.mesohub.retrieval.Pins;
+import org.mesohub.retrieval.Retrieval;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.History;
@@ -28,11 +28,12 @@ import org.mesohub.station.Ledger;
 import org.mesohub.station.Renames;
 
 /**
- * Implements {@link StationEdits} on the leader.
+ * Implements {@link StationEdits}. Changes need the leader; reads are as fresh as those of rows.
  *
  * @param changes runs one request at a time
  */
-public record EditService(Vertx vertx, EditWriter writer, Executor changes, NetworkRules networks)
+public record EditService(
+    Vertx vertx, EditWriter writer, Retrieval retrieval, Executor changes, NetworkRules networks)
     implements StationEdits {
   /** The kinds that are never in pages. */
   private static final Set<String> INLINE_KINDS = Set.of("flag", "adjust", "rename", "withdraw");
@@ -132,14 +133,7 @@ public record EditService(Vertx vertx, EditWriter writer, Executor changes, Netw
 
   private <T> Future<T> read(Filter filter, BiFunction<CatalogueState, Long, T> read) {
     return ApiErrors.translated(
-        vertx.executeBlocking(
-            () -> {
-              writer.catalogue().confirmed();
-              try (Pins.Pinned pinned = writer.pins().pin(writer.catalogue()::rows)) {
-                return read.apply(
-                    pinned.state(), QueryEngine.commit(pinned.state(), filter.asOfCommit()));
-              }
-            },
-            false));
+        retrieval.pinned(
+            state -> read.apply(state, QueryEngine.commit(state, filter.asOfCommit()))));
   }
 }

@@ -13,6 +13,7 @@ import org.mesohub.proto.v1.ClusterServiceGrpcService;
 import org.mesohub.proto.v1.FederationServiceGrpcService;
 import org.mesohub.proto.v1.ObjectServiceGrpcService;
 import org.mesohub.proto.v1.ObservationServiceGrpcService;
+import org.mesohub.proto.v1.StationServiceGrpcService;
 
 class LeaderMethodTest {
   /** Whoever adds a method decides here where it is answered. */
@@ -22,6 +23,7 @@ class LeaderMethodTest {
     for (ServiceDescriptor service :
         List.of(
             ObservationServiceGrpcService.SERVICE_DESCRIPTOR,
+            StationServiceGrpcService.SERVICE_DESCRIPTOR,
             ClusterServiceGrpcService.SERVICE_DESCRIPTOR,
             BackupServiceGrpcService.SERVICE_DESCRIPTOR,
             ObjectServiceGrpcService.SERVICE_DESCRIPTOR,
