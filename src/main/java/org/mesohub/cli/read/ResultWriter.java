@@ -139,10 +139,15 @@ public final class ResultWriter {
     return withTexts(
         rows,
         index,
-        marks ->
-            Stream.of(marks.split(" ", -1))
-                .map(label -> names.getOrDefault(label, label))
-                .collect(Collectors.joining(isTable ? "; " : " ")));
+        marks -> {
+          List<String> labels = List.of(marks.split(" ", -1));
+          // A stored column may have the same name.
+          return labels.stream().noneMatch(names::containsKey)
+              ? marks
+              : labels.stream()
+                  .map(label -> names.getOrDefault(label, label))
+                  .collect(Collectors.joining(isTable ? "; " : " "));
+        });
   }
 
   /** The commit times of a history are texts, so the writers do not convert them. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.mesohub.catalog.EditCodec;
+import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.terminal.Numbers;
@@ -16,7 +17,7 @@ import org.mesohub.proto.v1.StationEdit;
 public final class CommitEdits {
   private CommitEdits() {}
 
-  /** By commit, its first edit in plain words; empty, and no call, if none of them has edits. */
+  /** By commit, a description of its first edit; empty if the caller may not read edits. */
   public static Map<Long, String> describe(NodeClient client, List<CommitInfo> commits) {
     var request = ListEditsRequest.newBuilder().setWithdrawn(true);
     commits.stream()
@@ -27,7 +28,16 @@ public final class CommitEdits {
     if (request.getKindsCount() == 0) {
       return Map.of();
     }
-    return StationCalls.list(client, request.build()).stream()
+    List<StationEdit> edits;
+    try {
+      edits = StationCalls.list(client, request.build());
+    } catch (CallException e) {
+      if (!e.status().equals("PERMISSION_DENIED")) {
+        throw e;
+      }
+      return Map.of();
+    }
+    return edits.stream()
         .filter(edit -> edit.getStamp().getSource().isEmpty())
         .collect(
             Collectors.groupingBy(

@@ -15,7 +15,7 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
 
-/** Describes edits in plain words, with their times in one zone. */
+/** Describes edits, with their times in one zone. */
 record EditText(ZoneId zone) {
   /** The name of a field in output and in {@code --clear}. */
   static String name(Field field) {

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Console;
@@ -131,7 +130,9 @@ abstract class RuleCommand implements Callable<Integer> {
             .setWithdrawn(withdrawn)
             .setAsOfCommit(output.asOf());
     station.any().forEach(key -> request.addStations(StationArguments.selector(key)));
-    Stream.of(station.network).filter(name -> !name.isEmpty()).forEach(request::addNetworks);
+    if (!station.network.isEmpty()) {
+      request.addNetworks(station.network);
+    }
     EditCodec.bounds(times.period(), request::setFromUs, request::setToUs);
     var rules = new RecordList(times.zone());
     try (NodeClient client = options.connection.connect(console)) {

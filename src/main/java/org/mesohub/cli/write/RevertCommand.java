@@ -91,9 +91,7 @@ public final class RevertCommand implements Callable<Integer> {
           "reverting "
               + target()
               + " would "
-              + (preview.getEdits() > 0
-                  ? "undo " + edits(preview)
-                  : counts("remove %s rows, restore %s and correct %s", preview));
+              + counts("remove %s rows, restore %s and correct %s", "undo %s", preview);
       if (dryRun) {
         console.line(plan);
       } else if (yes || ConfirmationPrompt.ask(console, plan + "; continue?")) {
@@ -191,23 +189,27 @@ public final class RevertCommand implements Callable<Integer> {
             : "reverted %s: %s, commit %d"
                 .formatted(
                     target(),
-                    done.getEdits() > 0
-                        ? edits(done) + " undone"
-                        : counts("%s rows removed, %s restored, %s corrected", done),
+                    counts("%s rows removed, %s restored, %s corrected", "%s undone", done),
                     done.getCommit()));
   }
 
-  private static String edits(RevertResponse outcome) {
-    return Numbers.grouped(outcome.getEdits())
-        + (outcome.getEdits() == 1 ? " edit" : " edits")
-        + " of station records, flags or adjustments";
-  }
-
-  private static String counts(String template, RevertResponse outcome) {
-    return template.formatted(
-        Numbers.grouped(outcome.getRemoved()),
-        Numbers.grouped(outcome.getRestored()),
-        Numbers.grouped(outcome.getCorrected()));
+  /** A source may have both rows and station lists. */
+  private static String counts(String ofRows, String ofEdits, RevertResponse outcome) {
+    String rows =
+        ofRows.formatted(
+            Numbers.grouped(outcome.getRemoved()),
+            Numbers.grouped(outcome.getRestored()),
+            Numbers.grouped(outcome.getCorrected()));
+    if (outcome.getEdits() == 0) {
+      return rows;
+    }
+    String edits =
+        ofEdits.formatted(
+            Numbers.grouped(outcome.getEdits())
+                + (outcome.getEdits() == 1 ? " edit" : " edits")
+                + " of station records, flags or adjustments");
+    boolean hasRows = outcome.getRemoved() + outcome.getRestored() + outcome.getCorrected() > 0;
+    return hasRows ? rows + ", and " + edits : edits;
   }
 
   private static RevertResponse send(NodeClient client, RevertRequest request) {

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -180,6 +182,30 @@ class StationCommandsIT {
     assertThat(ok("commits -f table").out).contains("7/ADJ: air_temperature adjusted: offset -1.5");
     assertThat(ok("revert --yes --commit " + done.find("commit (\\d+)")).out).contains("1 edit");
     assertThat(ok(get).out).isEqualTo(original);
+  }
+
+  @Test
+  void a_revert_counts_both_the_rows_and_the_list_of_a_source() throws IOException {
+    for (String content :
+        List.of(
+            "network,station,latitude,longitude\n7,BOTH,40,-111\n",
+            "network,station,time,TMPF\n7,BOTH,2024-01-01T00:00:00Z,50.0\n")) {
+      Files.writeString(folder.resolve("both.csv"), content);
+      ok("put DIR/both.csv");
+    }
+
+    assertThat(ok("revert --source both.csv --dry-run").out)
+        .contains("remove 1 rows", "undo 1 edit");
+    assertThat(ok("revert --source both.csv --yes").out).contains("1 rows removed", "1 edit");
+  }
+
+  @Test
+  void a_stored_column_named_adjusted_is_shown_as_it_is() {
+    node.put(
+        "network,station,time,TMPF,adjusted\n8,TEXT,2024-01-01T00:00:00Z,50.0,by hand\n"
+            .getBytes(UTF_8));
+
+    assertThat(ok("get -s TEXT -f table").out).contains("by hand");
   }
 
   @Test
