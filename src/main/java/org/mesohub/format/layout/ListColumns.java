@@ -114,6 +114,8 @@ final class ListColumns {
         }
       }
     }
+    pair(Role.FROM, Role.TO, "(until|end)(date|time)?");
+    pair(Role.TO, Role.FROM, "(since|start|begin)(date|time)?");
     settleSensor();
     this.heightUnit = heightUnit();
     roles.forEach((role, index) -> report.role(meaning(role), index));
@@ -131,7 +133,19 @@ final class ListColumns {
             : null;
   }
 
-  /** A column "sensor" has the model if another has the variable, and may else have that. */
+  /** Beside one end of a period, a heading that would be an attribute gives the other. */
+  private void pair(Role present, Role missing, String keys) {
+    names.forEach(
+        (index, name) -> {
+          if (roles.containsKey(present)
+              && Heading.of(name).key().matches(keys)
+              && ListPeriods.mayHoldTimes(table, index)) {
+            roles.putIfAbsent(missing, index);
+          }
+        });
+  }
+
+  /** A column "sensor" has the model if another has the variable; otherwise it may have that. */
   private void settleSensor() {
     Integer sensor = roles.remove(Role.SENSOR);
     if (sensor != null && roles.containsKey(Role.VARIABLE)) {

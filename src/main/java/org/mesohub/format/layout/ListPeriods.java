@@ -35,12 +35,13 @@ import org.mesohub.observation.TimeRange;
 
 /**
  * Reads the periods of validity of a station list. A period ends where its {@code to} begins, as in
- * a query, unless the list shows that it includes that date: one of its periods ends on the day,
- * month or year before the next begins.
+ * a query, unless the list shows that it includes that date: more of its periods end on the day,
+ * month or year before the next begins than on that on which it begins.
  */
 final class ListPeriods {
   private static final Pattern OPEN =
-      Pattern.compile("(?i)|\\.\\.|present|now|open|current|ongoing|today|9999.*|.*[./]9999");
+      Pattern.compile(
+          "(?i)|\\.\\.|present|now|open|current|ongoing|today|-?9999.*|0000-00-00.*|.*[./]9999");
   private static final Pattern YEAR_OR_MONTH =
       Pattern.compile("([0-9]{4})(?:\\.0|-(0[1-9]|1[0-2]))?");
 
@@ -62,8 +63,12 @@ final class ListPeriods {
   private final TimeSyntax syntax;
   private final ClockTime parsed = new ClockTime();
   private final @Nullable ZoneId zone;
-  private final boolean includesEnd;
-  private final Set<String> reported = new HashSet<>();
+
+  /** Positive if the list includes the dates of {@code to}; 0 if it does not show that. */
+  private final int inclusion;
+
+  private boolean reportedZone;
+  private boolean reportedEnd;
 
   /** Why the last period was invalid. */
   String fault = "";
@@ -78,7 +83,7 @@ final class ListPeriods {
     this.to = to;
     this.syntax = syntax();
     this.zone = zone();
-    this.includesEnd = includesEnd(station);
+    this.inclusion = inclusion(station);
     context.sink().applied(ReadOption.TIME_FORMAT);
     context.sink().applied(ReadOption.ZONE);
   }
@@ -121,7 +126,10 @@ final class ListPeriods {
     }
     DateOrder order = orders.size() == 1 ? orders.iterator().next() : null;
     if (order != null && !sample.isCustomary(order)) {
-      report("dates such as '%s' are read as %s".formatted(sample.example(), order.description()));
+      context
+          .sink()
+          .note(
+              "dates such as '%s' are read as %s".formatted(sample.example(), order.description()));
     }
     return new CommonTimeSyntax(
         order != null || orders.isEmpty() ? order : orders.iterator().next(),
@@ -141,7 +149,7 @@ final class ListPeriods {
     return stated == null ? given : stated;
   }
 
-  private boolean includesEnd(Function<TableRow, Object> station) {
+  private int inclusion(Function<TableRow, Object> station) {
     Set<Map.Entry<Object, LocalDateTime>> starts = new HashSet<>();
     for (TableRow row : table.rows()) {
       Bound start = parse(row.cell(from));
@@ -149,17 +157,20 @@ final class ListPeriods {
         starts.add(Map.entry(station.apply(row), start.shown));
       }
     }
+    int votes = 0;
     for (TableRow row : table.rows()) {
       Bound end = parse(row.cell(to));
+      if (end == null || end.unit == null) {
+        continue;
+      }
       Object key = station.apply(row);
-      if (end != null
-          && end.unit != null
-          && starts.contains(Map.entry(key, end.end().shown))
-          && (!starts.contains(Map.entry(key, end.shown)) || end.equals(parse(row.cell(from))))) {
-        return true;
+      if (starts.contains(Map.entry(key, end.shown)) && !end.equals(parse(row.cell(from)))) {
+        votes--;
+      } else if (starts.contains(Map.entry(key, end.end().shown))) {
+        votes++;
       }
     }
-    return false;
+    return votes;
   }
 
   private @Nullable Bound parse(String cell) {
@@ -207,7 +218,7 @@ final class ListPeriods {
               .formatted(
                   RejectReporter.quote(row.cell(from)),
                   RejectReporter.quote(row.cell(to)),
-                  includesEnd ? "" : " is excluded, and");
+                  inclusion > 0 ? "" : " is excluded, and");
       return null;
     }
     return new TimeRange(start, end);
@@ -226,15 +237,12 @@ final class ListPeriods {
       return null;
     }
     if (index == to && bound.unit != null) {
-      report(
-          (includesEnd
-                  ? "a date in '%s' is included in its period, because the next period begins after it"
-                  : "a date in '%s' is excluded from its period, which ends at 00:00 of that day")
-              .formatted(table.name(to)));
-      bound = includesEnd ? bound.end() : bound;
+      bound = inclusion > 0 ? bound.end() : bound;
+      reportEnd(cell, bound);
     }
     ZoneId local = bound.offset == null ? zone : bound.offset;
-    if (local == null && reported.add("zone")) {
+    if (local == null && !reportedZone) {
+      reportedZone = true;
       context
           .sink()
           .warn("the dates of the periods were read as UTC; pass --zone if they are local");
@@ -244,9 +252,22 @@ final class ListPeriods {
     return Math.max(TimeRange.TIME_MIN_MICROS, Math.min(TimeRange.TIME_END_MICROS, micros));
   }
 
-  private void report(String note) {
-    if (reported.add(note)) {
-      context.sink().note(note);
+  private void reportEnd(String cell, Bound end) {
+    if (reportedEnd) {
+      return;
+    }
+    reportedEnd = true;
+    String text =
+        "a date in '%s' is %s: the period to %s ends on %s at 00:00"
+            .formatted(
+                table.name(to),
+                inclusion > 0 ? "included, because the next period begins after it" : "excluded",
+                RejectReporter.quote(cell),
+                end.shown.toLocalDate());
+    if (inclusion == 0) {
+      context.sink().warn(text + "; write the following date to include it");
+    } else {
+      context.sink().note(text);
     }
   }
 }

@@ -59,7 +59,7 @@ final class StationListLayout implements TableLayout {
   private static final Pattern EQUIPMENT =
       Pattern.compile(
           ".*(sensor(height(m|cm|ft)?|model|type|serial(number)?)|model|serial(no|number)?)"
-              + "|.*(calibrat|inspect|commission|establish|maintenance|visit).*");
+              + "|.*(calibrat|inspect|commission|establish|maintenance).*");
 
   @Override
   public @Nullable Table find(TableSample sample) {
@@ -93,9 +93,15 @@ final class StationListLayout implements TableLayout {
     return ListColumns.Role.of(heading) != null || EQUIPMENT.matcher(heading.key()).matches();
   }
 
-  /** Whether a table without positions has a dated or further record, and no unknown column. */
+  /**
+   * Whether a table without positions has a dated or further record, and no unknown column. A mere
+   * "id", "code" or "name" may be that of anything, as in a legend of flags.
+   */
   private static boolean hasOnlyRecords(Table table) {
     int id = table.indexOfKey(IDS);
+    if (Set.of("id", "code", "name").contains(table.heading(id).key())) {
+      return false;
+    }
     List<Heading> rest =
         table.headings().stream().filter(heading -> !heading.equals(table.heading(id))).toList();
     return rest.stream().anyMatch(heading -> ListColumns.Role.of(heading) != null)
@@ -110,21 +116,6 @@ final class StationListLayout implements TableLayout {
 
   private static Optional<Column> position(Heading heading) {
     return HeadingVocabulary.column(heading).filter(column -> POSITION.contains(column.variable()));
-  }
-
-  /** Beside a sensor, a height is the station's only if it alone completes the position. */
-  private static boolean isSensorHeight(Table table, Heading heading) {
-    if (ListColumns.Role.of(heading) != ListColumns.Role.HEIGHT) {
-      return false;
-    }
-    List<String> others =
-        table.headings().stream()
-            .filter(other -> !other.equals(heading))
-            .flatMap(other -> position(other).stream())
-            .map(Column::variable)
-            .toList();
-    return table.indexOfKey(List.of("variable", "sensorvariable", "sensor", "instrument")) >= 0
-        && (others.contains("surface_altitude") || !others.contains("latitude"));
   }
 
   /** A station without a position has no values either, but it has an id. */
@@ -150,7 +141,7 @@ final class StationListLayout implements TableLayout {
     TEXTS.forEach((field, keys) -> list.text(field, table.indexOfKey(keys), ""));
     for (int i = 0; i < table.width(); i++) {
       Optional<Column> column = position(table.heading(i));
-      if (column.isPresent() && !isSensorHeight(table, table.heading(i))) {
+      if (column.isPresent()) {
         position(table, i, column.get(), list, report);
       }
     }

@@ -56,6 +56,10 @@ class ListColumnsTest {
         "from,to|20200131,9999-12-31|2020-01-31/..",
         "from,to|,2020-07-01 06:30|../2020-07-01T06:30:00Z",
         "from,to|1750,2020-07-01T02:00+02:00|../2020-07-01",
+        "from,until|2020-07-01,2021-01-15|2020-07-01/2021-01-15",
+        "start_date,to|2020-07-01,2021-01-15|2020-07-01/2021-01-15",
+        "start_date,end_date|2020-07-01,2021-01-15|../..",
+        "from,to|-9999,0000-00-00|../..",
         "from,to|,|../.."
       })
   void a_period_has_dates_years_or_times(String headings, String cells, String period) {
@@ -76,6 +80,48 @@ class ListColumnsTest {
     assertThat(abutting.notes).anyMatch(note -> note.contains("'to' is excluded"));
     assertThat(periods(inclusive)).containsExactly("2020-07-01/..", "2010-01-01/2020-07-01");
     assertThat(inclusive.notes).anyMatch(note -> note.contains("'to' is included"));
+  }
+
+  @Test
+  void a_gap_of_one_day_among_abutting_periods_stays_a_gap() {
+    Collected list =
+        TextInput.of(
+                PLACE + "from,to",
+                "A,40,-111,2010,2015-03-01",
+                "A,41,-112,2015-03-01,2020-06-30",
+                "A,42,-113,2020-07-01,")
+            .read();
+
+    assertThat(periods(list))
+        .containsExactly("2010-01-01/2015-03-01", "2015-03-01/2020-06-30", "2020-07-01/..");
+  }
+
+  @Test
+  void an_end_is_a_stated_assumption_if_the_list_does_not_show_its_convention() {
+    assertThat(TextInput.of(PLACE + "from,to", "A,40,-111,2010,2020").read().warnings)
+        .anyMatch(warning -> warning.contains("the period to '2020' ends on 2020-01-01 at 00:00"));
+  }
+
+  @Test
+  void the_height_of_a_device_is_not_the_elevation() {
+    Collected device =
+        TextInput.of(PLACE + "variable,height_m,model", "A,40,-111,TMPF,2,HMP155").read();
+
+    assertThat(only(device).entries())
+        .containsExactly(new Change.Sensor("air_temperature", "2", "HMP155", ""));
+    assertThat(device.stations.get(0).description().get(Field.ELEVATION)).isEmpty();
+  }
+
+  @Test
+  void a_legend_and_the_readings_of_visits_are_not_lists() {
+    assertThat(TextInput.of("code,description,comment", "M,missing,not observed").refusal())
+        .contains("not a known format");
+    assertThat(
+            TextInput.of(PLACE + "visit_date,stake", "A,40,-111,2020-07-01,12")
+                .zone("UTC")
+                .read()
+                .stations)
+        .isEmpty();
   }
 
   @Test
