@@ -39,6 +39,7 @@ import org.mesohub.forward.sync.NativePushTarget;
 import org.mesohub.forward.sync.PeerPull;
 import org.mesohub.forward.sync.PeerPush;
 import org.mesohub.forward.sync.ReplicationSink;
+import org.mesohub.forward.sync.WithheldRows;
 import org.mesohub.forward.tunnel.TunnelClient;
 import org.mesohub.forward.tunnel.TunnelServer;
 import org.mesohub.query.Selection;
@@ -308,7 +309,13 @@ final class PeerConnections implements PeerDirectory {
       boolean foreign = peer.dial() == Dial.CONTRACT;
       PeerPush.Way way =
           foreign
-              ? new LegacyPushTarget(settings.cluster(), commits, call, client, settings.aliases())
+              ? new LegacyPushTarget(
+                  settings.cluster(),
+                  commits,
+                  WithheldRows.ofPush(commits, peer.cluster()),
+                  call,
+                  client,
+                  settings.aliases())
               : new NativePushTarget(
                   settings.cluster(), call, () -> policies.toldTo(peer.cluster()));
       long look = foreign ? LegacyPushTarget.LOOK_MS : PeerPush.LOOK_MS;

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.mesohub.forward.LocalCommits;
+import org.mesohub.forward.sync.WithheldRows;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Channels;
 import org.mesohub.query.KeyFilter;
 import org.mesohub.segment.Batches;
@@ -20,12 +22,12 @@ import org.mesohub.segment.Sorter;
  * Looks up the current values of rows by key, with the MesoWest columns, for legacy peers, which
  * know neither versions nor other columns.
  */
-record CurrentRowLookup(LocalCommits commits) {
+record CurrentRowLookup(LocalCommits commits, WithheldRows withheld) {
   private static final Origin ANY = new Origin(1, "", 1, 1, "", "");
 
   /**
-   * The rows of some keys, in key order, without those that are deleted or have no value to tell.
-   * Blocks on storage.
+   * The rows of some keys, in key order, without those that are deleted, withheld or empty. Blocks
+   * on storage.
    */
   ObservationBatch of(ObservationBatch keys) {
     List<Column> columns = VariableDictionary.mesowest();
@@ -35,7 +37,11 @@ record CurrentRowLookup(LocalCommits commits) {
         FoldedCursor found =
             commits.engine().stored(kept.state(), new KeyFilter(sorted), columns)) {
       for (FoldedBatch part = found.next(); part != null; part = found.next()) {
-        parts.add(part.rows());
+        AnswerBatch permitted =
+            withheld.remove(new AnswerBatch(part.rows(), null, List.of(), null));
+        if (permitted != null) {
+          parts.add(permitted.rows());
+        }
       }
     }
     if (parts.isEmpty()) {

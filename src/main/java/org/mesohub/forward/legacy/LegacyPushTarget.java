@@ -11,6 +11,7 @@ import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.SingleResponseCalls;
 import org.mesohub.forward.sync.PeerPush;
 import org.mesohub.forward.sync.PeerPush.Receipt;
+import org.mesohub.forward.sync.WithheldRows;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
 import org.mesohub.proto.contract.EmptyRequest;
@@ -67,12 +68,13 @@ public final class LegacyPushTarget implements PeerPush.Way {
   public LegacyPushTarget(
       String self,
       LocalCommits commits,
+      WithheldRows withheld,
       SingleResponseCalls call,
       PeerClient client,
       Map<String, String> aliases) {
     this.self = self;
     this.call = call;
-    this.whole = new CurrentRowLookup(commits);
+    this.whole = new CurrentRowLookup(commits, withheld);
     this.reader = new LegacyReader(self, call, client, aliases);
   }
 

@@ -125,11 +125,6 @@ public final class PeerTracker {
     return peer.dial() != Dial.CONTRACT && protocol < CHECKS_PROTOCOL;
   }
 
-  /** Whether it has yet to say which protocol it supports. */
-  public boolean isProtocolUnknown() {
-    return peer.dial() != Dial.CONTRACT && protocol == 0;
-  }
-
   /** Whether its release is known to have no records and rules of stations. */
   public boolean lacksEdits() {
     int version = protocol;

@@ -75,9 +75,16 @@ public final class EditExchange {
     return commits.now().edits().commit() <= after
         ? List.of()
         : commits.editsAfter(after).stream()
-            .filter(
-                edit -> choice.has(edit.station().network()) && !edit.stamp().cluster().equals(to))
+            .filter(edit -> isChosen(edit, choice) && !edit.stamp().cluster().equals(to))
             .toList();
+  }
+
+  /** A record also describes the stations of a restricted network in another letter case. */
+  private static boolean isChosen(Edit edit, Choice choice) {
+    String network = edit.station().network();
+    return choice.has(network)
+        && !(edit.change() instanceof Change.Entry
+            && choice.closed().stream().anyMatch(network::equalsIgnoreCase));
   }
 
   /** The days on which copies without rules and renames give other results than this cluster. */
@@ -147,7 +154,7 @@ public final class EditExchange {
   /** Says what it means that a receiver cannot store edits. */
   public static String tooOld(String receiver) {
     return ("cluster %1$s is too old to store flags, adjustments and renames: the copies that it has stay unchanged, and it gets no"
-            + " more rows with adjusted or bad values; upgrade all members of %1$s")
+            + " more rows with adjusted or bad values, which retention does not keep for it; upgrade all members of %1$s")
         .formatted(receiver);
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.RestoreOverlay;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.SingleResponseCalls;
@@ -24,8 +25,6 @@ import org.mesohub.station.Edit;
  */
 public final class EditPush {
   private static final long RETRY_NANOS = 3_000_000_000L;
-  private static final long PROTOCOL_POLL_MS = 50;
-  private static final int PROTOCOL_POLLS_MAX = 60;
   private static final List<DaysPart> ALL_DAYS =
       List.of(DaysPart.days(Integer.MIN_VALUE, Integer.MAX_VALUE));
 
@@ -45,6 +44,9 @@ public final class EditPush {
 
   private long retryNanos = System.nanoTime();
 
+  /** {@link PeerTracker#connects} at the last push. */
+  private long connects;
+
   public EditPush(
       String cluster,
       LocalCommits commits,
@@ -63,16 +65,17 @@ public final class EditPush {
 
   /** Returns when the peer has the edits of a state, or is known not to store any. */
   void push(CatalogueState state, Choice choice) throws InterruptedException {
+    if (connects != peer.connects()) {
+      connects = peer.connects();
+      reset(); // after a restart, it may accept edits that it has ignored
+    }
     long commit = state.edits().commit();
     if (commit == applied || (refused && !isUpgraded())) {
       return;
     }
-    // An older release would refuse the edits with an unrelated error.
-    for (int polls = 0; polls < PROTOCOL_POLLS_MAX && peer.isProtocolUnknown(); polls++) {
-      Thread.sleep(PROTOCOL_POLL_MS);
-    }
+    long after = RestoreOverlay.mayFollow(state, applied) ? 0 : applied;
     boolean accepted = !peer.lacksEdits();
-    List<Edit> edits = accepted ? exchange.outgoing(peer.cluster(), choice, applied) : List.of();
+    List<Edit> edits = accepted ? exchange.outgoing(peer.cluster(), choice, after) : List.of();
     for (PassedRows message : PeerEditCodec.messages(cluster, edits, sharing.get())) {
       accepted = accepted && send(message);
     }
@@ -88,6 +91,7 @@ public final class EditPush {
     return send(PeerEditCodec.probe(cluster));
   }
 
+  /** An older release takes the message for one without rows, and does not accept it. */
   private boolean send(PassedRows message) throws InterruptedException {
     return SingleResponseCalls.<TakenRows>await(
             call.begin(FederationServiceGrpcClient.Take, message))

@@ -34,7 +34,7 @@ public record WithheldRows(LocalCommits commits, String register) {
   }
 
   /** The rows that may be sent; null for none. */
-  @Nullable AnswerBatch remove(AnswerBatch rows) {
+  public @Nullable AnswerBatch remove(AnswerBatch rows) {
     Edits edits = commits.now().edits();
     AnswerBatch rest = QueryEdits.withoutChanged(rows, edits.rules());
     if ((rest == null || rest.rows().rows() < rows.rows().rows()) && !exist()) {

@@ -20,6 +20,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.routing.Digest;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 
 /**
@@ -110,10 +111,16 @@ final class PeerScope {
     return batch;
   }
 
+  /**
+   * Leaves out the records of other networks. Their rules and renames are refused like their rows,
+   * which would otherwise arrive without them once the token permits it.
+   */
   List<Edit> edits(List<Edit> all) {
-    return all.stream()
-        .filter(edit -> scope.isAll() || scope.networks().contains(edit.station().network()))
-        .toList();
+    all.stream()
+        .filter(
+            edit -> edit.change() instanceof Change.Rule || edit.change() instanceof Change.Rename)
+        .forEach(edit -> scope.require(edit.station().network()));
+    return all.stream().filter(edit -> scope.permits(edit.station().network())).toList();
   }
 
   void require(Tombstone deletion) {

@@ -28,6 +28,7 @@ import org.mesohub.config.NodeConfig.Peer;
 import org.mesohub.config.NodeConfig.Peer.Dial;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
+import org.mesohub.node.StationCalls;
 import org.mesohub.node.federation.FederationIT;
 import org.mesohub.proto.contract.Response;
 import org.mesohub.proto.contract.StatusCode;
@@ -168,6 +169,25 @@ class ForeignPushIT {
         "network,station,time,TMPF\n11,s1,2018-03-10T00:00:00Z,4.0\n"
             .getBytes(StandardCharsets.UTF_8));
     assertThat(FederationIT.rows(node, all)).containsExactly("11/s1 0: 4.0", "11/s3 0: 3.0");
+  }
+
+  @Test
+  void a_later_value_does_not_bring_a_bad_one_of_its_row_along() throws Exception {
+    var calls = new StationCalls(node);
+    calls.list("list.csv", "11,s1,Lake,40,-111\n");
+    String flag = calls.edit(StationCalls.flag("11/s1", "BAD")).getEdits(0).getId();
+    put(node, "11", "s1", 0, "1.0");
+    node.put(
+        "network,station,time,RELH\n11,s1,2018-03-10T00:00:00Z,50\n"
+            .getBytes(StandardCharsets.UTF_8));
+    put(node, "11", "s2", 1, "2.0");
+
+    awaitThere("s2,2018-03-11 00:00:00,11.0,2.0");
+
+    calls.edit("withdraw: '" + flag + "'");
+    NodeFixture.eventually(
+        "the withheld row",
+        () -> assertThat(there()).hasSize(2).first().asString().contains("s1,", ",1.0", ",50"));
   }
 
   @Test
