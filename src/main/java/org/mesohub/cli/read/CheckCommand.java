@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RefusesOptions;
@@ -24,6 +24,7 @@ import org.mesohub.quality.check.Checks;
 import org.mesohub.quality.check.Site;
 import org.mesohub.query.VariableNames;
 import org.mesohub.station.Change.Grade;
+import org.mesohub.station.Edit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -83,17 +84,17 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
     var contents = new ResultContents(query);
     try (NodeClient client = read.connect(console, query)) {
       var node = new NodeObservations(client, query, contents);
-      CheckOutcomes outcomes = run(node, query.getSelection(), variables);
+      CheckOutcomes outcomes = run(node, query, variables);
       SpanListing listing =
           unchecked
               ? SpanListing.ofUnchecked(outcomes.unchecked(), style)
               : SpanListing.ofFindings(outcomes.findings(), style);
       output.write(console, listing.render(console, format, output.guard()));
       if (!output.quiet) {
-        outcomes.summary(contents.rows(), !unchecked).forEach(console::message);
+        outcomes.summary(!unchecked).forEach(console::message);
       }
       if (flag && PeerOutcomeText.isIncomplete(node.end().getPeersList())) {
-        console.message("nothing flagged: rows may be missing; repeat it, or add --scope local");
+        console.message("nothing flagged: a peer failed; try again, or add --scope local");
       } else if (flag) {
         new FindingFlags(console, client, flagged, dryRun).store(outcomes.findings());
       }
@@ -102,24 +103,44 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
     }
   }
 
-  private static CheckOutcomes run(
-      NodeObservations node, Selection selection, Set<String> variables) {
+  private CheckOutcomes run(NodeObservations node, QueryRequest query, Set<String> variables) {
     var outcomes = new CheckOutcomes();
-    if (node.hasRows()) {
-      List<StationInfo> all = node.stations(Selection.getDefaultInstance());
-      boolean restricted =
-          selection.getStationsCount() + selection.getNetworksCount() > 0 || selection.hasBbox();
-      Set<StationKey> selected =
-          (restricted ? node.stations(selection) : all)
-              .stream().map(StationSites::key).collect(Collectors.toSet());
-      List<Site> sites = all.stream().flatMap(one -> StationSites.of(one).stream()).toList();
-      TimeRange range =
-          selection.getFromUs() == 0 && selection.getToUs() == 0
-              ? TimeRange.ALL
-              : new TimeRange(selection.getFromUs(), selection.getToUs());
-      new Checks(node, sites, node.flags()).run(selected::contains, variables, range, outcomes);
+    if (!node.hasRows()) {
+      return outcomes;
     }
+    Selection selection = query.getSelection();
+    Map<StationKey, StationInfo> all = node.stations(Selection.getDefaultInstance());
+    Set<StationKey> selected = all.keySet();
+    if (selection.hasBbox() || query.getAsOfCommit() != 0) {
+      // A listing has only the current ids, positions and periods of record.
+      Map<StationKey, StationInfo> surveyed = node.stationsOfRows();
+      surveyed.forEach((key, station) -> all.merge(key, station, StationSites::widened));
+      selected = surveyed.keySet();
+    } else if (selection.getStationsCount() + selection.getNetworksCount() > 0) {
+      selected = node.stations(selection).keySet();
+    }
+    List<Site> sites = all.values().stream().flatMap(one -> StationSites.of(one).stream()).toList();
+    TimeRange range =
+        selection.getFromUs() == 0 && selection.getToUs() == 0
+            ? TimeRange.ALL
+            : new TimeRange(selection.getFromUs(), selection.getToUs());
+    new Checks(node, sites, flags(node)).run(selected::contains, variables, range, outcomes);
     return outcomes;
+  }
+
+  private List<Edit> flags(NodeObservations node) {
+    try {
+      return node.flags();
+    } catch (CallException e) {
+      if (flag || !e.isCallerRefused()) {
+        throw e;
+      }
+      if (!read.output.quiet) {
+        console.message(
+            "flags are ignored, because listing them needs a token; --qc remove leaves out bad values");
+      }
+      return List.of();
+    }
   }
 
   private Grade grade() {

@@ -15,13 +15,14 @@ import org.mesohub.quality.check.Unchecked;
 
 /** Collects the outcomes of {@code check}, and summarizes them. */
 final class CheckOutcomes implements Checks.Outcomes {
-  /** Spans listed; a listing of more helps nobody. */
+  /** Bounds the heap. */
   private static final int SPANS_MAX = 100_000;
 
   private static final int NAMED_MAX = 3;
 
   private final List<Finding> findings = new ArrayList<>();
   private final List<Unchecked> unchecked = new ArrayList<>();
+  private final Map<StationKey, Long> tested = new TreeMap<>();
 
   @Override
   public void found(Finding finding) {
@@ -36,6 +37,11 @@ final class CheckOutcomes implements Checks.Outcomes {
     unchecked.add(values);
   }
 
+  @Override
+  public void tested(StationKey station, long rows) {
+    tested.merge(station, rows, Long::sum);
+  }
+
   List<Finding> findings() {
     findings.sort(Finding.ORDER);
     return findings;
@@ -47,7 +53,8 @@ final class CheckOutcomes implements Checks.Outcomes {
   }
 
   /** Lines for standard error; the count of rows is omitted if it is 0. */
-  List<String> summary(long rows, boolean withHint) {
+  List<String> summary(boolean withHint) {
+    long rows = tested.values().stream().mapToLong(Long::longValue).sum();
     var lines = new ArrayList<String>();
     String scope = rows == 0 ? "" : " in " + count(rows, "row");
     if (!findings.isEmpty()) {
@@ -66,6 +73,11 @@ final class CheckOutcomes implements Checks.Outcomes {
     } else if (rows > 0) {
       lines.add("no findings" + scope);
     }
+    List<StationKey> idle =
+        tested.keySet().stream().filter(one -> tested.getOrDefault(one, 0L) == 0).toList();
+    if (!idle.isEmpty()) {
+      lines.add("not checked: no selected values that have checks: " + names(idle));
+    }
     var groups = new TreeMap<Check, Map<Unchecked.Reason, List<Unchecked>>>();
     for (Unchecked values : unchecked()) {
       groups
@@ -83,15 +95,20 @@ final class CheckOutcomes implements Checks.Outcomes {
   private static String line(List<Unchecked> group) {
     Unchecked first = group.get(0);
     List<StationKey> stations = group.stream().map(Unchecked::station).distinct().toList();
-    boolean daily = first.check() == Check.DRY_GAUGE || first.check() == Check.WET_GAUGE;
+    String noun =
+        first.check() == Check.DRY_GAUGE || first.check() == Check.WET_GAUGE ? "day" : "value";
     return "not checked: %s, %s: %s of %s"
         .formatted(
             first.check(),
             first.reason(),
-            count(group.stream().mapToLong(Unchecked::rows).sum(), daily ? "day" : "value"),
-            stations.size() > NAMED_MAX
-                ? count(stations.size(), "station")
-                : stations.stream().map(StationKey::toString).collect(Collectors.joining(", ")));
+            count(group.stream().mapToLong(Unchecked::rows).sum(), noun),
+            names(stations));
+  }
+
+  private static String names(List<StationKey> stations) {
+    return stations.size() > NAMED_MAX
+        ? count(stations.size(), "station")
+        : stations.stream().map(StationKey::toString).collect(Collectors.joining(", "));
   }
 
   static String count(long number, String noun) {

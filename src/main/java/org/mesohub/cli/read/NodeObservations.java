@@ -1,6 +1,6 @@
 package org.mesohub.cli.read;
 
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +15,7 @@ import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -56,25 +57,51 @@ final class NodeObservations implements Observations {
     this.contents = contents;
   }
 
-  /** The stations of a selection, whatever their times. */
-  List<StationInfo> stations(Selection selection) {
+  /** The stations of a selection, whatever its times and its box. */
+  Map<StationKey, StationInfo> stations(Selection selection) {
     StationsRequest.Builder request =
         StationsRequest.newBuilder()
             .addAllStations(selection.getStationsList())
             .addAllNetworks(selection.getNetworksList())
             .setMaxStalenessMs(query.getMaxStalenessMs())
             .setScope(query.getScope());
-    if (selection.hasBbox()) {
-      request.setBbox(selection.getBbox());
-    }
-    var stations = new ArrayList<StationInfo>();
+    var stations = new LinkedHashMap<StationKey, StationInfo>();
     try (var pages =
         ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request.build())) {
       for (StationsResponse page = pages.next(); page != null; page = pages.next()) {
-        stations.addAll(page.getStationsList());
+        page.getStationsList().forEach(one -> stations.put(StationSites.key(one), one));
         note(page.getPeersList());
       }
     }
+    return stations;
+  }
+
+  /** Reads the query's rows to find their stations, with the times and variables of each. */
+  Map<StationKey, StationInfo> stationsOfRows() {
+    var found = new HashMap<StationKey, StationInfo.Builder>();
+    read(
+        query,
+        batch -> {
+          for (int row = 0; row < batch.rows(); row++) {
+            long time = batch.timeMicros()[row];
+            StationInfo.Builder station =
+                found.computeIfAbsent(
+                    batch.stationAt(row), absent -> StationInfo.newBuilder().setFirstUs(time));
+            station.setLastUs(time).setRows(station.getRows() + 1);
+            for (ColumnVector cells : batch.columns()) {
+              String variable = cells.column().variable();
+              if (cells.isPresent(row) && !station.getVariablesList().contains(variable)) {
+                station.addVariables(variable);
+              }
+            }
+          }
+        });
+    var stations = new HashMap<StationKey, StationInfo>();
+    found.forEach(
+        (key, station) -> {
+          station.getStationBuilder().setNetwork(key.network()).setId(key.station());
+          stations.put(key, station.build());
+        });
     return stations;
   }
 
@@ -125,25 +152,18 @@ final class NodeObservations implements Observations {
 
   /** Whether the query has any row. The node thereby validates it. */
   boolean hasRows() {
-    QueryRequest first = query.toBuilder().setLimit(1).build();
-    try (var result = QueryResultReader.open(client, ObservationServiceGrpcClient.Query, first)) {
-      boolean found = false;
-      for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
-        found |= batch.rows().rows() > 0;
-      }
-      note(result.peers());
-      return found;
-    }
+    var rows = new ResultContents(query);
+    read(query.toBuilder().setLimit(1).build(), rows::add);
+    return rows.rows() > 0;
   }
 
   private QueryEnd read(
       Selection selection, Set<String> variables, Consumer<ObservationBatch> rows) {
-    QueryRequest request =
-        query.toBuilder()
-            .setSelection(selection)
-            .clearVariables()
-            .addAllVariables(variables)
-            .build();
+    var request = query.toBuilder().setSelection(selection).clearVariables();
+    return read(request.addAllVariables(variables).build(), rows);
+  }
+
+  private QueryEnd read(QueryRequest request, Consumer<ObservationBatch> rows) {
     try (var result = QueryResultReader.open(client, ObservationServiceGrpcClient.Query, request)) {
       for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
         rows.accept(batch.rows());
@@ -187,7 +207,9 @@ final class NodeObservations implements Observations {
 
   private static Selection.Builder selection(Set<StationKey> stations, TimeRange range) {
     var selection = Selection.newBuilder().setFromUs(range.fromMicros()).setToUs(range.toMicros());
-    if (stations.size() <= NAMED_MAX) {
+    // A selector cannot name a network with a slash.
+    if (stations.size() <= NAMED_MAX
+        && stations.stream().noneMatch(station -> station.network().contains("/"))) {
       stations.forEach(station -> selection.addStations(station.toString()));
     }
     return selection;

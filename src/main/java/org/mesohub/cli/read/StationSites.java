@@ -30,10 +30,25 @@ final class StationSites {
     return new StationKey(station.getStation().getNetwork(), station.getStation().getId());
   }
 
+  private static boolean hasRows(StationInfo station) {
+    return station.getRows() != 0 || station.getFirstUs() != 0 || station.getLastUs() != 0;
+  }
+
+  /** A listed station, extended to the times and variables of rows that were read. */
+  static StationInfo widened(StationInfo listed, StationInfo read) {
+    StationInfo known = hasRows(listed) ? listed : read;
+    return listed.toBuilder()
+        .setFirstUs(Math.min(known.getFirstUs(), read.getFirstUs()))
+        .setLastUs(Math.max(known.getLastUs(), read.getLastUs()))
+        .setRows(Math.max(known.getRows(), read.getRows()))
+        .addAllVariables(read.getVariablesList())
+        .build();
+  }
+
   /** Empty for a station without rows. */
   static List<Site> of(StationInfo station) {
     var sites = new ArrayList<Site>();
-    if (station.getRows() == 0 && station.getFirstUs() == 0 && station.getLastUs() == 0) {
+    if (!hasRows(station)) {
       return sites;
     }
     var stored = new TimeRange(station.getFirstUs(), station.getLastUs() + 1);

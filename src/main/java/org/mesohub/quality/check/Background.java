@@ -42,6 +42,7 @@ final class Background {
     long[] times = batch.timeMicros();
     Cells.forEachRun(
         batch,
+        columns,
         sites,
         (site, from, to) -> {
           for (Cells cells : columns) {

@@ -60,7 +60,7 @@ final class Cells {
     var all = new ArrayList<Cells>();
     for (ColumnVector vector : batch.columns()) {
       Column column = vector.column();
-      Limits limits = Limits.BY_VARIABLE.get(column.variable());
+      Limits limits = Limits.of(column.variable());
       if (limits != null && column.kind() != ValueKind.TEXT) {
         String unit = VariableDictionary.variable(column.variable()).orElseThrow().unit();
         if (Units.convertible(column.unit(), unit)) {
@@ -71,9 +71,16 @@ final class Cells {
     return all;
   }
 
-  /** Divides a batch by site, and skips the rows of other stations. */
+  /**
+   * Divides a batch by site, and skips the rows of other stations. If two columns feed one series,
+   * runs are single rows, which keeps the series in time order.
+   */
   static void forEachRun(
-      ObservationBatch batch, Map<StationKey, List<Site>> sites, RunVisitor visitor) {
+      ObservationBatch batch,
+      List<Cells> columns,
+      Map<StationKey, List<Site>> sites,
+      RunVisitor visitor) {
+    boolean shared = columns.stream().map(one -> one.quantity).distinct().count() < columns.size();
     long[] times = batch.timeMicros();
     int[] stations = batch.station();
     for (int from = 0, to; from < batch.rows(); from = to) {
@@ -84,7 +91,8 @@ final class Cells {
       to = from + 1;
       if (found != null) {
         TimeRange period = found.period();
-        while (to < batch.rows() && stations[to] == stations[from] && period.contains(times[to])) {
+        int end = shared ? to : batch.rows();
+        while (to < end && stations[to] == stations[from] && period.contains(times[to])) {
           to++;
         }
         visitor.visit(found, from, to);

@@ -29,6 +29,9 @@ public final class Checks {
     void found(Finding finding);
 
     default void unchecked(Unchecked values) {}
+
+    /** Counts rows with a value of a requested variable; a station may be counted in parts. */
+    default void tested(StationKey station, long rows) {}
   }
 
   private final Observations observations;
@@ -59,34 +62,35 @@ public final class Checks {
   }
 
   /**
-   * @param variables some of {@link #variables()}
-   * @return the period that was read for comparison; empty if no station has rows in the range
+   * @param named some of {@link #variables()}
    */
-  public TimeRange run(
-      Predicate<StationKey> stations, Set<String> variables, TimeRange range, Outcomes outcomes) {
+  public void run(
+      Predicate<StationKey> stations, Set<String> named, TimeRange range, Outcomes outcomes) {
     List<Site> selected =
         sites.stream()
             .filter(site -> stations.test(site.station()))
             .filter(site -> !site.stored().intersect(range).isEmpty())
             .toList();
     if (selected.isEmpty()) {
-      return new TimeRange(0, 0);
+      return;
     }
     TimeRange stored =
-        new TimeRange(
-                selected.stream().mapToLong(site -> site.stored().fromMicros()).min().orElseThrow(),
-                selected.stream().mapToLong(site -> site.stored().toMicros()).max().orElseThrow())
-            .intersect(range);
+        selected.stream().map(Site::stored).reduce(Checks::hull).orElseThrow().intersect(range);
+    var variables = new TreeSet<>(named);
+    // A total may come from any kind of report.
+    boolean withGauges = Gauges.VARIABLES.stream().anyMatch(named::contains);
+    if (withGauges) {
+      variables.addAll(Gauges.VARIABLES);
+    }
     List<ReadPlan> plans = ReadPlan.of(sites, selected, variables, stored, groupHoursMax);
     Rules rules = Rules.of(new Ledger(flags));
     Rules forHistory = withoutOwnFlags(stations, range);
     for (ReadPlan plan : plans) {
-      checkValues(plan, variables, stored, rules, forHistory, outcomes);
-      if (Gauges.VARIABLES.stream().anyMatch(variables::contains)) {
-        checkGauges(plan, stored, rules, outcomes);
+      var sensors = checkValues(plan, variables, stored, rules, forHistory, outcomes).gauges();
+      if (withGauges && plan.checked().stream().anyMatch(Site::hasGauge)) {
+        readGauges(plan, stored).check(plan.checked(), sensors, stored, rules, outcomes);
       }
     }
-    return plans.get(0).context();
   }
 
   /**
@@ -102,7 +106,7 @@ public final class Checks {
     return Rules.of(new Ledger(flags.stream().filter(own.negate()).toList()));
   }
 
-  private void checkValues(
+  private RowChecks checkValues(
       ReadPlan plan,
       Set<String> variables,
       TimeRange range,
@@ -110,35 +114,32 @@ public final class Checks {
       Rules forHistory,
       Outcomes outcomes) {
     var read = new TreeSet<>(variables);
-    read.retainAll(Limits.BY_VARIABLE.keySet());
-    Set<StationKey> checked = stations(plan.checked());
-    if (read.isEmpty()) {
-      observations.readSelected(checked, variables, range, rows -> {});
-      return;
-    }
+    read.removeAll(Gauges.VARIABLES);
     Consistency.ALL.stream()
         .filter(rule -> variables.contains(rule.variable()))
         .forEach(rule -> read.add(rule.other()));
     if (read.contains("wind_from_direction")) {
       read.add("wind_speed");
     }
+    Set<StationKey> checked = stations(plan.checked());
     var background = new Background(plan.needed(), forHistory, plan.context());
-    for (TimeRange months : plan.earlierYears()) {
-      if (plan.checked().stream().anyMatch(site -> !site.stored().intersect(months).isEmpty())) {
-        observations.read(checked, read, months, background::add);
+    if (!read.isEmpty()) {
+      for (TimeRange months : plan.earlierYears()) {
+        if (plan.checked().stream().anyMatch(site -> !site.stored().intersect(months).isEmpty())) {
+          observations.read(checked, read, months, background::add);
+        }
       }
+      observations.read(stations(plan.needed()), read, plan.context(), background::add);
+      background.finish(plan.checked(), range);
     }
-    observations.read(stations(plan.needed()), read, plan.context(), background::add);
-    background.finish(plan.checked(), range);
+    read.addAll(variables);
     var rows = new RowChecks(background, plan.checked(), variables, rules, outcomes);
     observations.readSelected(checked, read, range, rows::add);
     rows.finish();
+    return rows;
   }
 
-  private void checkGauges(ReadPlan plan, TimeRange range, Rules rules, Outcomes outcomes) {
-    if (plan.checked().stream().noneMatch(Site::hasGauge)) {
-      return;
-    }
+  private Gauges readGauges(ReadPlan plan, TimeRange range) {
     List<Site> needed = plan.needed().stream().filter(Site::hasGauge).toList();
     TimeRange days =
         new TimeRange(
@@ -147,7 +148,12 @@ public final class Checks {
             .intersect(plan.context());
     var gauges = new Gauges(needed, days);
     observations.readTotals(stations(needed), days, gauges::add);
-    gauges.check(plan.checked(), range, rules, outcomes);
+    return gauges;
+  }
+
+  static TimeRange hull(TimeRange a, TimeRange b) {
+    return new TimeRange(
+        Math.min(a.fromMicros(), b.fromMicros()), Math.max(a.toMicros(), b.toMicros()));
   }
 
   private static Set<StationKey> stations(Collection<Site> sites) {

@@ -59,7 +59,8 @@ public record Finding(
     Target target =
         switch (check) {
           case PERSISTENCE, OFFSET, LEVEL -> Target.ofInstrument(column);
-          case DRY_GAUGE, WET_GAUGE -> new Target(column.variable(), null, Target.ANY, Target.ANY);
+          case DRY_GAUGE, WET_GAUGE ->
+              new Target(column.variable(), null, column.sensor(), Target.ANY);
           default ->
               new Target(
                   column.variable(), column.level(), column.sensor(), column.intervalSeconds());

@@ -9,25 +9,31 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Rules;
 import org.mesohub.quality.Target;
+import org.mesohub.station.Change;
 import org.mesohub.station.Change.Grade;
+import org.mesohub.station.Edit;
 
 /** Compares the daily totals of rain gauges with those of their nearest neighbours. */
 final class Gauges {
   static final Column TOTAL = Column.decimal(PlainNames.PRECIPITATION, 86_400, "mm");
-  static final List<String> VARIABLES = Target.ofInstrument(TOTAL).variables();
+  private static final Target ANY_GAUGE =
+      new Target(TOTAL.variable(), null, Target.ANY, Target.ANY);
+  static final List<String> VARIABLES = ANY_GAUGE.variables();
 
   /** Earlier days that may belong to a dry spell. */
   static final int HISTORY_DAYS = 7;
@@ -90,15 +96,42 @@ final class Gauges {
     }
   }
 
-  void check(Set<Site> checked, TimeRange range, Rules rules, Checks.Outcomes outcomes) {
+  /**
+   * @param sensors as {@link RowChecks#gauges}
+   */
+  void check(
+      Set<Site> checked,
+      Map<Site, SortedMap<Integer, TimeRange>> sensors,
+      TimeRange range,
+      Rules rules,
+      Checks.Outcomes outcomes) {
     var index = new NearestSites<>(totals.keySet().stream(), site -> site);
-    totals.forEach(
-        (site, own) -> {
-          if (checked.contains(site)) {
-            List<Site> near = index.near(site, Background.NEIGHBOURS_MAX, RADIUS_KM);
-            new Gauge(site, own, near, range, rules, outcomes).check();
-          }
-        });
+    for (Site site : checked) {
+      SortedMap<Integer, TimeRange> own = sensors.getOrDefault(site, new TreeMap<>());
+      float[] daily = totals.get(site);
+      if (daily != null) {
+        List<Site> near = index.near(site, Background.NEIGHBOURS_MAX, RADIUS_KM);
+        new Gauge(site, daily, own, near, range, rules, outcomes).check();
+      } else if (!own.isEmpty()) {
+        // Its reports give no totals, as rates do not.
+        TimeRange period = own.values().stream().reduce(Checks::hull).orElseThrow();
+        List<Integer> omitted =
+            IntStream.rangeClosed(period.firstDay().epochDay(), period.lastDay().epochDay())
+                .mapToObj(day -> day - firstDay)
+                .toList();
+        omit(site, Unchecked.Reason.TOO_FEW_REPORTS, omitted, outcomes);
+      }
+    }
+  }
+
+  private void omit(
+      Site site, Unchecked.Reason reason, List<Integer> omitted, Checks.Outcomes outcomes) {
+    long from = start(omitted.get(0));
+    long to = start(omitted.get(omitted.size() - 1) + 1);
+    for (Check check : List.of(Check.DRY_GAUGE, Check.WET_GAUGE)) {
+      outcomes.unchecked(
+          new Unchecked(site.station(), TOTAL, check, reason, from, to, omitted.size()));
+    }
   }
 
   private double total(Site site, int day) {
@@ -115,24 +148,34 @@ final class Gauges {
   private final class Gauge {
     private final Site site;
     private final float[] own;
+    private final SortedMap<Integer, TimeRange> sensors;
     private final List<Site> near;
     private final TimeRange range;
-    private final Rules rules;
+
+    /** Those of good or bad that concern its precipitation. */
+    private final List<Edit> flags;
+
     private final Checks.Outcomes outcomes;
     private final @Nullable Around[] around = new @Nullable Around[days];
 
     Gauge(
         Site site,
         float[] own,
+        SortedMap<Integer, TimeRange> sensors,
         List<Site> near,
         TimeRange range,
         Rules rules,
         Checks.Outcomes outcomes) {
       this.site = site;
       this.own = own;
+      this.sensors = sensors;
       this.near = near;
       this.range = range;
-      this.rules = rules;
+      var station = new StationSelector(site.station().network(), site.station().station());
+      flags =
+          rules.select(TimeRange.ALL, List.of(station), Set.of()).edits().stream()
+              .filter(Gauges::settles)
+              .toList();
       this.outcomes = outcomes;
     }
 
@@ -152,32 +195,19 @@ final class Gauges {
           }
         }
       }
-      omitted.forEach(this::omit);
+      omitted.forEach((reason, some) -> omit(site, reason, some, outcomes));
       forEachSpell(day -> own[day] < DRY, this::checkDry);
       forEachSpell(day -> own[day] >= WET + WET_FACTOR * wettestAround(day), this::checkWet);
-    }
-
-    private void omit(Unchecked.Reason reason, List<Integer> omitted) {
-      long from = start(omitted.get(0));
-      long to = start(omitted.get(omitted.size() - 1) + 1);
-      for (Check check : List.of(Check.DRY_GAUGE, Check.WET_GAUGE)) {
-        outcomes.unchecked(
-            new Unchecked(site.station(), TOTAL, check, reason, from, to, omitted.size()));
-      }
     }
 
     private boolean isSelected(int day) {
       return range.overlapsClosed(start(day), start(day + 1) - 1);
     }
 
-    /** Whether a flag of good or bad covers a part of a day. */
+    /** Whether a flag covers a part of a day. An amount at midnight may be of either day. */
     private boolean isSettled(int day) {
-      @Nullable Grade[] grades =
-          rules
-              .cover(96, row -> site.station(), row -> start(day) + (row + 1) * Day.MICROS / 96 - 1)
-              .grades(TOTAL);
-      return grades != null
-          && Stream.of(grades).anyMatch(grade -> grade == Grade.GOOD || grade == Grade.BAD);
+      var inside = new TimeRange(start(day) + 1, start(day + 1));
+      return flags.stream().anyMatch(flag -> flag.overlaps(inside));
     }
 
     private @Nullable Around around(int day) {
@@ -268,10 +298,23 @@ final class Gauges {
       // An amount belongs to the day in which it ends. The time of a daily table's row depends on
       // the zone of its put.
       TimeRange wrong = isDaily(site) ? null : new TimeRange(from + 1, to + 1);
+      // Totals prefer the first of several gauges.
+      int sensor =
+          sensors.entrySet().stream()
+              .filter(gauge -> gauge.getValue().overlapsClosed(from + 1, to))
+              .map(Map.Entry::getKey)
+              .findFirst()
+              .orElse(0);
       outcomes.found(
           new Finding(
               site.station(),
-              TOTAL,
+              new Column(
+                  TOTAL.variable(),
+                  "",
+                  sensor,
+                  TOTAL.intervalSeconds(),
+                  TOTAL.unit(),
+                  TOTAL.kind()),
               check,
               from,
               to,
@@ -284,6 +327,12 @@ final class Gauges {
                   .formatted(Finding.amount(value, "mm"), Finding.amount(expected, "mm")),
               wrong));
     }
+  }
+
+  private static boolean settles(Edit edit) {
+    return edit.change() instanceof Change.Flag flag
+        && flag.grade() != Grade.SUSPECT
+        && Objects.requireNonNull(Target.parse(flag.variable())).overlaps(ANY_GAUGE);
   }
 
   private static boolean isDaily(Site site) {

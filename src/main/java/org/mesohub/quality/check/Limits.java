@@ -115,6 +115,12 @@ record Limits(Step step, Persistence persistence, double climateMargin, @Nullabl
           Map.entry("relative_humidity_minimum", ONLY_CONSISTENCY),
           Map.entry("wind_speed_maximum", ONLY_CONSISTENCY));
 
+  /** Null for a variable without checks. The values of gauges have only their range. */
+  static @Nullable Limits of(String variable) {
+    return BY_VARIABLE.getOrDefault(
+        variable, Gauges.VARIABLES.contains(variable) ? ONLY_CONSISTENCY : null);
+  }
+
   private static Limits pressure(Spatial spatial) {
     return new Limits(
         new Step(150, 1_350, true), new Persistence(15, 8, 24, NONE, NONE, NONE), 4_000, spatial);

@@ -25,10 +25,7 @@ public interface Observations {
       TimeRange range,
       Consumer<ObservationBatch> rows);
 
-  /**
-   * As {@link #read}, in the same units, but only the rows that the caller wants checked. Called
-   * once for each group of stations, even if only gauges are checked.
-   */
+  /** As {@link #read}, in the same units, but only the rows that the caller wants checked. */
   default void readSelected(
       Set<StationKey> stations,
       Set<String> variables,

@@ -59,6 +59,8 @@ record ReadPlan(
     var plans = new ArrayList<ReadPlan>();
     var checked = new LinkedHashSet<Site>();
     var needed = new LinkedHashSet<Site>();
+    // A gauge has a slot for every day, however short its record.
+    long gaugeDays = (range.toMicros() - range.fromMicros()) / Day.MICROS;
     double hours = 0;
     for (Site site : inBands(selected)) {
       if (hours > hoursMax) {
@@ -70,7 +72,9 @@ record ReadPlan(
       checked.add(site);
       hours += 2 * hours(site, range);
       for (Site other : needed(site, neighbours)) {
-        hours += needed.add(other) ? hours(other, context) : 0;
+        if (needed.add(other)) {
+          hours += hours(other, context) + (other.hasGauge() ? gaugeDays : 0);
+        }
       }
     }
     plans.add(new ReadPlan(checked, needed, context, years));

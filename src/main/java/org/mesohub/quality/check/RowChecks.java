@@ -1,14 +1,19 @@
 package org.mesohub.quality.check;
 
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Rules;
 
 /** The second pass: tests each selected row against the {@link Background}. */
@@ -19,6 +24,7 @@ final class RowChecks {
   private final Rules rules;
   private final Checks.Outcomes outcomes;
   private final Map<Series, SeriesReport> reports = new LinkedHashMap<>();
+  private final Map<StationKey, Long> tested = new HashMap<>();
 
   /** A rule of consistency, and the position of the column that it compares with. */
   private record Partner(Consistency rule, int column) {}
@@ -45,21 +51,28 @@ final class RowChecks {
     long[] times = batch.timeMicros();
     var failed = new boolean[columns.size()][batch.rows()];
     var own = new @Nullable SeriesReport[columns.size()];
+    var counted = new BitSet();
     Cells.forEachRun(
         batch,
+        columns,
         sites,
         (site, from, to) -> {
           for (int i = 0; i < own.length; i++) {
             Cells cells = columns.get(i);
             SeriesReport report = null;
+            boolean reported = variables.contains(cells.column.variable());
             for (int row = from; row < to; row++) {
               if (cells.isPresent(row)) {
                 report = report == null ? report(site, cells) : report;
                 failed[i][row] = report.test(cells, row, times[row]);
+                if (reported) {
+                  counted.set(row);
+                }
               }
             }
             own[i] = report;
           }
+          tested.merge(site.station(), (long) counted.get(from, to).cardinality(), Long::sum);
           for (int i = 0; i < own.length; i++) {
             SeriesReport report = own[i];
             for (int row = from; row < to && report != null && !partners.get(i).isEmpty(); row++) {
@@ -114,7 +127,22 @@ final class RowChecks {
                 variables.contains(cells.column.variable()) ? outcomes : Checks.Outcomes.IGNORED));
   }
 
+  /** By site and sensor number, the period from the first to the last value of a gauge. */
+  Map<Site, SortedMap<Integer, TimeRange>> gauges() {
+    var gauges = new HashMap<Site, SortedMap<Integer, TimeRange>>();
+    reports.forEach(
+        (series, report) -> {
+          if (Gauges.VARIABLES.contains(series.quantity.variable())) {
+            gauges
+                .computeIfAbsent(series.site, absent -> new TreeMap<>())
+                .merge(series.quantity.sensor(), report.period(), Checks::hull);
+          }
+        });
+    return gauges;
+  }
+
   void finish() {
     reports.values().forEach(SeriesReport::finish);
+    sites.keySet().forEach(station -> outcomes.tested(station, tested.getOrDefault(station, 0L)));
   }
 }

@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueRange;
 
 /**
@@ -30,6 +31,11 @@ final class SeriesReport {
   /** The faults before this position have ended. */
   private int nextFault;
 
+  /** The bounds of all values, settled ones included. */
+  private long from = Long.MAX_VALUE;
+
+  private long to;
+
   private long lastTime;
   private double lastValue = Double.NaN;
   private boolean lastFailed;
@@ -42,6 +48,8 @@ final class SeriesReport {
 
   /** Tests a present value; returns whether it is wrong. */
   boolean test(Cells cells, int row, long time) {
+    from = Math.min(from, time);
+    to = time + 1;
     if (cells.isSettled(row)) {
       span = close(span);
       lastValue = Double.NaN;
@@ -58,6 +66,9 @@ final class SeriesReport {
       reportStep(cells, row, time, failed);
     } else if (!series.temporal.hasSteps() && !Double.isNaN(step.base())) {
       omit(Check.STEP, Unchecked.Reason.TOO_FEW_REPORTS, time);
+    }
+    if (series.temporal.isTooShort()) {
+      omit(Check.PERSISTENCE, Unchecked.Reason.TOO_LITTLE_HISTORY, time);
     }
     lastTime = time;
     lastValue = value;
@@ -203,6 +214,10 @@ final class SeriesReport {
               time);
     }
     inconsistent.add(time, cells.shown(row), cells.toShown(other.value(row)));
+  }
+
+  TimeRange period() {
+    return new TimeRange(from, to);
   }
 
   void isConsistent() {

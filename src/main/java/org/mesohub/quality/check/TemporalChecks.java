@@ -29,6 +29,8 @@ final class TemporalChecks {
   private final Limits limits;
   private final List<Run> runs = new ArrayList<>(0);
   private final List<Fault> spikes = new ArrayList<>(0);
+  private long reports;
+  private long firstTime;
   private long lastTime;
   private double lastValue = Double.NaN;
   private long runStart;
@@ -50,6 +52,7 @@ final class TemporalChecks {
 
   void add(long time, double value) {
     double change = value - lastValue;
+    firstTime = reports++ == 0 ? time : firstTime;
     hasSteps |= runReports > 0 && time - lastTime <= Limits.Step.GAP_MAX;
     if (change == 0) {
       runReports++;
@@ -99,6 +102,13 @@ final class TemporalChecks {
   /** Whether any two reports were close enough for the step check. */
   boolean hasSteps() {
     return hasSteps;
+  }
+
+  /** Whether the variable has a persistence limit that the whole series could not reach. */
+  boolean isTooShort() {
+    double hours = limits.persistence().fineHours();
+    return !Double.isNaN(hours)
+        && (reports < REPORTS_MIN || lastTime - firstTime < hours * Series.HOUR);
   }
 
   private boolean isFrozen(Run run) {

@@ -24,6 +24,7 @@ import org.mesohub.SharedData;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.client.StationCalls;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -138,15 +139,15 @@ class CheckIT {
 
   @Test
   void findings_become_flags_once_and_can_be_withdrawn() {
-    String check = "check --from 2024-05-01";
+    String check = "check -n own,other --from 2024-05-01";
     List<String> found = ok(check).rows;
     assertThat(found).hasSize(2);
     assertThat(found.get(0))
         .contains("S2,", "dry_gauge,2024-05-03T00:00:00Z,2024-05-04T00:00:00Z,1,0.0,,40.0,");
     assertThat(ok(check + " --flag --dry-run").err).contains("would flag 2 spans as bad");
-    String suspect = withdrawal(ok(check + " --flag --as suspect"));
+    String suspect = withdrawal(ok(check + " --flag --as suspect"), "2");
     assertThat(ok(check + " --flag --as suspect").err).contains("nothing new to flag");
-    String bad = withdrawal(ok(check + " --flag"));
+    String bad = withdrawal(ok(check + " --flag"), "2");
 
     assertThat(ok("get -s S1 -v air_temperature --qc remove --from 2024-05-07T23:00:00Z").rows)
         .filteredOn(row -> !row.endsWith(","))
@@ -161,9 +162,79 @@ class CheckIT {
     assertThat(ok(check).rows).isEqualTo(found);
   }
 
-  private static String withdrawal(Run run) {
-    assertThat(run.err).contains("flagged 2 spans");
+  private static String withdrawal(Run run, String spans) {
+    assertThat(run.err).contains("flagged " + spans + " spans");
     return run.err.split("undo with: mesohub ", -1)[1].lines().findFirst().orElseThrow();
+  }
+
+  private static void put(String table) {
+    node.put(table.getBytes(UTF_8));
+  }
+
+  @Test
+  void rows_without_a_variable_that_has_checks_have_not_passed() {
+    put("network,station,time,SOLR\nsun,PV,2020-01-01T12:00:00Z,300\n");
+    assertThat(ok("check -n sun").err)
+        .isEqualTo("mesohub: not checked: no selected values that have checks: sun/PV\n");
+  }
+
+  @Test
+  void a_box_selects_the_rows_of_a_station_that_has_left_it() {
+    put(
+        """
+        network,station,time,latitude,longitude,air_temperature[Cel]
+        van,V,2019-01-01T00:00:00Z,-30,20,99
+        van,V,2019-01-02T00:00:00Z,-33,20,98
+        """);
+    assertThat(ok("check --bbox 19,-31,21,-29").rows)
+        .singleElement()
+        .asString()
+        .startsWith("van,V,air_temperature[Cel],range,2019-01-01T00:00:00Z,");
+  }
+
+  @Test
+  void an_earlier_commit_is_checked_under_its_ids() {
+    String rows = "network,station,time,air_temperature[Cel]\npast,OLD,2018-01-01T00:00:00Z,99\n";
+    long commit = node.put(rows.getBytes(UTF_8)).getCommit();
+    var rename =
+        new Edit(new StationKey("past", "OLD"), TimeRange.ALL, new Change.Rename("NEW"), "");
+    var request = EditRequest.newBuilder().addEdits(EditCodec.write(rename)).build();
+    NodeFixture.await(node.call(StationServiceGrpcClient.Edit, List.of(request)));
+    assertThat(ok("check -n past --as-of " + commit).rows)
+        .singleElement()
+        .asString()
+        .startsWith("past,OLD,air_temperature[Cel],range,");
+  }
+
+  @Test
+  void a_blocked_gauge_does_not_flag_the_second_gauge_of_its_station() {
+    String amount = "lwe_thickness_of_precipitation_amount";
+    var rows = new StringBuilder("network,station,time,latitude,longitude,");
+    rows.append("%1$s[mm]/3600s,%1$s[mm]#1/3600s\n".formatted(amount));
+    for (int row = 0; row < 4 * 24; row++) {
+      Instant time = Instant.parse("2016-01-01T01:00:00Z").plusSeconds(3_600L * (row % 24));
+      rows.append("twin,G%d,%s,10.0%1$d,10,%d,1\n".formatted(row / 24, time, row < 24 ? 0 : 1));
+    }
+    put(rows.toString());
+    assertThat(ok("check -n twin --flag").err).contains("dry_gauge 1", "flagged 1 span");
+    assertThat(ok("get -s G0 -v " + amount + " --qc remove").rows)
+        .hasSize(24)
+        .allMatch(row -> row.endsWith(",,1"));
+  }
+
+  @Test
+  void more_flags_than_fit_a_request_are_stored_and_withdrawn() {
+    int spans = StationCalls.EDITS_MAX + 1;
+    var rows = new StringBuilder("network,station,time,relative_humidity_maximum[%]\n");
+    for (int row = 0; row < 2 * spans; row++) {
+      Instant time = Instant.parse("2015-01-01T00:00:00Z").plusSeconds(60L * row);
+      rows.append("many,H,%s,%d\n".formatted(time, row % 2 == 0 ? 999 : 50));
+    }
+    put(rows.toString());
+    String undo = withdrawal(ok("check -n many --flag"), "2,001");
+    assertThat(ok("check -n many").rows).isEmpty();
+    ok(undo);
+    assertThat(ok("check -n many").rows).hasSize(spans);
   }
 
   @Test

@@ -27,6 +27,7 @@ import org.mesohub.station.Edit;
 
 class ChecksTest {
   private static final Column DEW_POINT = Column.decimal("dew_point_temperature", 0, "Cel");
+  private static final Column HOURLY_RAIN = Column.decimal(Gauges.TOTAL.variable(), 3_600, "mm");
 
   /** Station, check, first and last hour, and rows. */
   private static List<String> spans(List<Finding> findings) {
@@ -274,6 +275,59 @@ class ChecksTest {
     List<Finding> found = network.check();
     assertThat(spans(found)).containsExactly("S2 dry_gauge 48-120 3", "S8 wet_gauge 144-168 1");
     assertThat(found.get(0).evidence()).isEqualTo("0 mm while its neighbours had 40 mm");
+  }
+
+  @Test
+  void a_flag_on_one_amount_settles_its_day() {
+    var network = new Network();
+    for (int station = 0; station < 5; station++) {
+      network.place(station, 0, 1);
+      network.totals.add(
+          new Observations.DailyTotal(key(station), Day.of(at(0)), station == 2 ? 90 : 0, 1));
+    }
+    assertThat(spans(network.check())).containsExactly("S2 wet_gauge 0-24 1");
+    var amount = new Change.Flag(HOURLY_RAIN.variable() + "/3600s", Grade.GOOD);
+    network.flag(new Edit(key(2), new TimeRange(at(14), at(14) + 1), amount, "a cloudburst"));
+    assertThat(network.check()).isEmpty();
+  }
+
+  @Test
+  void a_gauge_without_totals_has_its_range_checked_and_is_not_compared() {
+    var network = alone(2);
+    network.put(0, HOURLY_RAIN, HOUR, 999);
+    network.put(0, HOURLY_RAIN, 30 * HOUR, 1);
+    assertThat(spans(network.check())).containsExactly("S0 range 1-1 1");
+    assertThat(network.unchecked)
+        .extracting(Unchecked::check, Unchecked::rows)
+        .containsExactly(tuple(Check.DRY_GAUGE, 2L), tuple(Check.WET_GAUGE, 2L));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"60, 9, true", "60, 10, false", "5, 60, true", "5, 80, false"})
+  void a_record_too_short_to_freeze_is_not_checked(int minutes, int reports, boolean omitted) {
+    var network = alone(1);
+    for (int i = 0; i < reports; i++) {
+      network.put(0, TEMPERATURE, i * minutes * HOUR / 60, 10 + i % 2);
+    }
+    network.check();
+    assertThat(network.unchecked.stream().anyMatch(one -> one.check() == Check.PERSISTENCE))
+        .isEqualTo(omitted);
+  }
+
+  @Test
+  void a_series_that_alternates_between_units_stays_in_time_order() {
+    var network = alone(1);
+    Column fahrenheit = Column.decimal("air_temperature", 0, "[degF]");
+    for (int hour = 0; hour < 20; hour++) {
+      double value = hour == 10 ? 30 : hour;
+      network.put(
+          0,
+          hour % 2 == 0 ? TEMPERATURE : fahrenheit,
+          hour * HOUR,
+          hour % 2 == 0 ? value : value * 1.8 + 32);
+    }
+    assertThat(spans(network.check()))
+        .containsExactlyInAnyOrder("S0 step 9-10 2", "S0 spike 10-10 1", "S0 step 10-11 2");
   }
 
   @Test

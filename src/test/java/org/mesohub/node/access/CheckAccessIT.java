@@ -1,0 +1,47 @@
+package org.mesohub.node.access;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.node.Federation;
+
+/** The command {@code check} without a token, and without one of its peers. */
+class CheckAccessIT {
+  private static final String SECURITY =
+      """
+      security:
+        anonymous: [read]
+        tokens:
+          - {principal: ops, token: ops-token, rights: [read, put, curate]}
+      """;
+  private static final String ROWS =
+      "network,station,time,air_temperature[Cel]\nopen,A,2018-03-01T12:00:00Z,99\n";
+
+  @Test
+  void findings_are_listed_but_flagged_only_after_a_complete_read(@TempDir Path folder)
+      throws Exception {
+    try (var nodes = new Federation(folder, List.of("far", "near"))) {
+      int port = nodes.start("near", SECURITY, nodes.peer("far")).port();
+      var ops = new Client(port, "ops-token");
+      ops.ok("put -", ROWS);
+
+      Client.Result anonymous = new Client(port, "").run("check --scope=local", "");
+      assertThat(anonymous.code()).as(anonymous.err()).isZero();
+      assertThat(anonymous.out()).contains("open,A,air_temperature[Cel],range,");
+      assertThat(anonymous.err()).contains("flags are ignored");
+
+      Client.Result partial = ops.run("check --flag", "");
+      assertThat(partial.code()).as(partial.err()).isEqualTo(ExitCode.PARTIAL);
+      assertThat(partial.out()).isEqualTo(anonymous.out());
+      assertThat(partial.err()).contains("nothing flagged", "INCOMPLETE: far");
+      assertThat(ops.ok("flag --list")).doesNotContain("range");
+
+      ops.ok("check --flag --scope=local");
+      assertThat(ops.ok("flag --list")).contains("check range");
+    }
+  }
+}
