@@ -149,7 +149,7 @@ public final class World implements ChunkSource {
   }
 
   /** One more edit, as part of a commit that is not before those of the others. */
-  void edit(long number, StationKey station, TimeRange period, Change change) {
+  public void edit(long number, StationKey station, TimeRange period, Change change) {
     var stamp = new Stamp("e" + edits.size(), "", number, edits.size(), "", "");
     edits.add(new Edit(station, period, change, "", stamp, 0));
   }

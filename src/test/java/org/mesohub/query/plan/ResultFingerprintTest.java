@@ -2,6 +2,7 @@ package org.mesohub.query.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Condition;
@@ -20,11 +22,13 @@ import org.mesohub.query.Query;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.QueryEngineTest;
 import org.mesohub.query.RandomQueries;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VersionRead;
 import org.mesohub.query.WhereParser;
 import org.mesohub.query.World;
 import org.mesohub.segment.VersionRank;
+import org.mesohub.station.Change;
 
 class ResultFingerprintTest {
   private static final long HOUR = 60 * World.MINUTE;
@@ -85,7 +89,7 @@ class ResultFingerprintTest {
   /** Whoever adds something to a query adds it to the name of its answer, and here. */
   @Test
   void everythingOfAQueryIsInTheName() {
-    assertThat(Query.class.getRecordComponents()).hasSize(11);
+    assertThat(Query.class.getRecordComponents()).hasSize(12);
     assertThat(Selection.class.getRecordComponents()).hasSize(5);
     assertThat(Condition.class.getRecordComponents()).hasSize(4);
     var world = new World(5, 5, 60, HOUR);
@@ -104,6 +108,13 @@ class ResultFingerprintTest {
           .as("%s", quality)
           .isEqualTo(quality == Quality.KEEP);
     }
+    String unruled = name(world, all, false);
+    var offset = new Change.Adjust("air_temperature", Change.Operation.OFFSET, BigDecimal.ONE, "K");
+    world.edit(++world.commit, new StationKey("1", "A"), TimeRange.ALL, offset);
+    assertThat(RuleMode.values())
+        .extracting(mode -> name(world, all.toBuilder().rules(mode).build(), false))
+        .doesNotHaveDuplicates()
+        .endsWith(unruled);
   }
 
   /** With what may stand in any order in one order. */
