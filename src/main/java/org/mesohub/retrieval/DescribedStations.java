@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
@@ -136,8 +137,9 @@ public final class DescribedStations {
 
   /** The history that a station would have with other entries. */
   public History history(StationKey key, List<Edit> edits) {
-    History history = base(undated(key));
-    for (Edit edit : edits) {
+    StationDescription base = undated(key);
+    History history = base(base);
+    for (Edit edit : heeded(base, edits)) {
       history = history.with(edit);
     }
     return history.withFormerIds(
@@ -164,6 +166,35 @@ public final class DescribedStations {
     return history;
   }
 
+  /** An undated line that another cluster has copied here leaves this cluster's undated fields. */
+  private static List<Edit> heeded(@Nullable StationDescription base, List<Edit> edits) {
+    if (edits.stream().allMatch(edit -> edit.stamp().cluster().isEmpty())) {
+      return edits;
+    }
+    Description own = base == null ? Description.NONE : base.description();
+    var heeded = new ArrayList<Edit>(edits.size());
+    for (Edit edit : edits) {
+      Change change = edit.change();
+      if (change instanceof Change.Remove) {
+        own = Description.NONE;
+      } else if (change instanceof Change.Describe line && edit.period().equals(TimeRange.ALL)) {
+        if (edit.stamp().cluster().isEmpty()) {
+          own = own.updatedBy(line.values());
+        } else if (edit.stamp().isOfList()) {
+          change =
+              new Change.Describe(
+                  line.values().withoutChangesOf(own),
+                  line.cleared(),
+                  line.identifiers(),
+                  line.attributes(),
+                  line.keepsHistory());
+        }
+      }
+      heeded.add(edit.with(change));
+    }
+    return heeded;
+  }
+
   private static History base(@Nullable StationDescription undated) {
     return undated == null ? History.NONE : History.of(undated.description());
   }
@@ -173,7 +204,7 @@ public final class DescribedStations {
     StationDescription base = undated(key);
     String source = base == null ? null : base.source();
     History history = base(base);
-    List<Edit> edits = entries(key);
+    List<Edit> edits = heeded(base, entries(key));
     for (Edit edit : edits) {
       History before = history;
       history = base == null && edits.size() == 1 ? before : before.with(edit);

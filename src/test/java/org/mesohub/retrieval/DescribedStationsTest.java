@@ -9,8 +9,13 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Change;
+import org.mesohub.station.Description;
+import org.mesohub.station.Edit;
 import org.mesohub.station.History;
 import org.mesohub.station.Ledger;
+import org.mesohub.station.Stamp;
 
 class DescribedStationsTest {
   private static final StationKey LOWER = new StationKey("raws", "AB1");
@@ -30,6 +35,24 @@ class DescribedStationsTest {
             new DescribedStations(new TreeMap<>(both), Ledger.EMPTY, Set.of()).describe(UPPER, 0))
         .extracting(StationDescription::name, StationDescription::state)
         .containsExactly("Upper", "UT");
+  }
+
+  private static Edit line(String cluster, int time, Description values) {
+    var stamp = new Stamp("b" + time, cluster, time, time, "", "list");
+    return new Edit(LOWER, TimeRange.ALL, Change.Describe.listed(values), "", stamp, 0);
+  }
+
+  @Test
+  void a_copied_list_fills_in_the_own_lists_and_does_not_overwrite_them() {
+    var base = new TreeMap<>(Map.of(LOWER, description(LOWER, "Own", "")));
+    var edits =
+        List.of(
+            line("", 1, Description.of("40.25", "-111.25")),
+            line("peer", 2, Description.of("40", "-111", "", "Theirs", "ID")),
+            line("peer", 3, Description.of("41", "-112", "", "Theirs", "UT")));
+
+    assertThat(new DescribedStations(base, new Ledger(edits), Set.of()).history(LOWER))
+        .isEqualTo(History.of(Description.of("40.25", "-111.25", "", "Own", "UT")));
   }
 
   @Test
