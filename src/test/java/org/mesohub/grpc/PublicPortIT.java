@@ -194,6 +194,7 @@ class PublicPortIT {
             .containsExactlyInAnyOrder(
                 "mesohub.v1.ObservationService",
                 "mesohub.v1.BackupService",
+                "mesohub.v1.StationService",
                 "mesohub.v1.ObjectService",
                 "grpcComm.CommunicationService",
                 HEALTH,

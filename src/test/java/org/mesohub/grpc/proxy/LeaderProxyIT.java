@@ -242,7 +242,8 @@ class LeaderProxyIT {
     assertThat(headers.get(0).toString()).doesNotContain("a-secret");
     String grant = headers.get(0).get(ProxyHeaders.RIGHTS);
     assertThat(grant.replaceFirst("credential=[0-9a-f]{16}$", "credential").split(","))
-        .containsExactlyInAnyOrder("read", "put", "delete", "peer", "admin", "credential");
+        .containsExactlyInAnyOrder(
+            "read", "put", "delete", "peer", "admin", "curate", "credential");
     assertThat(headers.get(0).get(ProxyHeaders.RELAYED)).isEqualTo("n2");
   }
 

@@ -68,6 +68,7 @@ class StationListIT {
                 .clearFirstDay()
                 .clearLastDay()
                 .clearWithoutPosition()
+                .clearNotes()
                 .build());
     assertThat(counts(put(HEADING + HILL + KIYA, 0))).containsExactly(0L, 2L, 0L, 0L);
     List<StationInfo> before = stations(StationsRequest.getDefaultInstance());
