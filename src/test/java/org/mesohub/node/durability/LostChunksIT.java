@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,12 +44,20 @@ class LostChunksIT {
   private static final String LOST_DAY = "2018-03-17";
   private static final String ERDDAP =
       "/erddap/tabledap/observations.csv?station,time,air_temperature";
+
+  /** Long enough to be stored in a page. */
   private static final String STATIONS =
       "primary id,secondary id,station name,state,country,latitude,longitude,elevation,"
           + "mesowest network id,network name,status,primary provider id,primary provider,"
           + "secondary provider id,secondary provider,tertiary provider id,tertiary provider,"
           + "wims_id;\n"
-          + "A1,,Chris Crusta Airport,LA,US,29.97578,-92.08422,4.9,1,NWS/FAA,ACTIVE,2,NWS,,,,,;\n";
+          + "A1,,Chris Crusta Airport,LA,US,29.97578,-92.08422,4.9,1,NWS/FAA,ACTIVE,2,NWS,,,,,;\n"
+          + IntStream.range(0, 400)
+              .mapToObj(
+                  i ->
+                      "B%d,,Field %1$d,LA,US,30.1,-92.1,5,1,NWS/FAA,ACTIVE,2,NWS,,,,,;\n"
+                          .formatted(i))
+              .collect(Collectors.joining());
 
   enum Fault {
     MISSING_MANIFEST,
