@@ -18,6 +18,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.StationEdits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
@@ -51,6 +52,7 @@ public final class EditPlan {
   private final NodeApi node;
   private final StationEdits.Request request;
   private final Map<String, List<StationInfo>> byId = new HashMap<>();
+  private final List<String> unlisted = new ArrayList<>();
   private final List<Edit> resolved = new ArrayList<>();
   private final Set<String> warnings = new LinkedHashSet<>();
   private final Set<StationKey> created = new HashSet<>();
@@ -88,6 +90,15 @@ public final class EditPlan {
     return node.listStations(new Selection(TimeRange.ALL, named, Set.of(), null, List.of()))
         .map(
             listed -> {
+              listed.peers().stream()
+                  .filter(PeerOutcome::isIncomplete)
+                  .forEach(
+                      peer ->
+                          unlisted.add(
+                              "cluster "
+                                  + peer.cluster()
+                                  + " did not list its stations, so the names were not compared with those"));
+              warnings.addAll(unlisted);
               for (StationInfo station : listed.items()) {
                 Stream.concat(
                         Stream.of(station.key().station()), station.history().formerIds().stream())
@@ -214,12 +225,13 @@ public final class EditPlan {
         || (fields.values().get(Field.NAME) + fields.values().get(Field.LATITUDE)).isEmpty()) {
       throw new ApiException(
           Reason.NOT_FOUND,
-          "station '%.140s' is not known; see 'mesohub stations'%s"
+          "station '%.140s' is not known; see 'mesohub stations'%s%s"
               .formatted(
                   asked.network().isEmpty() ? asked.station() : asked,
                   edit.change() instanceof Change.Describe
                       ? ", or write a new one as NETWORK/ID and give its name or position"
-                      : ""));
+                      : "",
+                  unlisted.stream().map(peer -> "; " + peer).collect(Collectors.joining())));
     }
     created.add(asked);
     warnings.add("station " + asked + " is new");

@@ -12,6 +12,7 @@ import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.quality.check.Check;
@@ -40,24 +41,19 @@ record SpanListing(List<String> heading, String kinds, List<Line> lines, RowStyl
     for (Finding one : findings) {
       boolean isMean = one.check() == Check.OFFSET || one.check() == Check.LEVEL;
       lines.add(
-          new Line(
+          line(
+              style,
+              one.station(),
+              one.column(),
+              one.check(),
               one.fromMicros(),
               one.toMicros(),
-              List.of(
-                  one.station().network(),
-                  one.station().station(),
-                  style.heading(one.column()),
-                  one.check().toString(),
-                  style.time(one.fromMicros()),
-                  style.time(one.toMicros()),
-                  Long.toString(one.rows()),
-                  number(one.value(), isMean ? 1e2 : 1e6),
-                  number(one.next(), 1e6),
-                  number(one.expected(), 1e2),
-                  one.neighbours().stream()
-                      .map(StationKey::toString)
-                      .collect(Collectors.joining(" ")),
-                  one.evidence())));
+              one.rows(),
+              number(one.value(), isMean ? 1e2 : 1e6),
+              number(one.next(), 1e6),
+              number(one.expected(), 1e2),
+              one.neighbours().stream().map(StationKey::toString).collect(Collectors.joining(" ")),
+              one.evidence()));
     }
     return of("value,next,expected,neighbours,evidence", "nnntt", lines, style);
   }
@@ -66,20 +62,41 @@ record SpanListing(List<String> heading, String kinds, List<Line> lines, RowStyl
     List<Line> lines = new ArrayList<>();
     for (Unchecked one : unchecked) {
       lines.add(
-          new Line(
+          line(
+              style,
+              one.station(),
+              one.column(),
+              one.check(),
               one.fromMicros(),
               one.toMicros(),
-              List.of(
-                  one.station().network(),
-                  one.station().station(),
-                  style.heading(one.column()),
-                  one.check().toString(),
-                  style.time(one.fromMicros()),
-                  style.time(one.toMicros()),
-                  Long.toString(one.rows()),
-                  one.reason().toString())));
+              one.rows(),
+              one.reason().toString()));
     }
     return of("reason", "t", lines, style);
+  }
+
+  /** The cells of {@link #SPAN_HEADING}, then the further ones. */
+  private static Line line(
+      RowStyle style,
+      StationKey station,
+      Column column,
+      Check check,
+      long from,
+      long to,
+      long rows,
+      String... further) {
+    var cells =
+        new ArrayList<>(
+            List.of(
+                station.network(),
+                station.station(),
+                style.heading(column),
+                check.toString(),
+                style.time(from),
+                style.time(to),
+                Long.toString(rows)));
+    cells.addAll(List.of(further));
+    return new Line(from, to, cells);
   }
 
   private static SpanListing of(String heading, String kinds, List<Line> lines, RowStyle style) {

@@ -39,18 +39,12 @@ record ResultWithEdits(AnswerStream result, AnswerHeader header) implements Answ
     var ledger = new Ledger(Stream.concat(own.stream(), context.edits().stream()).toList());
     Context sent =
         knowsEdits
-            ? context.with(bounded(ledger.all(), query))
+            ? context.with(bounded(ledger.all()))
             : forOlder(context, ledger, query, cluster);
     return new ResultWithEdits(result, new AnswerHeader(header.commit(), header.columns(), sent));
   }
 
-  private static List<Edit> bounded(List<Edit> edits, Query query) {
-    // Resolved rows are right without their rules, but would be dropped without their renames.
-    List<Edit> sent =
-        edits.size() <= QueryEdits.EDITS_MAX || query.versions() != null
-            ? edits
-            : new Ledger(edits)
-                .inForce().stream().filter(edit -> edit.change() instanceof Change.Rename).toList();
+  private static List<Edit> bounded(List<Edit> sent) {
     if (sent.size() > QueryEdits.EDITS_MAX) {
       throw new ApiException(
           ApiException.Reason.INVALID,

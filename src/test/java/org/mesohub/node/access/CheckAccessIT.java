@@ -42,6 +42,10 @@ class CheckAccessIT {
 
       ops.ok("check --flag --scope=local");
       assertThat(ops.ok("flag --list")).contains("check range");
+
+      String flag = "flag -v air_temperature --from 2018-03-01 --as good --reason hot -s ";
+      assertThat(ops.run(flag + "A", "").err()).contains("cluster far did not list");
+      assertThat(ops.run(flag + "B", "").err()).contains("not known", "cluster far did not list");
     }
   }
 }
