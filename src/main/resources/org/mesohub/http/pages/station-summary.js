@@ -19,7 +19,9 @@ const LATEST = [
 /** @type {(station: import("./search.js").Station, context: import("./station.js").Context) => HTMLElement} */
 export function metadata(station, { range, units, zone }) {
   const { latitude, longitude, elevation, first, last } = sitedAt(station, range.to);
-  const changes = station.sitings?.slice(1).map(({ from }) => localDate(from, zone)) ?? [];
+  // The first row brings a position, but is no move.
+  const moves = station.sitings?.slice(1).filter(({ from }) => from > (first ?? -Infinity)) ?? [];
+  const changes = moves.map(({ from }) => localDate(from, zone));
   const local = stationZone(station);
   const degrees = (/** @type {number} */ value, /** @type {string} */ sides) => `${Math.abs(value).toFixed(3)}° ${sides[Number(value < 0)]}`;
   const facts = [
