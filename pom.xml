@@ -43,6 +43,8 @@
     <vertx.hazelcast.version>5.0.10</vertx.hazelcast.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <vertx.grpc.version>5.0.7</vertx.grpc.version>
+    <vertx.mail.version>5.0.8</vertx.mail.version>
+    <vertx.mqtt.version>5.0.8</vertx.mqtt.version>
     <!-- A newer driver may need a later wire version than the embedded engine has. -->
     <mongodb.driver.version>5.15.0</mongodb.driver.version>
     <mongo.java.server.version>1.47.0</mongo.java.server.version>
@@ -126,6 +128,26 @@
         <groupId>io.vertx</groupId>
         <artifactId>vertx-web</artifactId>
         <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-web-client</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-auth-common</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-mail-client</artifactId>
+        <version>${vertx.mail.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-mqtt</artifactId>
+        <version>${vertx.mqtt.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
@@ -259,6 +281,18 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-web</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-web-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-mail-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-mqtt</artifactId>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>

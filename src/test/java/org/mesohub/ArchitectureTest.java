@@ -49,7 +49,8 @@ class ArchitectureTest {
       catalog: proto observation station quality segment placement;
       query: hash observation station quality segment catalog;
       statistics: observation station query;
-      web: hash observation station format segment query statistics;
+      overview: observation station quality query statistics;
+      web: hash observation station format segment query statistics overview;
       export: hash observation format;
       routing: hash;
       tls:;
@@ -57,11 +58,12 @@ class ArchitectureTest {
       store: concurrent segment placement;
       replication: proto concurrent segment placement catalog routing tls store;
       cluster: concurrent proto placement catalog;
-      api: observation station format segment placement catalog query routing store;
+      api: observation station format segment placement catalog query overview routing store;
       admission: api;
-      access: hash observation station segment catalog query routing store api;
+      access: hash observation station segment catalog query overview routing store api;
       analysis: hash observation station quality query statistics api;
-      config: placement tls api;
+      monitor: concurrent observation station quality catalog query statistics overview api analysis;
+      config: observation format query placement tls api;
       retrieval: observation station quality segment catalog query store cluster api admission;
       cache: concurrent hash observation query routing api;
       ingest: proto hash concurrent observation station quality format segment catalog query store cluster api
@@ -74,8 +76,11 @@ class ArchitectureTest {
           upkeep;
       backup: proto concurrent segment catalog query routing store cluster api retrieval
           ingest upkeep;
-      http: hash observation station format catalog query statistics web routing store api access admission analysis cache;
-      grpc: proto hash observation station quality format segment placement catalog query statistics routing tls store api access admission analysis cache http;
+      alerts: proto hash concurrent observation station catalog query overview cluster api analysis config;
+      mqtt: hash concurrent observation format api config;
+      http: hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache;
+      grpc: proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http;
+      senders: hash observation format api access config grpc;
       forward: proto concurrent observation station quality format segment catalog query routing tls store api
           grpc;
       recovery: concurrent proto observation segment placement catalog query tls store cluster config
@@ -85,10 +90,10 @@ class ArchitectureTest {
           api config retrieval ingest objects upkeep deletion grpc forward host;
       coordination: concurrent proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;
-      node: proto observation format segment placement catalog query routing tls bus store
+      node: proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
-      cli: proto observation station quality format segment placement catalog query statistics web export tls api config grpc recovery
+      cli: proto observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
           node;
       """;
 
@@ -133,6 +138,7 @@ class ArchitectureTest {
     "org.mesohub.placement..",
     "org.mesohub.routing..",
     "org.mesohub.query..",
+    "org.mesohub.overview..",
     "org.mesohub.export..",
     "org.mesohub.web.."
   };

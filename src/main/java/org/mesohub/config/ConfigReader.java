@@ -97,7 +97,10 @@ final class ConfigReader {
             http(root.section("http")),
             access,
             log(root.section("log")),
-            profiles == null ? null : folder.resolve(profiles));
+            profiles == null ? null : folder.resolve(profiles),
+            AlertReader.read(root, folder),
+            SenderReader.read(root, folder),
+            MqttReader.read(root, folder));
     if (!config.listen().isLoopback() && config.isOpen()) {
       root.problem(
           "listen",

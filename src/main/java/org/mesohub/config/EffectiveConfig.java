@@ -106,6 +106,9 @@ public final class EffectiveConfig {
     line(out, 1, "enabled", config.compaction().enabled());
     line(out, 1, "idle", Units.formatDuration(config.compaction().idle()));
     federation(out, config.federation());
+    AlertReader.render(out, config.alerts());
+    SenderReader.render(out, config.senders());
+    MqttReader.render(out, config.mqtt());
     out.append("http:\n");
     line(out, 1, "allowPartial", config.http().allowPartial());
     line(out, 1, "spool", Units.formatSize(config.http().spoolBytes()));
@@ -257,11 +260,11 @@ public final class EffectiveConfig {
         log.audit() == null ? "# only in the node's log" : quoted(log.audit().toString()));
   }
 
-  private static String list(Collection<String> texts) {
+  static String list(Collection<String> texts) {
     return texts.stream().map(EffectiveConfig::quoted).collect(Collectors.joining(", ", "[", "]"));
   }
 
-  private static void map(StringBuilder out, int depth, String key, Map<String, String> map) {
+  static void map(StringBuilder out, int depth, String key, Map<String, String> map) {
     if (map.isEmpty()) {
       line(out, depth, key, "{}");
       return;
@@ -270,16 +273,16 @@ public final class EffectiveConfig {
     map.forEach((name, value) -> line(out, depth + 1, quoted(name), quoted(value)));
   }
 
-  private static void line(StringBuilder out, int depth, String key, Object value) {
+  static void line(StringBuilder out, int depth, String key, Object value) {
     out.append("  ".repeat(depth)).append(key).append(": ").append(value).append('\n');
   }
 
-  private static String quotedOr(@Nullable String text, String otherwise) {
+  static String quotedOr(@Nullable String text, String otherwise) {
     return text == null ? otherwise : quoted(text);
   }
 
   /** Plain when that is unmistakable in YAML, else in double quotes. */
-  private static String quoted(String text) {
+  static String quoted(String text) {
     return text.matches("[A-Za-z/.][A-Za-z0-9._:/@+?=&,*-]*")
             && !text.matches("(?i)null|true|false|yes|no|on|off|y|n|~|\\..*")
         ? text

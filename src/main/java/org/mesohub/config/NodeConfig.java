@@ -35,6 +35,9 @@ import org.mesohub.tls.PublicTls;
  * @param owner network → id of the cluster that is authoritative for it
  * @param allowedHosts names beside those of loopback by which a node without tokens is addressed
  * @param profiles folder of the user's own format profiles; null: none
+ * @param alerts the alert rules and the mail server
+ * @param senders stations that send over HTTP
+ * @param mqtt subscriptions to brokers
  */
 public record NodeConfig(
     String nodeId,
@@ -61,7 +64,10 @@ public record NodeConfig(
     Http http,
     Access access,
     Log log,
-    @Internal(shared = true) @Nullable Path profiles) {
+    @Internal(shared = true) @Nullable Path profiles,
+    @Internal(shared = true) AlertSettings alerts,
+    @Internal(shared = true) SenderSettings senders,
+    @Internal(shared = true) MqttSettings mqtt) {
 
   /**
    * Access for callers without a token, and how callers' addresses are found.
@@ -159,7 +165,10 @@ public record NodeConfig(
         http,
         access,
         log,
-        null);
+        null,
+        AlertSettings.NONE,
+        SenderSettings.NONE,
+        MqttSettings.NONE);
   }
 
   /** Without anonymous access, and with default logging. */
@@ -679,6 +688,9 @@ public record NodeConfig(
     private Access access;
     private Log log;
     private @Nullable Path profiles;
+    private AlertSettings alerts;
+    private SenderSettings senders;
+    private MqttSettings mqtt;
 
     private Builder(NodeConfig from) {
       nodeId = from.nodeId;
@@ -706,6 +718,9 @@ public record NodeConfig(
       access = from.access;
       log = from.log;
       profiles = from.profiles;
+      alerts = from.alerts;
+      senders = from.senders;
+      mqtt = from.mqtt;
     }
 
     public Builder nodeId(String nodeId) {
@@ -834,6 +849,24 @@ public record NodeConfig(
       return this;
     }
 
+    @Internal(shared = true)
+    public Builder alerts(AlertSettings alerts) {
+      this.alerts = alerts;
+      return this;
+    }
+
+    @Internal(shared = true)
+    public Builder senders(SenderSettings senders) {
+      this.senders = senders;
+      return this;
+    }
+
+    @Internal(shared = true)
+    public Builder mqtt(MqttSettings mqtt) {
+      this.mqtt = mqtt;
+      return this;
+    }
+
     public NodeConfig build() {
       return new NodeConfig(
           nodeId,
@@ -860,7 +893,10 @@ public record NodeConfig(
           http,
           access,
           log,
-          profiles);
+          profiles,
+          alerts,
+          senders,
+          mqtt);
     }
   }
 }

@@ -10,7 +10,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
  * What a running node takes from a changed configuration: tokens, anonymous access, certificates,
- * the credentials of its peers, and logging.
+ * the credentials of its peers, alerts, senders, and logging.
  *
  * @param effective the running configuration with those settings replaced
  * @param needRestart top-level keys with other changes
@@ -75,6 +75,9 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
         .federation(withCredentials(old.federation(), next.federation().peers()))
         .access(next.access())
         .log(next.log())
+        .alerts(old.alerts().reloaded(next.alerts()))
+        .senders(old.senders().reloaded(next.senders()))
+        .mqtt(old.mqtt().reloaded(next.mqtt()))
         .build();
   }
 

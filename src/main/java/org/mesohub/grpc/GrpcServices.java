@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.admission.RelayTurns;
+import org.mesohub.api.Alerts;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
@@ -20,11 +22,13 @@ import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.legacy.LegacyAccessPolicy;
 import org.mesohub.grpc.legacy.LegacyService;
 import org.mesohub.grpc.peer.FederationService;
+import org.mesohub.grpc.service.AlertApi;
 import org.mesohub.grpc.service.BackupApi;
 import org.mesohub.grpc.service.ClusterService;
 import org.mesohub.grpc.service.Health;
 import org.mesohub.grpc.service.ObjectCalls;
 import org.mesohub.grpc.service.ObservationApi;
+import org.mesohub.grpc.service.OverviewApi;
 import org.mesohub.grpc.service.Reflection;
 import org.mesohub.grpc.service.StationApi;
 import org.mesohub.http.Readiness;
@@ -52,7 +56,35 @@ public record GrpcServices(
     Readiness readiness,
     @Nullable ClusterApi cluster,
     @Nullable Federated federation,
-    WebGuard guard) {
+    WebGuard guard,
+    @Internal(shared = true) Alerts alerts) {
+  @Internal(shared = true)
+  public GrpcServices {}
+
+  /** Without alerts. */
+  public GrpcServices(
+      NodeApi node,
+      ResultCache results,
+      RelayTurns objects,
+      Principals principals,
+      GrpcMetrics metrics,
+      Readiness readiness,
+      @Nullable ClusterApi cluster,
+      @Nullable Federated federation,
+      WebGuard guard) {
+    this(
+        node,
+        results,
+        objects,
+        principals,
+        metrics,
+        readiness,
+        cluster,
+        federation,
+        guard,
+        Alerts.NONE);
+  }
+
   /** With a budget of its own for statistics. */
   public GrpcServices(
       NodeApi node,
@@ -98,6 +130,8 @@ public record GrpcServices(
     var turns = new ObjectReadLimiter(objects);
     services.add(ObservationApi.of(context, node, results, guard));
     services.add(StationApi.of(context, node));
+    services.add(OverviewApi.of(context, node, guard));
+    services.add(AlertApi.of(context, node, alerts));
     services.add(ObjectCalls.of(context, node, turns));
     services.add(BackupApi.of(context, node));
     services.add(LegacyService.of(context, node, results, trust(), turns));

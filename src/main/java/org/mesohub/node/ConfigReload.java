@@ -11,19 +11,19 @@ import org.mesohub.node.log.AuditFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reloads tokens, certificates and log settings from the configuration file. */
+/** Applies a changed configuration file to a running node. */
 final class ConfigReload {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigReload.class);
 
   private ConfigReload() {}
 
   /** Returns the configuration now in effect: {@code running} if the reload failed. Blocks. */
-  static NodeConfig apply(Path file, NodeConfig running, NodeSecurity security) {
+  static NodeConfig apply(Path file, NodeConfig running, Node node) {
     try {
       Reconfiguration change = Reconfiguration.of(running, ConfigFile.read(file));
       NodeConfig next = change.effective();
       AuditFile.check(next.log().audit());
-      security.reload(next);
+      node.reload(next);
       Logging.apply(next.log());
       if (!change.needRestart().isEmpty()) {
         LOG.warn(
@@ -46,7 +46,7 @@ final class ConfigReload {
               String.join(", ", change.needRestart())));
       return next;
     } catch (ConfigException | RuntimeException e) {
-      security.reloadFailed();
+      node.security().reloadFailed();
       LOG.error(
           "the configuration was not reloaded, and the previous settings stay in effect: {}",
           String.valueOf(e.getMessage()).replace("\n", "; "));

@@ -13,6 +13,7 @@ import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.access.ScopedNode;
 import org.mesohub.api.NodeApi;
 import org.mesohub.backup.LocalBackups;
 import org.mesohub.backup.LocalRepairs;
@@ -33,6 +34,7 @@ import org.mesohub.host.SystemClock;
 import org.mesohub.ingest.Ingest;
 import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.Space;
+import org.mesohub.monitor.StationMonitor;
 import org.mesohub.node.metrics.NodeRegistry;
 import org.mesohub.objects.ObjectParts;
 import org.mesohub.placement.Members;
@@ -112,6 +114,8 @@ public final class Node {
   private @Nullable DamageMonitor damage;
   private @Nullable LocalNode api;
   private volatile @Nullable NodeSecurity security;
+  private volatile @Nullable AlertModule alerts;
+  private volatile @Nullable MqttModule mqtt;
 
   private Node(NodeConfig config, NodeEnvironment environment) {
     this.config = config;
@@ -291,9 +295,33 @@ public final class Node {
     FederationModule federation = federation(engine, local, cluster);
     security = new NodeSecurity(vertx, config, registry, clockMicros, federation, bus);
     Supplier<Future<?>> join = () -> environment.join(vertx, started(raft), cluster);
+    var parts =
+        new NodeParts(
+            vertx,
+            config,
+            identity.clusterId(),
+            new ScopedNode(federation.clientApi(), federation.api()),
+            catalogue,
+            profiles,
+            () -> cluster == null || cluster.leadership().isSelf(),
+            engine.featureLevel,
+            registry,
+            clockMicros);
+    var monitor = new StationMonitor();
+    alerts = new AlertModule(parts, monitor::health);
+    mqtt = new MqttModule(parts);
     return guarded
         .compose(ready -> federation.start(vertx, () -> metrics.peers(federation.api())))
-        .compose(ready -> ports.open(local, cluster, federation, security().principals(), join));
+        .compose(
+            ready ->
+                ports.open(
+                    local,
+                    cluster,
+                    federation,
+                    security().principals(),
+                    started(alerts).api(),
+                    join))
+        .compose(ready -> Future.join(started(alerts).start(), started(mqtt).start()));
   }
 
   /**
@@ -564,6 +592,14 @@ public final class Node {
     return started(security);
   }
 
+  /** Applies the settings that can change while the node runs. Blocks. */
+  void reload(NodeConfig next) {
+    security().reload(next);
+    ports.reload(next);
+    started(alerts).reload(next);
+    started(mqtt).reload(next);
+  }
+
   /** The public port; 0 before it is open. */
   public int port() {
     return ports.port();
@@ -599,6 +635,12 @@ public final class Node {
   }
 
   private void closeInOrder() {
+    if (mqtt != null) {
+      step("MQTT", () -> Blocking.await(started(mqtt).close(), CLOSE_STEP_MS, "the brokers"));
+    }
+    if (alerts != null) {
+      step("alerts", () -> Blocking.await(started(alerts).close(), CLOSE_STEP_MS, "the alerts"));
+    }
     if (tiles != null) {
       step("tile builds", tiles::close);
     }

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.access.ScopedNode;
 import org.mesohub.admission.RelayTurns;
 import org.mesohub.admission.SendBudget;
+import org.mesohub.api.Alerts;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
@@ -116,6 +117,7 @@ final class Ports {
       @Nullable ClusterModule cluster,
       FederationModule federation,
       Principals principals,
+      Alerts alerts,
       Supplier<Future<?>> between) {
     this.federation = federation;
     vertx.setPeriodic(
@@ -154,7 +156,8 @@ final class Ports {
             cluster == null ? null : cluster.monitor(),
             new GrpcServices.Federated(
                 federation.api(), federation.peerRegistry(), config.nodeId()),
-            webGuard);
+            webGuard,
+            alerts);
     return vertx
         .deployVerticle(http)
         .compose(
@@ -279,6 +282,9 @@ final class Ports {
         sendBudget,
         config.http().allowPartial());
   }
+
+  /** SKELETON. */
+  void reload(NodeConfig next) {}
 
   /** The public port; 0 before it is open. */
   int port() {

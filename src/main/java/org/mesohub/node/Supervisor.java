@@ -105,7 +105,7 @@ public final class Supervisor {
     if (node == null) {
       deferredReload = () -> reload(file);
     } else if (!closed) {
-      config = ConfigReload.apply(file, config, node.security());
+      config = ConfigReload.apply(file, config, node);
     }
   }
 

@@ -11,11 +11,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -45,18 +46,13 @@ public final class StaticAssets {
   private static final String INDEX = "index.html";
   private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
-  private static final String OWN_FILES =
-      """
-      index.html icon.svg page.css outlines.json places.json
-      app.js ask.js begin.js words.js widgets.js time.js search.js snippets.js statistics.js
-      stations.js map.js dots.js scale.js mercator.js scale-bar.js tiles.js towns.js
-      station.js station-controls.js station-summary.js station-export.js range.js series.js
-      chart.js chart-marks.js meteogram.js table.js climate.js precipitation.js rose.js availability.js
-      cluster.js day-link.js data.js download.js download-url.js
-      """;
+  /** How one asset names another. The assets are those that the index page leads to. */
+  private static final Pattern REFERENCE =
+      Pattern.compile("\"(?:\\./|pages/)([a-z][a-z0-9-]*\\.(?:js|css|json|svg|html))\"");
 
-  /** Name in the URL → resource. */
-  private static final Map<String, String> FILES = files();
+  /** Name in the URL → resource, for the assets that are not in {@link #OWN}. */
+  private static final Map<String, String> LIBRARIES =
+      Map.of("uplot.js", UPLOT + "uPlot.esm.js", "uplot.css", UPLOT + "uPlot.min.css");
 
   private static final Map<String, String> TYPES =
       Map.of(
@@ -82,16 +78,6 @@ public final class StaticAssets {
     this.policy = POLICY.formatted((" " + web.mapTiles().origin()).stripTrailing());
   }
 
-  private static Map<String, String> files() {
-    Map<String, String> files = new HashMap<>();
-    for (String name : OWN_FILES.strip().split("\\s+", -1)) {
-      files.put(name, OWN + name);
-    }
-    files.put("uplot.js", UPLOT + "uPlot.esm.js");
-    files.put("uplot.css", UPLOT + "uPlot.min.css");
-    return Map.copyOf(files);
-  }
-
   private synchronized Future<Release> release() {
     Future<Release> release = loaded;
     if (release == null || release.failed()) {
@@ -104,10 +90,18 @@ public final class StaticAssets {
   private static Release readAll(MapTiles tiles) throws IOException {
     Map<String, Asset> assets = new HashMap<>();
     var all = new CRC32();
-    for (Map.Entry<String, String> file : new TreeMap<>(FILES).entrySet()) {
-      byte[] bytes = resource(file.getValue());
-      all.update(bytes);
-      assets.put(file.getKey(), asset(file.getKey(), bytes));
+    var unread = new ArrayDeque<>(List.of(INDEX));
+    while (!unread.isEmpty()) {
+      String name = unread.remove();
+      if (!assets.containsKey(name)) {
+        byte[] bytes = resource(LIBRARIES.getOrDefault(name, OWN + name));
+        all.update(bytes);
+        assets.put(name, asset(name, bytes));
+        REFERENCE
+            .matcher(new String(bytes, UTF_8))
+            .results()
+            .forEach(to -> unread.add(to.group(1)));
+      }
     }
     String version = Long.toHexString(all.getValue());
     String index = new String(resource(OWN + INDEX), UTF_8);
@@ -160,7 +154,7 @@ public final class StaticAssets {
   }
 
   private void serve(RoutingContext rc, String name) {
-    if (!FILES.containsKey(name)) {
+    if (name.isEmpty()) {
       rc.next();
       return;
     }
@@ -169,11 +163,14 @@ public final class StaticAssets {
     release()
         .onFailure(rc::fail)
         .onSuccess(
-            all ->
-                send(
-                    rc,
-                    Objects.requireNonNull(all.assets().get(name)),
-                    all.version().equals(version)));
+            all -> {
+              Asset asset = all.assets().get(name);
+              if (asset == null) {
+                rc.next();
+              } else {
+                send(rc, asset, all.version().equals(version));
+              }
+            });
   }
 
   private void send(RoutingContext rc, Asset asset, boolean immutable) {

@@ -1,31 +1,54 @@
-/** Which page is shown, as the part of the URL behind # says: #/map?variable=...&station=..., #/cluster, #/data. */
+/** Shows the page that the URL's fragment names: #/map?variable=..., #/stations, #/station?station=..., and so on. */
 
 import { updateBanner } from "./ask.js";
 import { address } from "./begin.js";
 import { showMap, hideMap } from "./stations.js";
 
-const pages = { map: document.getElementById("map-page"), cluster: document.getElementById("cluster-page"), data: document.getElementById("data-page") };
-const units = document.getElementById("units");
+/**
+ * @typedef {object} Page
+ * @property {(element: HTMLElement, shown: Record<string, string>) => unknown} show also called when the address or the units change
+ * @property {() => void} [hide] stops its timers and requests
+ */
+
+/** @type {Record<string, () => Page | Promise<Page>>} Loaders by name; the element of a page has the id NAME-page. */
+const PAGES = {
+  map: () => ({ show: (element, shown) => showMap(shown), hide: hideMap }),
+  stations: () => import("./overview.js"),
+  station: () => import("./station-page.js"),
+  upload: () => import("./upload.js"),
+  data: () => import("./data.js").then(({ showData }) => ({ show: (element, { units }) => showData(element, units) })),
+  cluster: () => import("./cluster.js").then(({ showCluster, hideCluster }) => ({ show: showCluster, hide: hideCluster })),
+};
+
+const units = /** @type {HTMLSelectElement} */ (document.getElementById("units"));
 units.value = address().shown.units;
-let cluster = null; // its script, once somebody has asked for that page
+
+/** @type {{name: string, page: Page} | null} */
+let current = null;
+let visits = 0;
+
+/** @param {string} name */
+const elementOf = (name) => /** @type {HTMLElement} */ (document.getElementById(`${name}-page`));
 
 async function show() {
   const { page: name, shown } = address();
-  for (const [id, page] of Object.entries(pages)) page.hidden = id !== name;
-  units.parentElement.hidden = name === "data"; // the form has its own
+  const visit = ++visits;
+  for (const id of Object.keys(PAGES)) elementOf(id).hidden = id !== name;
+  /** @type {HTMLElement} */ (units.parentElement).hidden = ["data", "upload"].includes(name);
   updateBanner();
   for (const link of document.querySelectorAll("nav a")) {
-    if (link.hash === `#/${name}`) link.setAttribute("aria-current", "page");
+    if (link.getAttribute("href") === `#/${name}`) link.setAttribute("aria-current", "page");
     else link.removeAttribute("aria-current");
   }
-  if (name !== "cluster") cluster?.hideCluster();
-  if (name !== "map") hideMap();
-  if (name === "map") showMap({ ...shown, units: units.value }); // another tab may have chosen others
-  else if (name === "data") (await import("./data.js")).showData(pages.data, units.value);
-  else {
-    cluster ??= await import("./cluster.js");
-    if (!pages.cluster.hidden) cluster.showCluster(pages.cluster); // the visitor may have gone on
+  if (current?.name !== name) {
+    current?.page.hide?.();
+    current = null;
+    document.title = "Mesohub";
+    const page = await PAGES[name]();
+    if (visit !== visits) return;
+    current = { name, page };
   }
+  current.page.show(elementOf(name), { ...shown, units: units.value }); // another tab may have chosen other units
 }
 
 units.addEventListener("change", () => {

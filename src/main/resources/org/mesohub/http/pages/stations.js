@@ -28,9 +28,9 @@ let viewTimer = 0;
 
 $("variable").append(...Object.entries(VARIABLES).map(([value, text]) => h("option", { value }, text)));
 const asset = async (name) => (await fetch(new URL(name, import.meta.url))).json();
-asset("outlines.json").then(async (shapes) => {
+asset("./outlines.json").then(async (shapes) => {
   map.outlines(shapes);
-  const places = await asset("places.json");
+  const places = await asset("./places.json");
   map.layers.unshift(new TownLayer(places));
   map.outlines(places);
 });

@@ -8,11 +8,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.mesohub.proto.contract.ContractProto;
+import org.mesohub.proto.v1.AlertServiceGrpcService;
 import org.mesohub.proto.v1.BackupServiceGrpcService;
 import org.mesohub.proto.v1.ClusterServiceGrpcService;
 import org.mesohub.proto.v1.FederationServiceGrpcService;
 import org.mesohub.proto.v1.ObjectServiceGrpcService;
 import org.mesohub.proto.v1.ObservationServiceGrpcService;
+import org.mesohub.proto.v1.OverviewServiceGrpcService;
 import org.mesohub.proto.v1.StationServiceGrpcService;
 
 class LeaderMethodTest {
@@ -24,6 +26,8 @@ class LeaderMethodTest {
         List.of(
             ObservationServiceGrpcService.SERVICE_DESCRIPTOR,
             StationServiceGrpcService.SERVICE_DESCRIPTOR,
+            OverviewServiceGrpcService.SERVICE_DESCRIPTOR,
+            AlertServiceGrpcService.SERVICE_DESCRIPTOR,
             ClusterServiceGrpcService.SERVICE_DESCRIPTOR,
             BackupServiceGrpcService.SERVICE_DESCRIPTOR,
             ObjectServiceGrpcService.SERVICE_DESCRIPTOR,

@@ -1,0 +1,9 @@
+package org.mesohub.api;
+
+import org.mesohub.Internal;
+
+/** SKELETON. */
+@Internal(shared = true)
+public interface Alerts {
+  Alerts NONE = new Alerts() {};
+}

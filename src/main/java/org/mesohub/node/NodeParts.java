@@ -1,0 +1,30 @@
+package org.mesohub.node;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Vertx;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import org.mesohub.api.NodeApi;
+import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.format.profile.Profiles;
+
+/**
+ * What the leader's background services use of a node.
+ *
+ * @param config the one that the node started with
+ * @param api as clients get it: it serves only views that name their caller
+ * @param featureLevel the highest that all voters support
+ */
+record NodeParts(
+    Vertx vertx,
+    NodeConfig config,
+    String clusterId,
+    NodeApi api,
+    CatalogueLog catalogue,
+    Profiles profiles,
+    BooleanSupplier isLeader,
+    IntSupplier featureLevel,
+    MeterRegistry registry,
+    LongSupplier clockMicros) {}

@@ -1,0 +1,27 @@
+package org.mesohub.overview;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
+
+/**
+ * How a station that has rows, and is not retired, is reporting.
+ *
+ * @param name empty if it has none
+ * @param lastMicros time of its newest row that is not in the future
+ * @param intervalMicros its usual time between reports; 0 if unknown
+ * @param findings the open ones, each as a phrase; null while it has not been checked
+ */
+@Internal(shared = true)
+public record Health(
+    StationKey station,
+    String name,
+    long lastMicros,
+    long intervalMicros,
+    @Nullable List<String> findings) {
+  public State stateAt(long nowMicros) {
+    return State.of(
+        nowMicros - lastMicros, intervalMicros, findings != null && !findings.isEmpty());
+  }
+}

@@ -1,0 +1,48 @@
+package org.mesohub.overview;
+
+import java.util.Locale;
+import org.mesohub.Internal;
+
+/**
+ * The state of a station. Where several apply, silent comes before suspect, and that before late.
+ */
+@Internal(shared = true)
+public enum State {
+  OK,
+  LATE,
+  SILENT,
+  SUSPECT;
+
+  private static final long MINUTE = 60_000_000L;
+
+  /** The interval that is assumed for a station with a single report. */
+  public static final long ASSUMED_INTERVAL_MICROS = 60 * MINUTE;
+
+  /** Allows for the delay between an observation and its arrival. */
+  private static final long GRACE_MICROS = 5 * MINUTE;
+
+  private static final long SILENT_MICROS_MIN = 60 * MINUTE;
+
+  /**
+   * The state of a station that has reported.
+   *
+   * @param ageMicros of its newest row, by the clock
+   * @param intervalMicros its usual time between reports; 0 if unknown
+   * @param suspect whether it has open findings
+   */
+  public static State of(long ageMicros, long intervalMicros, boolean suspect) {
+    long interval = intervalMicros > 0 ? intervalMicros : ASSUMED_INTERVAL_MICROS;
+    if (ageMicros > Math.max(SILENT_MICROS_MIN, 3 * interval + GRACE_MICROS)) {
+      return SILENT;
+    }
+    if (suspect) {
+      return SUSPECT;
+    }
+    return ageMicros > 2 * interval + GRACE_MICROS ? LATE : OK;
+  }
+
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,3 @@
+/** SKELETON */
+
+export function show() {}
