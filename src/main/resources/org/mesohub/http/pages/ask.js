@@ -1,60 +1,104 @@
-/** Questions to the node that serves this page, with the token of this tab. */
+/** Requests to the node that serves this page, with the tokens of this tab. */
+
+/** @typedef {Record<string, string | number | boolean | null | undefined>} Params */
 
 const KEY = "mesohub-token";
-let asking = null;
 
+/** @type {(id: string) => HTMLElement} */
+const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+/** The token for reads; empty for none. */
 export const token = () => sessionStorage.getItem(KEY) ?? "";
 
-/** A refusal in the node's own words. */
+/** An error response with the node's message. Status 0: the node did not respond. */
 export class Refused extends Error {
+  /**
+   * @param {number} status
+   * @param {string} text
+   */
   constructor(status, text) {
     super(text);
     this.status = status;
   }
 }
 
-/** URL of a path of this node; parameters that are empty are left out. */
+export const unreachable = () => new Refused(0, "This node does not respond. Is it running?");
+
+/**
+ * The URL of a path of this node, without the empty parameters.
+ * @param {string} path
+ * @param {Params} [params]
+ */
 export function url(path, params = {}) {
   const made = new URL(path, document.baseURI);
   made.hash = "";
   for (const [name, value] of Object.entries(params)) {
-    if (value !== "" && value !== null && value !== undefined) made.searchParams.set(name, value);
+    if (value !== "" && value !== null && value !== undefined) made.searchParams.set(name, String(value));
   }
   return made;
 }
 
-/** The answer, after asking for a token where one is needed. */
-export async function fetched(path, params, signal) {
-  const sent = token();
-  const headers = sent ? { authorization: `Bearer ${sent}` } : {};
-  let answer;
-  try {
-    answer = await fetch(url(path, params), { headers, signal });
-  } catch (failure) {
-    if (failure.name === "AbortError") throw failure;
-    throw new Refused(0, "This node does not respond. Is it running?");
+/** @type {(secret: string) => Record<string, string>} */
+export const authorization = (secret) => (secret ? { authorization: `Bearer ${secret}` } : /** @type {Record<string, string>} */ ({}));
+
+/**
+ * The error of a response that is not OK.
+ * @param {Response} response
+ */
+export async function refusal(response) {
+  const text = await response.text();
+  let message = `${response.status} ${response.statusText}`;
+  try { message = JSON.parse(text).error ?? message; } catch {
+    if (response.headers.get("content-type")?.startsWith("text/plain")) message = /message="(.*)";/s.exec(text)?.[1] ?? text;
   }
-  if (answer.status === 401 || answer.status === 403) {
-    await login(sent !== "" && sent === token());
-    return fetched(path, params, signal);
-  }
-  if (!answer.ok) {
-    const text = await answer.text();
-    let told = `${answer.status} ${answer.statusText}`;
-    try { told = JSON.parse(text).error ?? told; } catch {
-      if (answer.headers.get("content-type")?.startsWith("text/plain")) told = /message="(.*)";/s.exec(text)?.[1] ?? text;
-    }
-    throw new Refused(answer.status, told);
-  }
-  return answer;
+  return new Refused(response.status, message);
 }
 
+/**
+ * The right that another token could supply; null if the failure has another cause, such as a network outside the token's scope.
+ * @param {Refused} refused
+ * @param {string} needed the right that the request is known to need
+ */
+export function missingRight({ status, message }, needed) {
+  if (status === 401) return needed;
+  return status === 403 ? /(?:lacks the right to|needs the right) '?(\w+)/.exec(message)?.[1] ?? null : null;
+}
+
+/** @type {Promise<void> | null} One dialog serves all reads that wait for a token. */
+let login = null;
+
+/**
+ * GETs a path, and asks for a token where one is needed. Throws Refused.
+ * @param {string} path
+ * @param {Params} [params]
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<Response>}
+ */
+export async function fetched(path, params, signal) {
+  for (;;) {
+    const sent = token();
+    const response = await fetch(url(path, params), { headers: authorization(sent), signal }).catch((failure) => {
+      throw signal?.aborted ? failure : unreachable();
+    });
+    if (response.ok) return response;
+    const refused = await refusal(response);
+    if (missingRight(refused, "read") !== "read") throw refused;
+    if (sent !== token()) continue;
+    login ??= askToken("read", sent ? "This token is invalid or has no read access." : "").then((entered) => {
+      sessionStorage.setItem(KEY, entered ?? "");
+      login = null;
+    });
+    await login;
+  }
+}
+
+/** @type {(path: string, params?: Params, signal?: AbortSignal) => Promise<any>} */
 export const ask = async (path, params, signal) => (await fetched(path, params, signal)).json();
 
 /**
  * Requests data that may lack rows of other clusters; the caller passes its `peers` to `showPartial`.
  * @param {string} path
- * @param {Record<string, string>} [params]
+ * @param {Params} [params]
  * @param {AbortSignal} [signal]
  */
 export const askPartial = (path, params, signal) => ask(path, { ...params, partial: "allow" }, signal);
@@ -74,28 +118,47 @@ export function showPartial(view, peers = []) {
 
 /** Names the clusters that are missing from the visible views. */
 export function updateBanner() {
-  const visible = [...missing].filter(([view]) => !document.getElementById(view).closest("[hidden]"));
+  const visible = [...missing].filter(([view]) => !element(view).closest("[hidden]"));
   const clusters = [...new Set(visible.flatMap(([, names]) => names))];
   const text = clusters.length ? `Incomplete data: ${clusters.length > 1 ? "clusters" : "cluster"} ${clusters.join(", ")} did not return a complete response. Stations and observations may be missing.` : "";
-  const banner = document.getElementById("partial");
+  const banner = element("partial");
   if (banner.textContent !== text) banner.textContent = text; // screen readers announce every change
   banner.hidden = !text;
 }
 
-/** One dialog for however many questions wait. */
-function login(wrong) {
-  asking ??= new Promise((done) => {
-    const dialog = document.getElementById("token");
-    const text = document.getElementById("token-text");
-    document.getElementById("token-wrong").textContent = wrong ? "This token is invalid or has no read access." : "";
-    text.value = "";
-    dialog.oncancel = (event) => event.preventDefault();
+/** @type {Promise<unknown>} Resolves when the token dialog is free. */
+let dialogFree = Promise.resolve();
+
+/**
+ * Shows the token dialog. It can be cancelled unless the right is `read`, without which no page works.
+ * @param {string} right
+ * @param {string} problem why the previous token failed; empty if there was none
+ * @returns {Promise<string | null>} null if cancelled
+ */
+export function askToken(right, problem) {
+  const entered = dialogFree.then(() => new Promise((resolve) => {
+    const dialog = /** @type {HTMLDialogElement} */ (element("token"));
+    const input = /** @type {HTMLInputElement} */ (element("token-text"));
+    const [heading, advice, form] = ["h2", "p", "form"].map((name) => /** @type {HTMLElement} */ (dialog.querySelector(name)));
+    const isRead = right === "read";
+    heading.textContent = isRead ? "This node requires a token" : `This needs a token with the right “${right}”`;
+    advice.textContent = `Ask the node's operator for a token with ${isRead ? "read access" : "that right"}. It is kept until this tab is closed.`;
+    element("token-wrong").textContent = problem;
+    const cancel = Object.assign(document.createElement("input"), { type: "button", id: "token-cancel", value: "Cancel", onclick: () => dialog.close() });
+    if (!isRead) form.append(cancel);
+    /** @type {string | null} */
+    let submitted = null;
+    input.value = "";
+    input.pattern = "[ -~]+"; // anything else cannot be sent in a header
+    form.onsubmit = () => { submitted = input.value.trim(); };
+    dialog.oncancel = (event) => { if (isRead) event.preventDefault(); };
     dialog.onclose = () => {
-      sessionStorage.setItem(KEY, text.value.trim());
-      asking = null;
-      done();
+      cancel.remove();
+      input.value = "";
+      resolve(submitted);
     };
     dialog.showModal();
-  });
-  return asking;
+  }));
+  dialogFree = entered;
+  return entered;
 }
