@@ -1,15 +1,16 @@
 package org.mesohub.api;
 
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.query.VariableNames;
 import org.mesohub.station.Located;
+import org.mesohub.station.SearchFold;
 
 /**
  * Search criteria for stations, in addition to a selection. A station must meet all of them; an
- * empty list or text matches every station. Case is ignored in states, countries and names.
+ * empty list or text matches every station. Case and accents are ignored in states, countries and
+ * names.
  *
  * @param near null for anywhere
  * @param states states or provinces
@@ -73,11 +74,12 @@ public record StationSearch(
   }
 
   private static boolean isIn(List<String> allowed, String text) {
-    return allowed.isEmpty() || allowed.stream().anyMatch(text::equalsIgnoreCase);
+    return allowed.isEmpty()
+        || allowed.stream().map(SearchFold::of).anyMatch(SearchFold.of(text)::equals);
   }
 
   private boolean containsName(String text) {
-    return text.toLowerCase(Locale.ROOT).contains(name.toLowerCase(Locale.ROOT));
+    return SearchFold.of(text).contains(SearchFold.of(name));
   }
 
   private boolean isNear(NodeApi.StationInfo station) {

@@ -4,13 +4,13 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.station.Period;
+import org.mesohub.station.SearchFold;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.erddap.Dataset;
@@ -39,7 +39,7 @@ final class StationSearch {
   StationSearch(Params params) {
     params.allow(Set.of("q", "scope", "partial", "token"));
     text = params.get("q");
-    folded = fold(text.strip());
+    folded = SearchFold.of(text.strip());
   }
 
   /** The best matches; ties go to the station that reported last. */
@@ -61,14 +61,15 @@ final class StationSearch {
     if (key.equals(text)) {
       return Match.KEY;
     }
-    String id = fold(site.key().station());
-    if (id.equals(folded) || key.equalsIgnoreCase(folded) || hasOtherId(site)) {
+    String id = SearchFold.of(site.key().station());
+    boolean isKey = folded.contains("/");
+    if (id.equals(folded) || (isKey && SearchFold.of(key).equals(folded)) || hasOtherId(site)) {
       return Match.ID;
     }
-    if (id.startsWith(folded) || (folded.contains("/") && fold(key).startsWith(folded))) {
+    if (id.startsWith(folded) || (isKey && SearchFold.of(key).startsWith(folded))) {
       return Match.PREFIX;
     }
-    return fold(site.name()).contains(folded) ? Match.NAME : Match.NONE;
+    return SearchFold.of(site.name()).contains(folded) ? Match.NAME : Match.NONE;
   }
 
   private boolean hasOtherId(Site site) {
@@ -76,7 +77,8 @@ final class StationSearch {
         && Stream.concat(
                 site.keys().map(StationKey::toString),
                 StationTimeline.otherIds(site.timeline().history()))
-            .anyMatch(folded::equalsIgnoreCase);
+            .map(SearchFold::of)
+            .anyMatch(folded::equals);
   }
 
   private static JsonObject describe(Site site) {
@@ -127,10 +129,6 @@ final class StationSearch {
 
   private static String key(Site site) {
     return site.key().network() + "/" + site.key().station();
-  }
-
-  private static String fold(String text) {
-    return text.toUpperCase(Locale.ROOT);
   }
 
   private static @Nullable Double number(String text) {

@@ -4,12 +4,12 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.station.SearchFold;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumns;
 
@@ -23,7 +23,7 @@ final class SearchText {
   /** Datasets whose texts have all the words; a word behind a minus must not be there. */
   static List<Dataset> search(List<Dataset> datasets, String words) {
     List<String> wanted =
-        Arrays.stream(words.toLowerCase(Locale.ROOT).replace("\"", " ").split("\\s+"))
+        Arrays.stream(SearchFold.of(words).replace("\"", " ").split("\\s+"))
             .filter(word -> !word.isEmpty() && !word.equals("all"))
             .toList();
     if (wanted.isEmpty()) {
@@ -51,7 +51,7 @@ final class SearchText {
   private static String of(Dataset dataset) {
     var text = new StringBuilder("datasetid=" + dataset.id() + "\n");
     append(text, Attributes.of(dataset));
-    return text.toString().toLowerCase(Locale.ROOT);
+    return SearchFold.of(text.toString());
   }
 
   /** Tables have the columns of MesoWest, too, which would be found in every dataset. */
@@ -64,7 +64,7 @@ final class SearchText {
               text.append("variablename=").append(column.name()).append('\n');
               append(text, Attributes.of(column, Dataset.ANY));
             });
-    return text.toString().toLowerCase(Locale.ROOT);
+    return SearchFold.of(text.toString());
   }
 
   private static boolean isOf(TableColumn column, Collection<String> ids) {
