@@ -63,16 +63,22 @@ public final class ClientPrograms {
       throws IOException {
     Optional<Path> node = onPath("node");
     assumeTrue(node.isPresent(), "no node on the PATH: install Node.js");
+    Path modules = nodeModules();
+    // Node resolves imports from the folder of the script.
+    Path home = Files.createTempDirectory(folder, "script");
+    Files.createSymbolicLink(home.resolve("node_modules"), modules);
+    Path copy = Files.copy(SCRIPTS.resolve(script), home.resolve(script));
+    return command(node.orElseThrow(), copy, arguments);
+  }
+
+  /** The folder with the packages of {@code package-lock.json}. */
+  public static Path nodeModules() throws IOException {
     Path installed = JS_CLIENTS.resolve("installed.json");
     assumeTrue(
         Files.exists(installed)
             && Files.mismatch(installed, SCRIPTS.resolve("package-lock.json")) < 0,
         "the JavaScript clients are missing or outdated: run install_js_clients of deploy/tools.sh");
-    // Node resolves imports from the folder of the script.
-    Path home = Files.createTempDirectory(folder, "script");
-    Files.createSymbolicLink(home.resolve("node_modules"), JS_CLIENTS.resolve("node_modules"));
-    Path copy = Files.copy(SCRIPTS.resolve(script), home.resolve(script));
-    return command(node.orElseThrow(), copy, arguments);
+    return JS_CLIENTS.resolve("node_modules");
   }
 
   private static String[] command(Path interpreter, Path script, String... arguments) {

@@ -2,19 +2,23 @@ package org.mesohub.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.mesohub.node.ClientPrograms;
 
 /** One page in a browser context of its own, driven by the DevTools protocol. */
 final class Browser implements AutoCloseable {
   private static final long POLL_MS = 20;
+  private static final int DRAG_STEPS = 8;
 
   /** The centre of an element, once it stays in place for a frame and nothing covers it. */
   private static final String CENTRE =
@@ -29,13 +33,24 @@ final class Browser implements AutoCloseable {
         const top = document.elementFromPoint(...before);
         if (!(element.closest('label') ?? element).contains(top)) throw new Error('covered by ' + top?.outerHTML);
         return before;
-      })(document.querySelector('%s'))
+      })(%s)
+      """;
+
+  /** One line for each element with a serious or critical violation. */
+  private static final String VIOLATIONS =
+      """
+      axe.run({ resultTypes: ['violations'], preload: false }).then(({ violations }) => violations
+        .filter(({ impact }) => ['serious', 'critical'].includes(impact))
+        .flatMap(({ id, nodes }) => nodes.map((node) => `${id} at ${node.target}: ${node.failureSummary}`))
+        .join('\\n'))
       """;
 
   private final List<String> complaints = new CopyOnWriteArrayList<>();
   private final Chromium chromium;
   private final JsonObject context;
   private final String session;
+  private boolean touch;
+  private boolean dark;
 
   Browser(Chromium chromium) throws Exception {
     this.chromium = chromium;
@@ -82,17 +97,48 @@ final class Browser implements AutoCloseable {
     until("document.readyState === 'complete' && location.protocol !== 'about:'");
   }
 
-  /** Shows the pages as a telephone at night does: 360 pixels wide and dark. */
+  /** Emulates a phone of 390 by 844 pixels: from now on, clicks are taps and drags are touches. */
+  void emulatePhone() throws Exception {
+    emulateScreen(390, 844);
+    call("Emulation.setTouchEmulationEnabled", JsonObject.of("enabled", true));
+    touch = true;
+  }
+
+  /** Emulates a small phone, 360 pixels wide and dark, that is still driven by a mouse. */
   void becomeATelephoneAtNight() throws Exception {
+    emulateScreen(360, 740);
+    emulateDark(true);
+  }
+
+  private void emulateScreen(int width, int height) throws Exception {
     call(
         "Emulation.setDeviceMetricsOverride",
-        new JsonObject()
-            .put("width", 360)
-            .put("height", 740)
-            .put("deviceScaleFactor", 2)
-            .put("mobile", true));
-    var dark = new JsonObject().put("name", "prefers-color-scheme").put("value", "dark");
-    call("Emulation.setEmulatedMedia", new JsonObject().put("features", JsonArray.of(dark)));
+        JsonObject.of("width", width, "height", height, "deviceScaleFactor", 2, "mobile", true));
+  }
+
+  /** Sets the preferred colour scheme. */
+  void emulateDark(boolean dark) throws Exception {
+    this.dark = dark;
+    var scheme = JsonObject.of("name", "prefers-color-scheme", "value", dark ? "dark" : "light");
+    call("Emulation.setEmulatedMedia", JsonObject.of("features", JsonArray.of(scheme)));
+  }
+
+  /**
+   * Asserts that axe-core finds nothing serious or critical in the light and in the dark scheme,
+   * and that the page is no wider than the screen. Skips the test if axe-core is not installed.
+   */
+  void assertAccessible() throws Exception {
+    if (value("'axe' in window").equals("false")) {
+      String axe = Files.readString(ClientPrograms.nodeModules().resolve("axe-core/axe.min.js"));
+      call("Runtime.evaluate", JsonObject.of("expression", axe + ";0"));
+    }
+    for (int i = 0; i < 2; i++) {
+      emulateDark(!dark);
+      assertThat(value(VIOLATIONS)).as("%s, dark: %s", value("location.href"), dark).isEmpty();
+    }
+    assertThat(value("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+        .as("pixels by which the page is too wide")
+        .isEqualTo("0");
   }
 
   /** The value of an expression as text. A promise is awaited; an exception fails the test. */
@@ -132,8 +178,7 @@ final class Browser implements AutoCloseable {
 
   /** The text of an element, with each run of white space as one space. */
   String text(String selector) throws Exception {
-    return value(
-        "document.querySelector('%s').innerText.replace(/\\s+/g, ' ')".formatted(selector));
+    return value(element(selector) + ".innerText.replace(/\\s+/g, ' ')");
   }
 
   /** Waits until the text of an element contains all the parts, and returns it. */
@@ -141,34 +186,97 @@ final class Browser implements AutoCloseable {
     return eventually(() -> assertThat(text(selector)).as(selector).contains(parts).actual());
   }
 
-  /** Clicks the centre of an element. */
+  /** Clicks or taps the centre of an element. */
   void click(String selector) throws Exception {
     double[] at = centre(selector);
-    for (String type : List.of("mouseMoved", "mousePressed", "mouseReleased")) {
-      mouse(type, at[0], at[1]);
+    stroke(at[1], at[0]);
+  }
+
+  /**
+   * Drags horizontally through the middle of an element, with the mouse or a finger.
+   *
+   * @param from share of the element's width, from 0 to 1
+   */
+  void drag(String selector, double from, double to) throws Exception {
+    double[] at = centre(selector);
+    double width = Double.parseDouble(value(element(selector) + ".getBoundingClientRect().width"));
+    var xs = new double[DRAG_STEPS + 1];
+    Arrays.setAll(xs, i -> at[0] + width * (from + (to - from) * i / DRAG_STEPS - 0.5));
+    stroke(at[1], xs);
+  }
+
+  /** Presses at the first position, moves through the others, and releases. */
+  private void stroke(double y, double... xs) throws Exception {
+    if (touch) {
+      for (int i = 0; i < xs.length; i++) {
+        touch(i == 0 ? "touchStart" : "touchMove", JsonArray.of(JsonObject.of("x", xs[i], "y", y)));
+      }
+      touch("touchEnd", new JsonArray());
+    } else {
+      mouse("mouseMoved", xs[0], y, "none");
+      for (int i = 0; i < xs.length; i++) {
+        mouse(i == 0 ? "mousePressed" : "mouseMoved", xs[i], y, "left");
+      }
+      mouse("mouseReleased", xs[xs.length - 1], y, "left");
     }
+  }
+
+  private void touch(String type, JsonArray points) throws Exception {
+    call("Input.dispatchTouchEvent", JsonObject.of("type", type, "touchPoints", points));
+  }
+
+  /** Replaces the text of an input by typing. */
+  void fill(String selector, String text) throws Exception {
+    click(selector);
+    value(element(selector) + ".select()");
+    type(text);
+  }
+
+  /** Chooses the option with a value, once a select has it. */
+  void select(String selector, String option) throws Exception {
+    String literal = Json.encode(option);
+    until("[...%s.options].some(o => o.value === %s)".formatted(element(selector), literal));
+    value(
+        "(e => { e.value = %s; for (const type of ['input', 'change']) e.dispatchEvent(new Event(type, { bubbles: true })); })(%s)"
+            .formatted(literal, element(selector)));
+  }
+
+  /** Chooses a file in a file input, which may be hidden. */
+  void chooseFile(String selector, Path file) throws Exception {
+    until(element(selector) + " !== null");
+    JsonObject input =
+        call("Runtime.evaluate", JsonObject.of("expression", element(selector)))
+            .getJsonObject("result");
+    JsonArray files = JsonArray.of(file.toAbsolutePath().toString());
+    call(
+        "DOM.setFileInputFiles",
+        JsonObject.of("objectId", input.getString("objectId"), "files", files));
+  }
+
+  private static String element(String selector) {
+    return "document.querySelector(" + Json.encode(selector) + ")";
   }
 
   /** Moves the mouse to the centre of an element. */
   void hover(String selector) throws Exception {
     double[] at = centre(selector);
-    mouse("mouseMoved", at[0] - 2, at[1]); // it may have been there already
-    mouse("mouseMoved", at[0], at[1]);
+    mouse("mouseMoved", at[0] - 2, at[1], "none"); // it may have been there already
+    mouse("mouseMoved", at[0], at[1], "none");
   }
 
   private double[] centre(String selector) throws Exception {
-    String[] at = eventually(() -> value(CENTRE.formatted(selector))).split(",", -1);
+    String[] at = eventually(() -> value(CENTRE.formatted(element(selector)))).split(",", -1);
     return new double[] {Double.parseDouble(at[0]), Double.parseDouble(at[1])};
   }
 
-  private void mouse(String type, double x, double y) throws Exception {
+  private void mouse(String type, double x, double y, String button) throws Exception {
     call(
         "Input.dispatchMouseEvent",
         new JsonObject()
             .put("type", type)
             .put("x", x)
             .put("y", y)
-            .put("button", type.equals("mouseMoved") ? "none" : "left")
+            .put("button", button)
             .put("clickCount", 1));
   }
 
@@ -183,6 +291,8 @@ final class Browser implements AutoCloseable {
       var event = new JsonObject().put("type", type).put("key", key);
       if (key.equals("Enter")) {
         event.put("text", "\r").put("windowsVirtualKeyCode", 13);
+      } else if (key.equals("Escape")) {
+        event.put("windowsVirtualKeyCode", 27);
       } else if (key.equals("Tab")) {
         event.put("windowsVirtualKeyCode", 9);
       } else if (key.length() == 1) {
@@ -190,6 +300,11 @@ final class Browser implements AutoCloseable {
       }
       call("Input.dispatchKeyEvent", event);
     }
+  }
+
+  /** Saves what the page shows as {@code target/screenshots/NAME.png}. */
+  void screenshot(String name) throws Exception {
+    screenshot(Path.of("target", "screenshots", name + ".png"));
   }
 
   /** Saves what the page shows as a PNG file. */
