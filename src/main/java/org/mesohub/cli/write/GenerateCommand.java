@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -17,15 +18,21 @@ import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.cli.terminal.QuietOption;
 import org.mesohub.format.GeneratedParts;
 import org.mesohub.format.MesoWestGenerator;
+import org.mesohub.format.generate.Mesonet;
+import org.mesohub.format.generate.PlantedFault;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.Timestamps;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
-/** The {@code generate} command: writes synthetic MesoWest files. */
+/** The {@code generate} command: writes synthetic MesoWest files, or a regional network. */
 @Command(
     name = "generate",
-    description = "Generate synthetic MesoWest files. The same options produce the same files.")
+    description =
+        "Generate synthetic MesoWest files, or a regional network. The same options produce the same files; --mesonet also needs --to for that.")
 public final class GenerateCommand implements Callable<Integer> {
   private static final int HOURS_PER_DAY = 24;
   private static final int DAYS_MAX = 36_525;
@@ -37,12 +44,29 @@ public final class GenerateCommand implements Callable<Integer> {
   /** More would be more bytes than an array holds. */
   private static final int ROWS_PER_FILE_MAX = 10_000_000;
 
+  private static final int MESONET_STATIONS = 40;
+  private static final int MESONET_DAYS = 400;
+
   private final Console console;
+
+  @Spec @Nullable CommandSpec spec;
+
+  @Option(
+      names = "--mesonet",
+      description =
+          "Write the network 'demo' as CSV, with a station list: 40 invented stations in Spain, 400 days of weather until now, and a few planted faults.")
+  boolean mesonet;
+
+  @Option(
+      names = "--to",
+      paramLabel = "TIME",
+      description = "With --mesonet: the end, exclusive (default: now).")
+  String to = "now";
 
   @Option(
       names = "--stations",
       paramLabel = "N",
-      description = "Stations (default: 19397, as in a real snapshot).")
+      description = "Stations (default: 19397, as in a real snapshot; --mesonet: 40).")
   int stations = MesoWestGenerator.Plan.DEFAULT.stations();
 
   @Option(
@@ -51,7 +75,7 @@ public final class GenerateCommand implements Callable<Integer> {
       description = "Networks (default: 142, or as many as stations).")
   int networks = -1;
 
-  @Option(names = "--days", paramLabel = "N", description = "Days (default: 1).")
+  @Option(names = "--days", paramLabel = "N", description = "Days (default: 1; --mesonet: 400).")
   @Nullable Integer days;
 
   @Option(names = "--hours", paramLabel = "N", description = "Hours, instead of days.")
@@ -81,7 +105,7 @@ public final class GenerateCommand implements Callable<Integer> {
       names = "--interval",
       paramLabel = "MINUTES",
       description =
-          "Minutes between the reports of every station (default: 0, the mix of a real snapshot).")
+          "Minutes between the reports of every station (default: 0, the mix of a real snapshot; --mesonet: 60, and 10 at every tenth station).")
   int intervalMinutes;
 
   @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
@@ -111,17 +135,59 @@ public final class GenerateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     check();
-    var generator = new MesoWestGenerator(plan());
-    try {
-      Files.createDirectories(output);
-    } catch (IOException e) {
-      throw CliException.usage("-o " + output + ": not a writable folder: " + e);
+    if (mesonet) {
+      writeMesonet();
+    } else {
+      writeMesoWest();
     }
+    return ExitCode.OK;
+  }
+
+  private void writeMesoWest() throws IOException {
+    var generator = new MesoWestGenerator(plan());
+    createFolder();
     if (rows != null || rowsPerFile != null) {
       writeParts(generator);
     } else {
       writeHours(generator);
     }
+    report(List.of());
+  }
+
+  private void writeMesonet() throws IOException {
+    long end = TimeArgument.bound("--to", to, SelectionOptions.nowMicros());
+    long start = end - hours() * (Day.MICROS / HOURS_PER_DAY);
+    if (start < 0) {
+      throw CliException.usage(
+          "--mesonet cannot begin before 1970; use a later --to or fewer --days");
+    }
+    Mesonet network;
+    try {
+      network =
+          new Mesonet(
+              seed, given("--stations") ? stations : MESONET_STATIONS, intervalMinutes, end);
+    } catch (IllegalArgumentException e) {
+      throw CliException.usage("--interval " + intervalMinutes + ": " + e.getMessage());
+    }
+    createFolder();
+    write("stations.csv", network::writeStations);
+    for (int minutes : network.intervals()) {
+      write(
+          "weather-" + minutes + "min.csv",
+          out -> rowsWritten += network.writeReports(minutes, start, out));
+    }
+    report(network.faults());
+  }
+
+  private void createFolder() {
+    try {
+      Files.createDirectories(output);
+    } catch (IOException e) {
+      throw CliException.usage("-o " + output + ": not a writable folder: " + e);
+    }
+  }
+
+  private void report(List<PlantedFault> faults) {
     if (!quiet.quiet) {
       console.line(
           Numbers.grouped(rowsWritten)
@@ -129,11 +195,37 @@ public final class GenerateCommand implements Callable<Integer> {
               + Numbers.grouped(filesWritten)
               + (filesWritten == 1 ? " file in " : " files in ")
               + output);
+      if (!faults.isEmpty()) {
+        console.line("Planted faults:");
+      }
+      for (PlantedFault fault : faults) {
+        console.line(
+            "  %s/%s  %-12s  %s %s"
+                .formatted(
+                    Mesonet.NETWORK,
+                    fault.station().id(),
+                    fault.station().name(),
+                    fault.kind().phrase,
+                    Timestamps.format(fault.fromMicros())));
+      }
     }
-    return ExitCode.OK;
+  }
+
+  private boolean given(String option) {
+    return spec != null && spec.commandLine().getParseResult().hasMatchedOption(option);
   }
 
   private void check() {
+    if (!mesonet && given("--to")) {
+      throw CliException.usage("--to needs --mesonet; otherwise use --from and --days");
+    }
+    for (String option : List.of("--from", "--networks", "--rows", "--rows-per-file", "--daily")) {
+      if (mesonet && given(option)) {
+        throw CliException.usage(
+            option
+                + " does not apply to --mesonet; use --stations, --days or --hours, --to and --interval");
+      }
+    }
     if (stations < 1 || stations > STATIONS_MAX) {
       throw CliException.usage("expected --stations from 1 to " + STATIONS_MAX);
     }
@@ -154,7 +246,8 @@ public final class GenerateCommand implements Callable<Integer> {
   }
 
   private long hours() {
-    return hours != null ? hours : (days == null ? 1 : days) * (long) HOURS_PER_DAY;
+    int defaultDays = mesonet ? MESONET_DAYS : 1;
+    return hours != null ? hours : (days == null ? defaultDays : days) * (long) HOURS_PER_DAY;
   }
 
   private void writeHours(MesoWestGenerator generator) throws IOException {
@@ -189,13 +282,21 @@ public final class GenerateCommand implements Callable<Integer> {
   }
 
   private void write(MesoWestGenerator.File file) throws IOException {
-    try (OutputFile target = OutputFile.create(output.resolve(file.name() + (gzip ? ".gz" : "")))) {
+    write(file.name(), out -> out.write(file.bytes()));
+    rowsWritten += file.rows();
+  }
+
+  private interface Content {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  private void write(String name, Content content) throws IOException {
+    try (OutputFile target = OutputFile.create(output.resolve(name + (gzip ? ".gz" : "")))) {
       OutputStream out = gzip ? new GZIPOutputStream(target.stream()) : target.stream();
-      out.write(file.bytes());
+      content.writeTo(out);
       out.close();
       target.commit();
     }
     filesWritten++;
-    rowsWritten += file.rows();
   }
 }

@@ -204,7 +204,7 @@ public final class GeneratedStation {
    * Exponent of the Magnus formula for the saturation vapour pressure over water (Alduchov and
    * Eskridge 1996).
    */
-  private static double magnus(double celsius) {
+  static double magnus(double celsius) {
     return 17.625 * celsius / (243.04 + celsius);
   }
 

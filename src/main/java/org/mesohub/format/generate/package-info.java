@@ -1,4 +1,4 @@
-/** Seeded synthetic stations and networks. See {@link GeneratedStation}. */
+/** Seeded synthetic stations and networks. See {@link GeneratedStation} and {@link Mesonet}. */
 @NullMarked
 package org.mesohub.format.generate;
 
