@@ -85,6 +85,7 @@ public final class Units {
         "miles/hour",
         "miles per hour");
     unit("mm/h", "speed", "1", "3600000", "0", "mm/hr", "mm h-1");
+    unit("cm/h", "speed", "1", "360000", "0", "cm/hr");
     unit("[in_i]/h", "speed", "0.0254", "3600", "0", "in/h", "in/hr");
     unit("Pa", "pressure", "1", "1", "0", "pascal", "pascals");
     unit("hPa", "pressure", "100", "1", "0", "hectopascal");
@@ -102,6 +103,7 @@ public final class Units {
     unit("1", "fraction", "1", "1", "0", "fraction");
     unit("%", "fraction", "0.01", "1", "0", "percent", "pct");
     unit("V", "voltage", "1", "1", "0", "volt", "volts");
+    unit("mV", "voltage", "0.001", "1", "0", "millivolt", "millivolts");
     unit("deg", "angle", "1", "1", "0", "degree", "degrees", "°", "degree_north", "degree_east");
     unit("W/m2", "irradiance", "1", "1", "0", "w/m^2", "w/m**2", "w m-2", "wm-2", "watt/meter2");
     unit("J/m2", "radiant exposure", "1", "1", "0", "j/m^2", "j m-2");

@@ -44,8 +44,9 @@ public final class UnitNames {
     spell("MJ/m2", "mjm2 mjmm");
     spell("kJ/m2", "kjm2");
     spell("J/cm2", "jcm2");
-    spell("mm/h", "mmh mmhr mmh1 mmhour");
-    spell("[in_i]/h", "inh inhr inih incheshour");
+    spell("mm/h", "mmh mmhr mmh1 mmhour mmperhour");
+    spell("cm/h", "cmperhour");
+    spell("[in_i]/h", "inh inhr inih incheshour inchperhour");
     spell("mm", "mm millimetres millimeters lm2");
     spell("cm", "cm centimetres");
     spell("m", "m masl meters metres");
