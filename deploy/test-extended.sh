@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # The checks of CI that deploy/test.sh leaves out: Error Prone and NullAway, deploy/lint.sh, the packages, the compilation of fuzz
 # targets and benchmarks, and the tests tagged `long` (browsers, third-party clients, a real MongoDB, long scenarios).
-# Installs what is missing: h2load, lintian, nginx, Chromium, Prometheus, the JavaScript clients and the linters; with micromamba also MongoDB,
-# the Python clients, the Parquet readers and grpcurl. Arguments go to Maven.
+# Installs what is missing: h2load, lintian, nginx, Chromium, Prometheus, mosquitto, rtl_433, the InfluxDB client, aiosmtpd, the JavaScript
+# clients and the linters; with micromamba also MongoDB, the Python clients, the Parquet readers and grpcurl. Arguments go to Maven.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . deploy/phases.sh
@@ -10,6 +10,11 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 install_and_lint() {
   install_program nghttp2-client h2load
   install_program lintian lintian
+  install_program mosquitto mosquitto /usr/sbin/mosquitto
+  install_program mosquitto-clients mosquitto_pub
+  install_program rtl-433 rtl_433
+  install_program influxdb-client influx
+  install_program python3-aiosmtpd aiosmtpd
   install_program nginx-light nginx /usr/sbin/nginx
   [ -n "${MESOHUB_CHROMIUM:-}" ] || install_program chromium chromium chromium-browser google-chrome
   install_mongod
