@@ -1,6 +1,7 @@
 package org.mesohub.web.pages;
 
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.math.RoundingMode;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.CellState;
@@ -12,6 +13,7 @@ final class Compact {
   /** Two digits after the point, unless the pages would round them differently. */
   private static final int SCALE = 100;
 
+  private static final MathContext SMALL = new MathContext(6);
   private static final long DIGITS_MAX = 1_000_000_000_000_000L;
 
   private Compact() {}
@@ -33,8 +35,13 @@ final class Compact {
       return;
     }
     long digits = Math.round(scaled);
-    if (Math.abs(scaled - digits) > 1e-6
-        && (Math.abs(digits % 10) == 5 || Math.abs(digits % SCALE) == 50)) {
+    boolean inexact = Math.abs(scaled - digits) > 1e-6 || (digits == 0 && value != 0);
+    if (inexact && Math.abs(value) < 0.1) {
+      // A trace, or 0.1 mm in inches, must not become 0.
+      out.append(BigDecimal.valueOf(value).round(SMALL).stripTrailingZeros().toPlainString());
+      return;
+    }
+    if (inexact && (Math.abs(digits % 10) == 5 || Math.abs(digits % SCALE) == 50)) {
       // The pages round again, and would turn 8.746 into 8.8 by way of 8.75.
       out.append(
           BigDecimal.valueOf(value)

@@ -15,8 +15,21 @@ export const VARIABLES = {
   soil_temperature: "Soil temperature",
 };
 
-/** Variables that the map shows only under a plain name. */
+/** Other variables whose ids read badly. */
 const RELATED = {
+  today_rain: "Today's rain",
+  today_min: "Today's minimum",
+  today_max: "Today's maximum",
+  wet_bulb_temperature: "Wet-bulb temperature",
+  heat_index_of_air_temperature: "Heat index",
+  wind_chill_of_air_temperature: "Wind chill",
+  apparent_air_temperature: "Apparent temperature",
+  lwe_precipitation_rate: "Precipitation rate",
+  surface_snow_thickness: "Snow depth",
+  lwe_thickness_of_surface_snow_amount: "Snow water equivalent",
+  thickness_of_snowfall_amount: "Snowfall",
+  volume_fraction_of_water_in_soil: "Soil moisture",
+  cloud_area_fraction: "Cloud cover",
   wind_from_direction: "Wind direction",
   precipitation_since_0000_utc: "Precipitation since 00 UTC",
   surface_direct_downwelling_shortwave_flux_in_air: "Direct solar radiation",
@@ -25,7 +38,7 @@ const RELATED = {
 
 const UNITS = {
   Cel: "°C", "[degF]": "°F", K: "K", "m/s": "m/s", "[kn_i]": "kt", hPa: "hPa", "[in_i'Hg]": "inHg", mm: "mm", "[in_i]": "in",
-  "W/m2": "W/m²", "[mi_i]": "mi", "[ft_i]": "ft", deg: "°", km: "km", m: "m", "%": "%",
+  "W/m2": "W/m²", "[in_i]/h": "in/h", "[mi_i]": "mi", "[ft_i]": "ft", deg: "°", km: "km", m: "m", "%": "%",
 };
 
 export const unit = (code) => UNITS[code] ?? code;
@@ -38,12 +51,36 @@ export const interval = (seconds) => (!seconds ? "" : seconds % 3600 ? `${second
 const grouped = (whole) => whole.replace(/\B(?=(\d{3})+$)/g, ",");
 export const count = (value) => grouped(String(Math.round(value)));
 
-export function number(value) {
+/** Smaller values are residues of floating-point arithmetic. */
+const NEGLIGIBLE = 1e-12;
+
+/** The node's code for a trace of precipitation or snow, and the units in which it occurs. */
+const TRACE = 0.0001;
+const DEPTHS = ["mm", "cm", "[in_i]"];
+
+/** Rounds half away from zero. A value that would become 0 keeps its first significant digit. */
+function rounded(value, decimals) {
   if (value === null || value === undefined || Number.isNaN(value)) return "–";
-  const rounded = Math.round(value * 100) / 100;
-  const [whole, part] = String(Math.abs(rounded)).split(".");
-  return `${rounded < 0 ? "−" : ""}${grouped(whole)}${part ? `.${part}` : ""}`;
+  const size = Math.abs(value);
+  if (size < NEGLIGIBLE) return "0";
+  const digits = Math.round(size * 10 ** decimals) ? decimals : -Math.floor(Math.log10(size));
+  const [whole, part = ""] = (Math.round(size * 10 ** digits) / 10 ** digits).toFixed(digits).split(".");
+  return `${value < 0 ? "−" : ""}${grouped(whole)}${`.${part}`.replace(/\.?0*$/, "")}`;
 }
+
+/** At most two decimals, but two significant digits, so that only 0 reads "0". */
+export function number(value) {
+  const size = Math.abs(value);
+  return rounded(value, size >= NEGLIGIBLE && size < 0.1 ? 1 - Math.floor(Math.log10(size)) : 2);
+}
+
+/**
+ * A measurement without its unit: "T" for a trace, and "0" only for 0.
+ * @param {number | null | undefined} value
+ * @param {string} code UCUM code of its unit
+ * @param {number} [decimals] by default one, or two for inches
+ */
+export const reading = (value, code, decimals = code.startsWith("[in_i") ? 2 : 1) => (value === TRACE && DEPTHS.includes(code) ? "T" : rounded(value, decimals));
 
 export function bytes(value) {
   if (value < 0) return "–";

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.Column;
@@ -13,6 +15,22 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.query.Channels;
 
 class CompactTest {
+  @ParameterizedTest
+  @CsvSource({
+    "0,0",
+    "0.0001,0.0001",
+    "-0.004,-0.004",
+    "0.00787401574,0.00787402",
+    "0.07,0.07",
+    "1e-9,0.000000001",
+    "0.123,0.12"
+  })
+  void onlyZeroBecomesZero(double value, String json) {
+    var out = new ByteBuilder(32);
+    Compact.append(out, value);
+    assertThat(new String(out.toBytes(), UTF_8)).isEqualTo(json);
+  }
+
   @Test
   void convertedValuesRoundAsTheExactOnesDo() {
     Column knots = Column.decimal("wind_speed", 0, "[kn_i]");
