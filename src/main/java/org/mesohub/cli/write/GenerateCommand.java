@@ -176,7 +176,7 @@ public final class GenerateCommand implements Callable<Integer> {
           "weather-" + minutes + "min.csv",
           out -> rowsWritten += network.writeReports(minutes, start, out));
     }
-    report(network.faults());
+    report(network.faultsSince(start));
   }
 
   private void createFolder() {

@@ -18,7 +18,7 @@ import org.mesohub.observation.Timestamps;
  *
  * <p>A sound value depends only on the seed, the station and the time. Faulty values begin at times
  * that are counted back from the end's UTC day, so a later end on that day only adds rows. An end
- * on another day changes no value of the day before it.
+ * on the next day changes none of the nine hours before that midnight.
  */
 @Internal(shared = true)
 public final class Mesonet {
@@ -36,7 +36,7 @@ public final class Mesonet {
   private static final long BATTERY_DECLINE_MICROS = 18 * Day.MICROS;
 
   /** A gauge is blocked for as long as it takes to miss this much, so that it can be noticed. */
-  private static final double MISSED_MILLIMETRES = 70;
+  private static final double MISSED_MILLIMETRES = 60;
 
   private final Noise noise;
   private final int intervalMinutes;
@@ -69,9 +69,12 @@ public final class Mesonet {
     return stations;
   }
 
-  /** The first station is sound, and each of the next seven has one fault. */
-  public List<PlantedFault> faults() {
-    return List.copyOf(faults);
+  /**
+   * The faults that show from a time on. The first station is sound, and each of the next seven has
+   * one.
+   */
+  public List<PlantedFault> faultsSince(long micros) {
+    return faults.stream().filter(f -> f.kind() != Kind.SPIKE || f.fromMicros() >= micros).toList();
   }
 
   /** The minutes between reports that occur, ascending. */
@@ -147,7 +150,7 @@ public final class Mesonet {
     cell(text, kind == Kind.STUCK ? STUCK_PERCENT : now.humidity(), 1);
     cell(text, now.speed(), 1);
     cell(text, now.gust(), 1);
-    cell(text, (Math.round(now.direction()) + 359) % 360 + 1, 0);
+    cell(text, now.speed() == 0 ? 0 : (Math.round(now.direction()) + 359) % 360 + 1, 0);
     cell(text, now.pressure(), 1);
     cell(text, now.radiation(), 0);
     cell(text, kind == Kind.BLOCKED ? 0 : weather.precipitation(micros, minutes), 1);

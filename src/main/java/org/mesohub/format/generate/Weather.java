@@ -9,7 +9,7 @@ import static java.lang.StrictMath.toRadians;
 
 /**
  * The true weather at a station, as a function of time. The climate resembles that of Spain's
- * northern plateau: about 4 °C in January and 22 °C in July at 750 m, and 450 mm a year.
+ * northern plateau: about 3 °C in January and 21 °C in July at 750 m, and 500 mm a year.
  *
  * <p>Pressure systems, fronts and cloud are one pattern that crosses the region from the
  * west-northwest. StrictMath makes the values equal on every machine.
@@ -46,6 +46,9 @@ final class Weather {
   /** Each such period has at most one front, whose effects end within a period of it. */
   private static final double FRONT_PERIOD_HOURS = 72;
 
+  /** An anemometer stands still below this. */
+  private static final double CALM_METRES_PER_SECOND = .5;
+
   private static final int RAIN_STEP_MINUTES = 10;
 
   // Channels of the noise.
@@ -68,6 +71,7 @@ final class Weather {
   private static final int GUST = 26;
   private static final int DIRECTION = 27;
   private static final int EXPOSURE = 28;
+  private static final int ADVECTION = 29;
 
   private final Noise region;
   private final Noise local;
@@ -113,10 +117,11 @@ final class Weather {
     // Lowest near sunrise and highest at about 15:00.
     double daily = .95 * cos(hourAngle - .85) + .2 * cos(2 * hourAngle - .55);
     double mean =
-        12.6
-            - 9 * winter
+        12.8
+            - 9.2 * winter
             - LAPSE_KELVIN_PER_METRE * (station.elevation() - REFERENCE_METRES)
             + 2.1 * region.smooth(AIR_MASS, pattern / 95)
+            + .7 * region.smooth(ADVECTION, pattern / 26)
             - 1.3 * winter * high
             + 1.5 * (winter - .4) * (overcast - .4)
             - (2.6 - .8 * winter) * fronts.veer
@@ -134,21 +139,24 @@ final class Weather {
         mean
             - dryness * (1 + .16 * region.smooth(MOISTURE, pattern / 30))
             + (.5 + .5 * winter) * daily
+            + wet
             + .25 * local.smooth(DEW_POINT, hours / 1.7);
     // Dew forms as the air nears saturation, so the spread only approaches zero.
     double excess = celsius - vapour;
-    double spread = (excess + Math.sqrt(excess * excess + 1.5)) / 2 * (1 - .55 * wet);
+    double spread =
+        (excess + Math.sqrt(excess * excess + 1.5)) / 2 * (1 - .3 * clamp(fronts.cloud));
     double dewPoint = celsius - spread;
 
     double west = .7 + 1.7 * region.smooth(WEST_WIND, pattern / 41) - high + 5 * fronts.trough;
     double south = 1.5 * region.smooth(SOUTH_WIND, pattern / 33) - 4.5 * fronts.veer;
     double mixing = 1 + daily * (.45 - .3 * overcast);
-    double speed =
-        (.4 + .85 * Math.sqrt(west * west + south * south) + wet)
+    double wind =
+        (.15 + .92 * Math.sqrt(west * west + south * south) + wet)
             * mixing
             * (1 + .18 * exposure + .6 * height)
             * (1 + .14 * local.smooth(SPEED, hours * 1.9));
-    double gust = .4 + speed * (1.4 + .3 * local.uniform(GUST, micros) + .3 * clamp(shower));
+    double speed = wind < CALM_METRES_PER_SECOND ? 0 : wind;
+    double gust = .4 + wind * (1.4 + .3 * local.uniform(GUST, micros) + .3 * clamp(shower));
     double direction =
         toDegrees(atan2(-west, -south))
             + 10 * exposure
@@ -157,8 +165,8 @@ final class Weather {
     double pressure =
         1018.5
             + 3 * winter
-            + (5 + 2 * winter) * high
-            - (7 + 2 * winter) * fronts.trough
+            + (5.5 + 2.5 * winter) * high
+            - (9 + 3 * winter) * fronts.trough
             + .55 * cos(2 * hourAngle + 1.05);
     // Kasten and Czeplak (1980) give the loss by cloud.
     double radiation = clearSky(hours, hourAngle) * (1 - .78 * cloud * cloud * cloud);
@@ -185,17 +193,17 @@ final class Weather {
       double pattern = hours - delayHours;
       double wide = fronts(pattern).rain;
       if (wide > 0) {
-        sum += 1.25 * wide * Math.max(0, 1 + .7 * region.smooth(BANDS, pattern, acrossKm / 45));
+        sum += .8 * wide * Math.max(0, 1 + .7 * region.smooth(BANDS, pattern, acrossKm / 45));
       }
       sum += shower(hours);
     }
-    return sum * stepHours * (1 + .9 * height);
+    return sum * stepHours * (1 + .7 * height);
   }
 
   /** The rate in mm/h, from cells about 20 km wide on unstable afternoons of the warm season. */
   private double shower(double hours) {
     double afternoon = bell((solarHours(hours) - 17) / 5);
-    double unstable = afternoon == 0 ? 0 : region.smooth(INSTABILITY, hours / 40) - .8;
+    double unstable = afternoon == 0 ? 0 : region.smooth(INSTABILITY, hours / 40) - .95;
     if (unstable <= 0) {
       return 0;
     }
@@ -217,7 +225,7 @@ final class Weather {
         continue;
       }
       double summer = bell((passage % YEAR_HOURS / 24 - 208) / 75);
-      if (region.uniform(FRONT, period) > .62 - .45 * summer - .2 * spell(passage)) {
+      if (region.uniform(FRONT, period) > .55 - .45 * summer - .2 * spell(passage)) {
         continue;
       }
       double size = region.uniform(FRONT_STRENGTH, period);
