@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # From a fresh Debian or Ubuntu to a running node with data in it: installs a JDK (17 or newer) and Maven (3.8 or newer) where they are
-# missing, builds the jar, starts a node, puts a generated sample, asks for two hours of it, and keeps the node running until Ctrl-C.
+# missing, builds the jar, starts a node, puts a synthetic network, and keeps the node running and the network reporting until Ctrl-C.
 #   MESOHUB_PORT   port of the node (default 8080)
 #   MESOHUB_DATA   its data folder (default ./data of the repository); what is there is kept
-#   MESOHUB_ONCE   set: end after the query instead of waiting for Ctrl-C
+#   MESOHUB_ONCE   set: end after the put instead of waiting for Ctrl-C
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . deploy/tools.sh
@@ -12,6 +12,7 @@ port="${MESOHUB_PORT:-8080}"
 data="${MESOHUB_DATA:-$PWD/data}"
 jar=target/mesohub.jar
 start_seconds_max=120
+feed_seconds=300
 
 say() { echo "quickstart: $*" >&2; }
 fail() { say "$*"; exit 1; }
@@ -29,8 +30,10 @@ build() {
 port_taken() { (exec 3<>"/dev/tcp/127.0.0.1/$port") 2>/dev/null; }
 
 node=
+feeder=
 work="$(mktemp -d)"
 finish() {
+  [ -z "$feeder" ] || kill -TERM -- "-$feeder" 2>/dev/null || true
   if [ -n "$node" ] && kill -TERM "$node" 2>/dev/null; then
     say "stopping the node"
     wait "$node" || true
@@ -68,21 +71,35 @@ until curl_ready="$(exec 2>/dev/null; exec 3<>"/dev/tcp/127.0.0.1/$port" &&
 done
 
 export MESOHUB_NODE="127.0.0.1:$port"
-say "generating and storing a day of 200 stations"
-mesohub generate --quiet --stations 200 --interval 60 --daily --output "$work/sample"
-mesohub put "$work"/sample/*
-say "temperature and humidity of the warmest reports between 12 and 13 UTC:"
-mesohub get --from 2018-03-16T12:00 --to 2018-03-16T13:00 --var TMPF,RELH --where 'TMPF>75'
-mesohub status
-say "the node listens on $MESOHUB_NODE (gRPC and HTTP: try http://$MESOHUB_NODE/), data in $data"
-# A station of the sample, whatever else the data folder holds.
-row="$(mesohub get --from 2018-03-16T12:00 --to 2018-03-16T13:00 --var TMPF -f csv --limit 1 | tail -n 1)"
-IFS=, read -r network station _ <<<"$row"
-say "a meteogram in the browser: http://$MESOHUB_NODE/#/map?station=$network/$station&time=2018-03-17T00:00Z"
-say "for pandas, R or Excel: http://$MESOHUB_NODE/erddap/tabledap/observations.csvp?time,air_temperature&station=%22$station%22&.qc=remove"
-say "in another terminal: java -jar $PWD/$jar get --node $MESOHUB_NODE --help"
+say "generating and storing the synthetic network 'demo': 40 stations over 400 days, and one of them over five years"
+generated=$(date +%s)
+mesohub generate --mesonet --output "$work/demo"
+mesohub generate --mesonet --quiet --stations 1 --days 1830 --output "$work/climate"
+mesohub put "$work/demo" "$work/climate/weather-60min.csv"
+say "the node listens on $MESOHUB_NODE (gRPC and HTTP), data in $data"
+say "the map: http://$MESOHUB_NODE/"
+say "the state of each station: http://$MESOHUB_NODE/#/stations"
+say "one station: http://$MESOHUB_NODE/#/station?station=demo/VALD"
+say "for pandas, R or Excel: http://$MESOHUB_NODE/erddap/tabledap/network_demo.csvp?time,air_temperature&station=%22VALD%22"
+say "in another terminal: java -jar $PWD/$jar overview --node $MESOHUB_NODE"
 [ -z "${MESOHUB_ONCE:-}" ] || exit 0
-say "press Ctrl-C to stop the node"
+
+# Without new reports, all stations would be silent within hours. The overlap is stored only once.
+feed() {
+  local now
+  while sleep "$feed_seconds" && kill -0 "$node" 2>/dev/null; do
+    now=$(date +%s)
+    if mesohub generate --mesonet --quiet --hours $(((now - generated) / 3600 + 2)) --output "$work/demo" &&
+      mesohub put --quiet "$work"/demo/weather-* >/dev/null; then
+      generated=$now
+    fi
+  done
+}
+set -m
+feed </dev/null &
+feeder=$!
+set +m
+say "new reports follow every $((feed_seconds / 60)) minutes; press Ctrl-C to stop them and the node"
 wait "$node" && code=0 || code=$?
 node=
 exit "$code"

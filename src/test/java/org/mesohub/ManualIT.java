@@ -120,7 +120,7 @@ class ManualIT {
       boolean exited = process.waitFor(100, TimeUnit.MILLISECONDS);
       assertThat(exited || System.nanoTime() > deadline).as(read("quickstart.err")).isFalse();
     }
-    assertThat(read("quickstart.out")).contains("4800 stored");
+    assertThat(read("quickstart.out")).contains("Planted faults", "stations.csv");
   }
 
   private void run(String name, List<Step> steps) throws Exception {
