@@ -116,6 +116,7 @@ class ArchitectureTest {
           "upkeep.damage",
           "web.erddap",
           "web.mesonet",
+          "web.overview",
           "web.pages",
           "web.pattern",
           "web.table");

@@ -51,7 +51,7 @@ class HttpInterfacesIT {
    * A request whose response changes with the temperature of open/A at noon on 1 March 2018.
    *
    * @param indexed a path that the index must name
-   * @param finite false for an endless stream, which has no ETag
+   * @param finite false for an endless stream, which has no ETag, and for a body with the clock
    */
   private record Sample(String tag, String indexed, String url, boolean finite) {}
 
@@ -69,6 +69,7 @@ class HttpInterfacesIT {
               "/v2/stations/timeseries?stid=A&start=201803010000&end=201803020000",
               true),
           new Sample("stats", "/stats.csv", STATS, true),
+          new Sample("overview", "/overview.csv", "/overview.csv?wait=0", false),
           new Sample("other", "/plot.png", "/plot.png" + SERIES, true),
           new Sample("events", "/events", "/events?station,air_temperature", false));
 
