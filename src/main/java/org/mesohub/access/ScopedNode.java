@@ -19,6 +19,7 @@ import org.mesohub.api.Listed;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
+import org.mesohub.api.Overviews;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutSession;
@@ -309,6 +310,12 @@ public final class ScopedNode implements NodeApi {
   @Internal(shared = true)
   public StationEdits edits() {
     return new ScopedEdits(node.edits(), view());
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Overviews overviews() {
+    return new ScopedOverviews(node, view());
   }
 
   @Override

@@ -294,6 +294,12 @@ public interface NodeApi {
     return StationEdits.NONE;
   }
 
+  /** Shows the present state of this cluster's stations. */
+  @Internal(shared = true)
+  default Overviews overviews() {
+    return Overviews.NONE;
+  }
+
   /** Stores and reads objects. */
   ObjectApi objects();
 

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
@@ -192,6 +193,23 @@ public record CatalogueState(
           next.inline = inline.with(references);
           next.runsEpoch++;
         });
+  }
+
+  /**
+   * A view for reading the runs with a later commit, without the older versions of their keys. Row
+   * counts are not adjusted.
+   */
+  @Internal(shared = true)
+  public CatalogueState withRunsAfter(long after) {
+    var changed = new TreeMap<Day, DayEntry>();
+    days.forEach(
+        (day, entry) -> {
+          if (entry.version() > after) {
+            List<RunRef> runs = entry.runs().stream().filter(run -> run.commit() > after).toList();
+            changed.put(day, entry.withRuns(TreePVector.from(runs), entry.superseded()));
+          }
+        });
+    return withDays(TreePMap.from(changed));
   }
 
   /** The same with other tombstones; row counts are not adjusted. */

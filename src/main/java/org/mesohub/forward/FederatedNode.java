@@ -23,6 +23,7 @@ import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
+import org.mesohub.api.Overviews;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
@@ -420,6 +421,11 @@ final class FederatedNode implements NodeApi {
   @Override
   public Map<String, String> profiles() {
     return local.profiles();
+  }
+
+  @Override
+  public Overviews overviews() {
+    return local.overviews();
   }
 
   @Override

@@ -26,6 +26,7 @@ import org.mesohub.http.events.EventRoutes;
 import org.mesohub.http.mesonet.MesonetRoutes;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.VersionedMemo;
+import org.mesohub.http.overview.OverviewRoutes;
 import org.mesohub.http.pages.PageRoutes;
 import org.mesohub.http.pages.PlotRoute;
 import org.mesohub.http.pages.StaticAssets;
@@ -40,6 +41,7 @@ public final class HttpRoutes {
           ErddapRoutes.INTERFACE,
           MesonetRoutes.INTERFACE,
           StatisticsRoutes.INTERFACE,
+          OverviewRoutes.INTERFACE,
           PlotRoute.INTERFACE,
           EventRoutes.INTERFACE);
 

@@ -1,15 +1,215 @@
 package org.mesohub.monitor;
 
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Overviews;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.overview.Health;
+import org.mesohub.overview.Overview;
+import org.mesohub.overview.OverviewRequest;
+import org.mesohub.overview.OverviewTable;
+import org.mesohub.overview.Report;
+import org.mesohub.overview.Status;
+import org.mesohub.query.Selection;
 
-/** SKELETON. */
+/**
+ * The overview of this cluster's stations. Each call brings its state up to a linearizable
+ * snapshot, and so fails on a follower. Without calls it does no work. Thread-safe.
+ */
 @Internal(shared = true)
-public final class StationMonitor {
-  /** This cluster's stations in key order, with every acknowledged write. Fails on a follower. */
+public final class StationMonitor implements Overviews, AutoCloseable {
+  /** The state is freed after this time without a call. */
+  private static final long IDLE_HOURS = 1;
+
+  /** What the monitor uses of a node. */
+  @Internal(shared = true)
+  public interface Store {
+    /** Completes when this node's state has every write that was acknowledged before the call. */
+    Future<?> confirm();
+
+    /** Pins this node's state. */
+    Snapshot pin();
+
+    /** Replaces network aliases. */
+    Selection canonical(Selection selection);
+
+    /** The failure as clients get it. */
+    Throwable translate(Throwable failure);
+  }
+
+  private final Vertx vertx;
+  private final Store store;
+  private final LongSupplier clockMicros;
+  private final ScheduledExecutorService thread = Threads.scheduler("mesohub-overview");
+  private final Checker checker;
+
+  // Confined to the thread.
+  private final Tracker tracker = new Tracker();
+  private long usedNanos;
+  private boolean holdsState;
+
+  /** The update that has not begun; calls that arrive meanwhile share it. */
+  private @Nullable CompletableFuture<Board> queued;
+
+  private boolean queuedChecks;
+
+  public StationMonitor(Vertx vertx, Store store, LongSupplier clockMicros) {
+    this.vertx = vertx;
+    this.store = store;
+    this.clockMicros = clockMicros;
+    this.checker = new Checker(store::pin);
+  }
+
+  /**
+   * This cluster's stations in key order, with every acknowledged write. It starts the checks that
+   * are due, and returns the last findings without waiting for them.
+   */
   public Future<List<Health>> health() {
-    return Future.failedFuture("SKELETON");
+    return health(network -> true, true);
+  }
+
+  @Override
+  public Future<List<Health>> health(Predicate<String> networks) {
+    return health(networks, false);
+  }
+
+  private Future<List<Health>> health(Predicate<String> networks, boolean checks) {
+    return translated(
+        board(checks)
+            .compose(
+                board ->
+                    onWorker(
+                        () ->
+                            reports(
+                                    board,
+                                    visible(board, networks).filter(Status::hasRows),
+                                    networks)
+                                .map(Report::health)
+                                .toList())));
+  }
+
+  @Override
+  public Future<Overview> list(OverviewRequest asked, Predicate<String> networks) {
+    OverviewRequest request = asked.selecting(store.canonical(asked.selection()));
+    return translated(
+        board(true)
+            .compose(
+                board ->
+                    onWorker(() -> visible(board, networks).filter(request.filter()).toList())
+                        .compose(selected -> list(request, board, selected, networks))));
+  }
+
+  private Future<Overview> list(
+      OverviewRequest request, Board board, List<Status> selected, Predicate<String> networks) {
+    Predicate<String> stored = name -> visible(board, networks).anyMatch(one -> one.has(name));
+    long now = board.timeMicros();
+    return onContext(checker.await(selected, now, request.waitMillis(selected.size())))
+        .compose(
+            waited ->
+                onWorker(
+                    () ->
+                        OverviewTable.of(
+                            request,
+                            reports(board, selected.stream(), networks).toList(),
+                            stored,
+                            now)));
+  }
+
+  private static Stream<Status> visible(Board board, Predicate<String> networks) {
+    return board.stations().stream()
+        .filter(one -> networks.test(one.key().network()))
+        .filter(one -> !one.listing().isRetiredAt(board.timeMicros()));
+  }
+
+  private Stream<Report> reports(Board board, Stream<Status> stations, Predicate<String> networks) {
+    return stations.map(
+        one -> Report.of(one, checker.result(one.key()), networks, board.timeMicros()));
+  }
+
+  private Future<Board> board(boolean checks) {
+    return store.confirm().compose(confirmed -> onContext(enqueue(checks)));
+  }
+
+  private synchronized CompletableFuture<Board> enqueue(boolean checks) {
+    if (thread.isShutdown()) {
+      throw new ApiException(
+          ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one");
+    }
+    queuedChecks |= checks;
+    if (queued == null) {
+      queued = CompletableFuture.supplyAsync(this::update, thread);
+    }
+    return queued;
+  }
+
+  private Board update() {
+    boolean checks;
+    synchronized (this) {
+      checks = queuedChecks;
+      queuedChecks = false;
+      queued = null;
+    }
+    usedNanos = System.nanoTime();
+    if (!holdsState) {
+      holdsState = true;
+      expire();
+    }
+    try (Snapshot snapshot = store.pin()) {
+      Board board = tracker.update(snapshot, clockMicros.getAsLong());
+      if (checks) {
+        checker.follow(board);
+      }
+      return board;
+    }
+  }
+
+  private void expire() {
+    long left = usedNanos + TimeUnit.HOURS.toNanos(IDLE_HOURS) - System.nanoTime();
+    if (left > 0) {
+      var unused = thread.schedule(this::expire, left, TimeUnit.NANOSECONDS);
+    } else {
+      holdsState = false;
+      tracker.clear();
+      checker.follow(new Board(List.of(), 0));
+    }
+  }
+
+  private <T> Future<T> onWorker(Callable<T> work) {
+    return vertx.executeBlocking(work, false);
+  }
+
+  private <T> Future<T> onContext(CompletableFuture<T> stage) {
+    return Future.fromCompletionStage(stage, vertx.getOrCreateContext());
+  }
+
+  private <T> Future<T> translated(Future<T> result) {
+    return result.recover(
+        e ->
+            Future.failedFuture(
+                store.translate(
+                    e instanceof CompletionException && e.getCause() != null ? e.getCause() : e)));
+  }
+
+  @Override
+  public synchronized void close() {
+    thread.shutdownNow();
+    if (queued != null) {
+      queued.completeExceptionally(
+          new ApiException(
+              ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one"));
+    }
+    checker.close();
   }
 }

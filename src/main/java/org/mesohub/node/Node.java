@@ -33,6 +33,7 @@ import org.mesohub.host.NodeIdentity;
 import org.mesohub.host.SystemClock;
 import org.mesohub.ingest.Ingest;
 import org.mesohub.ingest.Leases;
+import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.Space;
 import org.mesohub.monitor.StationMonitor;
 import org.mesohub.node.metrics.NodeRegistry;
@@ -112,6 +113,7 @@ public final class Node {
   private @Nullable TileCache tiles;
   private @Nullable Scrub scrub;
   private @Nullable DamageMonitor damage;
+  private @Nullable StationMonitor monitor;
   private @Nullable LocalNode api;
   private volatile @Nullable NodeSecurity security;
   private volatile @Nullable AlertModule alerts;
@@ -307,8 +309,7 @@ public final class Node {
             engine.featureLevel,
             registry,
             clockMicros);
-    var monitor = new StationMonitor();
-    alerts = new AlertModule(parts, monitor::health);
+    alerts = new AlertModule(parts, started(monitor)::health);
     mqtt = new MqttModule(parts);
     return guarded
         .compose(ready -> federation.start(vertx, () -> metrics.peers(federation.api())))
@@ -467,6 +468,13 @@ public final class Node {
     metrics.edits(engine.catalogue);
     metrics.damage(started(damage));
     metrics.recovery(started(guard));
+    var directory = new StationDirectory(engine.chunks, engine.stations);
+    NetworkRules networks = ComponentSettings.networks(config.networks());
+    monitor =
+        new StationMonitor(
+            vertx,
+            new MonitoredStore(engine.catalogue, engine.pins, engine.queries, directory, networks),
+            clockMicros);
     return new LocalNode(
         new LocalNode.Parts(
             vertx,
@@ -476,7 +484,7 @@ public final class Node {
             engine.rejects,
             started(ingest),
             engine.retrieval,
-            new StationDirectory(engine.chunks, engine.stations),
+            directory,
             new Deletion(engine.catalogue, engine.queries, engine.pins, repairer),
             started(upkeep),
             started(scrub),
@@ -486,7 +494,7 @@ public final class Node {
                 : cluster.place(),
             backups,
             objects,
-            ComponentSettings.networks(config.networks()),
+            networks,
             disk::usedBytes,
             started(ingest).commits(engine.featureLevel)),
         new LocalNode.Self(
@@ -494,7 +502,8 @@ public final class Node {
             config.nodeNumber(),
             Version.TEXT,
             () -> ports.addresses(started(store)),
-            started(guard)::setAside));
+            started(guard)::setAside),
+        monitor);
   }
 
   private Repairer repairer(Engine engine) {
@@ -640,6 +649,9 @@ public final class Node {
     }
     if (alerts != null) {
       step("alerts", () -> Blocking.await(started(alerts).close(), CLOSE_STEP_MS, "the alerts"));
+    }
+    if (monitor != null) {
+      step("the overview", monitor::close);
     }
     if (tiles != null) {
       step("tile builds", tiles::close);

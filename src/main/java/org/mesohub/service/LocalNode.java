@@ -24,6 +24,7 @@ import org.mesohub.api.Damage;
 import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
+import org.mesohub.api.Overviews;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
@@ -209,14 +210,22 @@ public final class LocalNode implements NodeApi {
 
   private final Parts parts;
   private final Self self;
+  private final Overviews overviews;
   private final boolean skipsDamage;
   private final long startedNanos;
 
   public LocalNode(Parts parts, Self self) {
-    this(parts, self, false, System.nanoTime());
+    this(parts, self, Overviews.NONE);
   }
 
-  private LocalNode(Parts parts, Self self, boolean skipsDamage, long startedNanos) {
+  @Internal(shared = true)
+  public LocalNode(Parts parts, Self self, Overviews overviews) {
+    this(parts, self, overviews, false, System.nanoTime());
+  }
+
+  private LocalNode(
+      Parts parts, Self self, Overviews overviews, boolean skipsDamage, long startedNanos) {
+    this.overviews = overviews;
     this.startedNanos = startedNanos;
     this.skipsDamage = skipsDamage;
     this.parts = parts;
@@ -421,25 +430,33 @@ public final class LocalNode implements NodeApi {
   @Override
   public NodeApi allowing(Duration staleness) {
     return parts.place.follows(staleness)
-        ? new LocalNode(parts.stale(), self, skipsDamage, startedNanos)
+        ? new LocalNode(parts.stale(), self, overviews, skipsDamage, startedNanos)
         : this;
   }
 
   @Override
   public NodeApi skippingDamage() {
-    return new LocalNode(parts, self, true, startedNanos);
+    return new LocalNode(parts, self, overviews, true, startedNanos);
   }
 
   @Override
   public NodeApi relayed(int clusters) {
     return new LocalNode(
-        parts.reading(parts.retrieval.relayed(clusters)), self, skipsDamage, startedNanos);
+        parts.reading(parts.retrieval.relayed(clusters)),
+        self,
+        overviews,
+        skipsDamage,
+        startedNanos);
   }
 
   @Override
   public NodeApi calledBy(Caller caller) {
     return new LocalNode(
-        parts.reading(parts.retrieval.calledBy(caller)), self, skipsDamage, startedNanos);
+        parts.reading(parts.retrieval.calledBy(caller)),
+        self,
+        overviews,
+        skipsDamage,
+        startedNanos);
   }
 
   /** Whether readers wait for others to end. */
@@ -466,6 +483,12 @@ public final class LocalNode implements NodeApi {
   @Internal(shared = true)
   public StationEdits edits() {
     return parts.ingest.edits(parts.retrieval);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Overviews overviews() {
+    return overviews;
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.mesohub.http.body.ResponseMetadata.array;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -26,6 +27,8 @@ import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.overview.Health;
+import org.mesohub.overview.State;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.store.RejectStore.Rejected;
@@ -36,6 +39,7 @@ import org.mesohub.web.pages.Reporting;
 /** Provides the data for the cluster status page. Thread-safe. */
 final class StatusPageData {
   private static final int REJECTS_MAX = 50;
+  private static final int SILENT_MAX = 200;
 
   /** The number of latest days that are listed: ten years. */
   private static final int DAYS_MAX = 3_660;
@@ -167,11 +171,17 @@ final class StatusPageData {
         exchange.caller().scope().isAll()
             ? node.rejects(null, REJECTS_MAX)
             : Future.succeededFuture(List.of());
-    return Future.all(node.countDays(TimeRange.ALL).map(Listed::items), rejects, delays, warning)
+    Future<List<Health>> silent =
+        node.overviews().health(network -> true).map(all -> silent(all, exchange.nowMicros()));
+    // Lost chunks make the silent stations unknown, and must not hide the rest.
+    Future<?> settled = silent.otherwiseEmpty();
+    return Future.all(
+            node.countDays(TimeRange.ALL).map(Listed::items), rejects, delays, warning, settled)
         .map(
             all -> {
               long time = FieldRequest.latest(sites, web.clockMicros().getAsLong());
-              List<Site> silent = Reporting.silent(sites, time);
+              List<Health> named =
+                  silent.failed() ? List.of() : silent.result().stream().limit(SILENT_MAX).toList();
               return new JsonObject()
                   .put("time", time / 1_000_000)
                   .put("days", days(all.resultAt(0)))
@@ -179,8 +189,8 @@ final class StatusPageData {
                   .put("stations", sites.stream().filter(site -> site.rows() > 0).count())
                   .put("warning", warning.result())
                   .put("peers", ResponseMetadata.peers(exchange.missing()))
-                  .put("silentCount", silent.size())
-                  .put("silent", array(Reporting.named(silent), StatusPageData::silent))
+                  .put("silentCount", silent.failed() ? null : silent.result().size())
+                  .put("silent", array(named, StatusPageData::silent))
                   .put("rejects", array(rejects.result(), StatusPageData::reject));
             });
   }
@@ -200,9 +210,17 @@ final class StatusPageData {
         .put("slow", network.slowSeconds());
   }
 
-  private static JsonObject silent(Site site) {
-    return JsonObject.of("station", site.key().toString(), "name", site.name())
-        .put("last", site.lastMicros() / 1_000_000);
+  /** The most recent first. */
+  private static List<Health> silent(List<Health> stations, long nowMicros) {
+    return stations.stream()
+        .filter(station -> station.stateAt(nowMicros) == State.SILENT)
+        .sorted(Comparator.comparingLong(Health::lastMicros).reversed())
+        .toList();
+  }
+
+  private static JsonObject silent(Health station) {
+    return JsonObject.of("station", station.station().toString(), "name", station.name())
+        .put("last", station.lastMicros() / 1_000_000);
   }
 
   private static JsonObject reject(Rejected reject) {

@@ -34,10 +34,19 @@ public final class Checks {
     default void tested(StationKey station, long rows) {}
   }
 
+  /**
+   * Limits of a check.
+   *
+   * @param groupHoursMax the hourly values of each variable that it holds at a time
+   * @param historyDaysMax it reads a few days in any case
+   */
+  @Internal(shared = true)
+  public record Budget(long groupHoursMax, long historyDaysMax) {}
+
   private final Observations observations;
   private final List<Site> sites;
   private final List<Edit> flags;
-  private final long groupHoursMax;
+  private final Budget budget;
 
   /**
    * @param sites of all stations that may serve as neighbours
@@ -48,10 +57,14 @@ public final class Checks {
   }
 
   Checks(Observations observations, List<Site> sites, List<Edit> flags, long groupHoursMax) {
+    this(observations, sites, flags, new Budget(groupHoursMax, Long.MAX_VALUE));
+  }
+
+  public Checks(Observations observations, List<Site> sites, List<Edit> flags, Budget budget) {
     this.observations = observations;
     this.sites = sites;
     this.flags = flags;
-    this.groupHoursMax = groupHoursMax;
+    this.budget = budget;
   }
 
   /** The variables that have checks, ascending. */
@@ -82,7 +95,7 @@ public final class Checks {
     if (withGauges) {
       variables.addAll(Gauges.VARIABLES);
     }
-    List<ReadPlan> plans = ReadPlan.of(sites, selected, variables, stored, groupHoursMax);
+    List<ReadPlan> plans = ReadPlan.of(sites, selected, variables, stored, budget);
     Rules rules = Rules.of(new Ledger(flags));
     Rules forHistory = withoutOwnFlags(stations, range);
     for (ReadPlan plan : plans) {

@@ -37,14 +37,20 @@ record ReadPlan(
    * @param range within the records of the selected sites
    */
   static List<ReadPlan> of(
-      List<Site> all, List<Site> selected, Set<String> variables, TimeRange range, long hoursMax) {
+      List<Site> all,
+      List<Site> selected,
+      Set<String> variables,
+      TimeRange range,
+      Checks.Budget budget) {
     Map<Site, Set<Site>> neighbours = neighbours(all, selected, variables, range);
     Set<Site> everyNeeded = new HashSet<>();
     selected.forEach(site -> everyNeeded.addAll(needed(site, neighbours)));
     // Analysing an hour costs about as much as reading two rows.
     double rowsPerDay =
         everyNeeded.stream().mapToDouble(site -> Math.max(48, site.rowsPerDay())).sum();
-    long days = Math.max(DAYS_MIN, (long) (HISTORY_ROWS_MAX / rowsPerDay));
+    long days =
+        Math.max(
+            DAYS_MIN, Math.min(budget.historyDaysMax(), (long) (HISTORY_ROWS_MAX / rowsPerDay)));
     long end = selected.stream().mapToLong(site -> site.stored().toMicros()).max().orElseThrow();
     long after =
         Math.min(Math.min(DAYS_AFTER_MAX, days / 3), (end - range.toMicros()) / Day.MICROS + 1);
@@ -63,7 +69,7 @@ record ReadPlan(
     long gaugeDays = (range.toMicros() - range.fromMicros()) / Day.MICROS;
     double hours = 0;
     for (Site site : inBands(selected)) {
-      if (hours > hoursMax) {
+      if (hours > budget.groupHoursMax()) {
         plans.add(new ReadPlan(checked, needed, context, years));
         checked = new LinkedHashSet<>();
         needed = new LinkedHashSet<>();

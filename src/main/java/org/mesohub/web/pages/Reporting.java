@@ -12,12 +12,14 @@ import org.mesohub.segment.Origin;
 import org.mesohub.web.Site;
 
 /**
- * How promptly stations report: per network the delay between an observation and its arrival, and
- * the stations of which nothing came lately. Used by one thread at a time.
+ * How promptly stations report: per network the delay between an observation and its arrival. Used
+ * by one thread at a time.
  */
 public final class Reporting {
-  /** Without a row for this long before the latest ones, a station is silent, microseconds. */
-  public static final long SILENT_MICROS = 3 * 3_600_000_000L;
+  /**
+   * @deprecated a station is silent by its own interval; see {@code /overview}
+   */
+  @Deprecated public static final long SILENT_MICROS = 3 * 3_600_000_000L;
 
   /** Silent for longer, a station is taken for closed. */
   private static final long CLOSED_MICROS = 7 * 86_400_000_000L;
@@ -89,7 +91,12 @@ public final class Reporting {
     return sorted.get(Math.min(sorted.size() - 1, (int) (share * sorted.size())));
   }
 
-  /** Stations that have reported in the week before an instant, but not lately. */
+  /**
+   * Stations that have reported in the week before an instant, but not in its last three hours.
+   *
+   * @deprecated it ignores each station's interval, and omits long outages; use {@code /overview}
+   */
+  @Deprecated
   public static List<Site> silent(List<Site> sites, long latestMicros) {
     return sites.stream()
         .filter(site -> site.rows() > 0)
@@ -99,7 +106,12 @@ public final class Reporting {
         .toList();
   }
 
-  /** Those of them that are named. */
+  /**
+   * The first 200 of them.
+   *
+   * @deprecated with {@link #silent}
+   */
+  @Deprecated
   public static List<Site> named(List<Site> silent) {
     return silent.subList(0, Math.min(SILENT_MAX, silent.size()));
   }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
@@ -65,7 +66,9 @@ public final class StatisticsParams {
     return options;
   }
 
-  private static Selection selection(Params params) {
+  /** The stations, networks, box and conditions. */
+  @Internal(shared = true)
+  public static Selection selection(Params params) {
     double[] box = params.has("bbox") ? params.numbers("bbox", "W,S,E,N", 4) : null;
     return new Selection(
         TimeRange.ALL,

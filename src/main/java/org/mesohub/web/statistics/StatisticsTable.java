@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
-import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsRow;
@@ -72,11 +70,17 @@ public final class StatisticsTable {
   }
 
   private void text(String name, Function<StatisticsRow, String> value) {
-    fields.add(new Field(column(name, ValueKind.TEXT), rows -> texts(rows, value)));
+    fields.add(
+        new Field(
+            column(name, ValueKind.TEXT),
+            rows -> Cells.texts(rows.size(), row -> value.apply(rows.get(row)))));
   }
 
   private void number(String name, ToDoubleFunction<StatisticsRow> value) {
-    fields.add(new Field(column(name, ValueKind.DECIMAL), rows -> numbers(rows, value)));
+    fields.add(
+        new Field(
+            column(name, ValueKind.DECIMAL),
+            rows -> Cells.numbers(rows.size(), row -> value.applyAsDouble(rows.get(row)))));
   }
 
   private void time(String name, ToLongFunction<StatisticsRow> value) {
@@ -84,33 +88,5 @@ public final class StatisticsTable {
         new Field(
             new TableColumn(name, TableColumn.Source.TIME, null, "UTC"),
             rows -> new Cells.Times(rows.stream().mapToLong(value).toArray())));
-  }
-
-  private static Cells texts(List<StatisticsRow> rows, Function<StatisticsRow, String> value) {
-    var codes = new int[rows.size()];
-    var runs = new ArrayList<String>();
-    for (int row = 0; row < codes.length; row++) {
-      String text = value.apply(rows.get(row));
-      if (runs.isEmpty() || !text.equals(runs.get(runs.size() - 1))) {
-        runs.add(text);
-      }
-      codes[row] = text.isEmpty() ? -1 : runs.size() - 1;
-    }
-    return new Cells.Texts(codes, runs.toArray(String[]::new));
-  }
-
-  private static Cells numbers(List<StatisticsRow> rows, ToDoubleFunction<StatisticsRow> value) {
-    var states = new byte[rows.size()];
-    var unscaled = new long[rows.size()];
-    for (int row = 0; row < states.length; row++) {
-      double number = value.applyAsDouble(rows.get(row));
-      int scale = Math.abs(number) < 1e-3 ? 12 : 6;
-      while (scale > 0 && Math.abs(number) * Decimal.pow10(scale) >= 1e15) {
-        scale--;
-      }
-      states[row] = Math.abs(number) < 1e18 ? (byte) scale : CellState.MISSING;
-      unscaled[row] = Math.round(number * Decimal.pow10(scale));
-    }
-    return new Cells.Numbers(states, unscaled);
   }
 }

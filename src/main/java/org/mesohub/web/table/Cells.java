@@ -1,10 +1,14 @@
 package org.mesohub.web.table;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.Timestamps;
@@ -22,6 +26,38 @@ public sealed interface Cells {
 
   /** Cells at some positions. */
   Cells gather(int[] rows, int count);
+
+  /** An empty text is a missing one. */
+  @Internal(shared = true)
+  static Cells texts(int rows, IntFunction<String> value) {
+    var codes = new int[rows];
+    var runs = new ArrayList<String>();
+    for (int row = 0; row < codes.length; row++) {
+      String text = value.apply(row);
+      if (runs.isEmpty() || !text.equals(runs.get(runs.size() - 1))) {
+        runs.add(text);
+      }
+      codes[row] = text.isEmpty() ? -1 : runs.size() - 1;
+    }
+    return new Texts(codes, runs.toArray(String[]::new));
+  }
+
+  /** To six decimal places, and small ones to twelve; NaN is a missing one. */
+  @Internal(shared = true)
+  static Cells numbers(int rows, IntToDoubleFunction value) {
+    var states = new byte[rows];
+    var unscaled = new long[rows];
+    for (int row = 0; row < states.length; row++) {
+      double number = value.applyAsDouble(row);
+      int scale = Math.abs(number) < 1e-3 ? 12 : 6;
+      while (scale > 0 && Math.abs(number) * Decimal.pow10(scale) >= 1e15) {
+        scale--;
+      }
+      states[row] = Math.abs(number) < 1e18 ? (byte) scale : CellState.MISSING;
+      unscaled[row] = Math.round(number * Decimal.pow10(scale));
+    }
+    return new Numbers(states, unscaled);
+  }
 
   /**
    * Numbers as decimals.

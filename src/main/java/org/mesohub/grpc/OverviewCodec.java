@@ -1,0 +1,97 @@
+package org.mesohub.grpc;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.overview.Overview;
+import org.mesohub.overview.Overview.Heading;
+import org.mesohub.overview.Overview.Kind;
+import org.mesohub.overview.State;
+import org.mesohub.proto.v1.OverviewCell;
+import org.mesohub.proto.v1.OverviewColumn;
+import org.mesohub.proto.v1.OverviewHeader;
+import org.mesohub.proto.v1.OverviewRow;
+
+/** Converts an overview to its messages and back. */
+@Internal(shared = true)
+public final class OverviewCodec {
+  private static final String KIND_PREFIX = "KIND_";
+
+  private OverviewCodec() {}
+
+  public static OverviewHeader header(Overview overview) {
+    OverviewHeader.Builder header =
+        OverviewHeader.newBuilder()
+            .setTimeUs(overview.timeMicros())
+            .setTotal(overview.total())
+            .setUnchecked(overview.unchecked())
+            .addAllNotices(overview.notices());
+    overview.counts().forEach((state, count) -> header.putCounts(state.toString(), count));
+    for (Heading heading : overview.headings()) {
+      header
+          .addColumnsBuilder()
+          .setName(heading.name())
+          .setKind(OverviewColumn.Kind.valueOf(KIND_PREFIX + heading.kind()))
+          .setUnit(heading.unit());
+    }
+    return header.build();
+  }
+
+  public static OverviewRow row(List<@Nullable Object> cells) {
+    OverviewRow.Builder row = OverviewRow.newBuilder();
+    for (Object value : cells) {
+      OverviewCell.Builder cell = OverviewCell.newBuilder();
+      if (value instanceof Double number) {
+        cell.setNumber(number);
+      } else if (value instanceof Long time) {
+        cell.setTimeUs(time);
+      } else if (value instanceof List<?> phrases) {
+        cell.getListBuilder().addAllPhrases(phrases.stream().map(String::valueOf).toList());
+      } else if (value != null) {
+        cell.setText(value.toString());
+      }
+      row.addCells(cell);
+    }
+    return row.build();
+  }
+
+  public static List<@Nullable Object> cells(OverviewRow row) {
+    var cells = new ArrayList<@Nullable Object>(row.getCellsCount());
+    row.getCellsList().forEach(cell -> cells.add(value(cell)));
+    return cells;
+  }
+
+  private static @Nullable Object value(OverviewCell cell) {
+    return switch (cell.getValueCase()) {
+      case TEXT -> cell.getText();
+      case NUMBER -> cell.getNumber();
+      case TIME_US -> cell.getTimeUs();
+      case LIST -> cell.getList().getPhrasesList();
+      case VALUE_NOT_SET -> null;
+    };
+  }
+
+  public static Overview read(OverviewHeader header, List<List<@Nullable Object>> rows) {
+    var counts = new EnumMap<State, Integer>(State.class);
+    for (State state : State.values()) {
+      counts.put(state, header.getCountsOrDefault(state.toString(), 0));
+    }
+    return new Overview(
+        header.getTimeUs(),
+        header.getColumnsList().stream()
+            .map(
+                one ->
+                    new Heading(
+                        one.getName(),
+                        Kind.valueOf(one.getKind().name().substring(KIND_PREFIX.length())),
+                        one.getUnit()))
+            .toList(),
+        rows,
+        header.getTotal(),
+        counts,
+        header.getUnchecked(),
+        header.getNoticesList());
+  }
+}

@@ -1,0 +1,93 @@
+package org.mesohub.http.overview;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.PreparedRead.AnswerName;
+import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.FormulaGuard;
+import org.mesohub.http.HttpInterface;
+import org.mesohub.http.HttpInterface.Audience;
+import org.mesohub.http.HttpInterface.Endpoint;
+import org.mesohub.http.body.BodyEncoder;
+import org.mesohub.http.body.BodySource;
+import org.mesohub.http.body.ErrorFormat;
+import org.mesohub.http.body.Exchange;
+import org.mesohub.overview.Overview;
+import org.mesohub.overview.OverviewRequest;
+import org.mesohub.web.overview.OverviewParams;
+import org.mesohub.web.overview.OverviewWriter;
+
+/** Serves {@code /overview.FORMAT}. */
+public final class OverviewRoutes {
+  public static final HttpInterface<OverviewRoutes> INTERFACE =
+      new HttpInterface<>(
+          "overview",
+          "/overview.csv    the state, current values and today's figures of each station",
+          OverviewParams::parse,
+          ErrorFormat.TEXT,
+          Audience.CLIENTS,
+          (vertx, web, caches) -> new OverviewRoutes(),
+          List.of(
+              Endpoint.get("/overview", (routes, e) -> routes.serve(e, "csv")),
+              Endpoint.get(
+                  "/overview.:format", (routes, e) -> routes.serve(e, e.pathParam("format")))));
+
+  private void serve(Exchange exchange, String format) {
+    OverviewRequest request = OverviewParams.request(exchange.params());
+    FormulaGuard guard = exchange.formulaGuard();
+    String mediaType = OverviewWriter.mediaType(format);
+    boolean hasPeers = exchange.isFederated();
+    exchange.then(
+        exchange.local().overviews().list(request, network -> true),
+        own -> {
+          Overview overview = hasPeers ? own.withoutPeers() : own;
+          // Ages follow the clock, so no other response equals this one.
+          var name = new AnswerName("overview " + UUID.randomUUID(), false, Long.MAX_VALUE);
+          exchange.serveList(
+              mediaType,
+              "",
+              name,
+              encoder ->
+                  new Body(exchange.vertx(), new OverviewWriter(overview, format, guard), encoder));
+        });
+  }
+
+  private static final class Body implements BodySource {
+    private final Vertx vertx;
+    private final OverviewWriter writer;
+    private final BodyEncoder encoder;
+    private volatile boolean ended;
+
+    Body(Vertx vertx, OverviewWriter writer, BodyEncoder encoder) {
+      this.vertx = vertx;
+      this.writer = writer;
+      this.encoder = encoder;
+    }
+
+    @Override
+    public Future<@Nullable Buffer> next() {
+      return ended
+          ? Future.succeededFuture(null)
+          : vertx.executeBlocking(this::page, false).map(bytes -> bytes);
+    }
+
+    private Buffer page() {
+      var text = new ByteBuilder(PART_BYTES);
+      ended = !writer.write(text);
+      return ended ? encoder.finish(text) : encoder.encode(text);
+    }
+
+    @Override
+    public Map<String, String> trailers() {
+      return writer.notice("mesohub-notice");
+    }
+
+    @Override
+    public void close() {}
+  }
+}

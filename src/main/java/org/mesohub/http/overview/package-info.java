@@ -1,0 +1,5 @@
+/** The {@code /overview} routes; {@code web.overview} parses and renders for them. */
+@NullMarked
+package org.mesohub.http.overview;
+
+import org.jspecify.annotations.NullMarked;

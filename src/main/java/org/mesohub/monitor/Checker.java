@@ -1,0 +1,202 @@
+package org.mesohub.monitor;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Threads;
+import org.mesohub.observation.StationKey;
+import org.mesohub.overview.Checked;
+import org.mesohub.overview.Status;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Checks changed stations on one background thread, a part at a time, until it has caught up with
+ * the last board. Stations that a request waits for come first and without a pause. Thread-safe.
+ */
+final class Checker implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(Checker.class);
+  private static final int PART_STATIONS_MAX = 1_000;
+
+  /** The pause before a part with only a few appended rows, in durations of the previous part. */
+  private static final int ROUTINE_PAUSE = 9;
+
+  /** Likewise before a part whose checks are missing or outdated. */
+  private static final int URGENT_PAUSE = 1;
+
+  private static final long FAILURE_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+  /** An order in which consecutive stations share their neighbours. */
+  private static final Comparator<Status> IN_BANDS =
+      Comparator.<Status>comparingDouble(one -> Math.floor(one.latitude() / 5))
+          .thenComparingDouble(Status::longitude);
+
+  private record Waiter(List<Status> stations, CompletableFuture<Void> done) {}
+
+  private final Supplier<Snapshot> snapshots;
+  private final ScheduledExecutorService thread = Threads.lowPriorityScheduler("mesohub-checks");
+  private final Map<StationKey, Checked> results = new ConcurrentHashMap<>();
+  private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean woken = new AtomicBoolean();
+  private volatile Board board = new Board(List.of(), 0);
+
+  // Confined to the thread.
+  private @Nullable ScheduledFuture<?> timer;
+  private long endedNanos = System.nanoTime();
+  private long tookNanos;
+  private boolean failed;
+
+  Checker(Supplier<Snapshot> snapshots) {
+    this.snapshots = snapshots;
+  }
+
+  /** Null before a station's first check. */
+  @Nullable Checked result(StationKey station) {
+    return results.get(station);
+  }
+
+  /** Starts to check what has changed. Boards must come in the order of their snapshots. */
+  void follow(Board next) {
+    board = next;
+    wake();
+  }
+
+  /** Completes when some stations of a followed board are checked, or that fails or times out. */
+  CompletableFuture<Void> await(List<Status> stations, long nowMicros, long timeoutMillis) {
+    var waiter = new Waiter(due(stations, nowMicros), new CompletableFuture<>());
+    if (waiter.stations.isEmpty() || timeoutMillis == 0) {
+      return CompletableFuture.completedFuture(null);
+    }
+    waiters.add(waiter);
+    waiter.done.whenComplete((done, failure) -> waiters.removeIf(one -> one.done.isDone()));
+    wake();
+    return waiter.done.completeOnTimeout(null, timeoutMillis, TimeUnit.MILLISECONDS);
+  }
+
+  private List<Status> due(List<Status> stations, long nowMicros) {
+    return stations.stream()
+        .filter(one -> Checked.appliesTo(one, nowMicros))
+        .filter(
+            one -> {
+              Checked last = results.get(one.key());
+              return last == null || !last.includes(one);
+            })
+        .toList();
+  }
+
+  private void wake() {
+    if (!woken.getAndSet(true)) {
+      thread.execute(this::step);
+    }
+  }
+
+  private void step() {
+    woken.set(false);
+    if (timer != null) {
+      timer.cancel(false);
+    }
+    // Before the board, which is then at least as new as theirs.
+    List<Waiter> waiting = List.copyOf(waiters);
+    Board current = board;
+    List<Status> due = due(current.stations(), current.timeMicros());
+    List<Status> awaited = awaited(waiting, due, current.timeMicros());
+    if (due.isEmpty()) {
+      forgetOthers(current);
+      return;
+    }
+    List<Status> urgent = due.stream().filter(this::isUrgent).toList();
+    long pause =
+        failed
+            ? FAILURE_PAUSE_NANOS
+            : tookNanos
+                * (!awaited.isEmpty() ? 0 : urgent.isEmpty() ? ROUTINE_PAUSE : URGENT_PAUSE);
+    long left = endedNanos + pause - System.nanoTime();
+    if (left > 0) {
+      waiting.forEach(waiter -> waiter.done.complete(null));
+      timer = thread.schedule(this::step, left, TimeUnit.NANOSECONDS);
+      return;
+    }
+    check(part(!awaited.isEmpty() ? awaited : urgent.isEmpty() ? due : urgent), current);
+    wake();
+  }
+
+  /** Releases the waiters that need nothing more, and returns what the others need. */
+  private List<Status> awaited(List<Waiter> waiting, List<Status> due, long nowMicros) {
+    Set<StationKey> possible = due.stream().map(Status::key).collect(Collectors.toSet());
+    var keys = new HashSet<StationKey>();
+    for (Waiter waiter : waiting) {
+      List<StationKey> left =
+          due(waiter.stations, nowMicros).stream()
+              .map(Status::key)
+              .filter(possible::contains)
+              .toList();
+      keys.addAll(left);
+      if (left.isEmpty()) {
+        waiter.done.complete(null);
+      }
+    }
+    return due.stream().filter(one -> keys.contains(one.key())).toList();
+  }
+
+  private boolean isUrgent(Status station) {
+    Checked last = results.get(station.key());
+    return last == null || last.isOutdatedFor(station);
+  }
+
+  /** The longest unchecked come first, so that none starves while rows keep arriving. */
+  private List<Status> part(List<Status> candidates) {
+    return candidates.stream()
+        .sorted(Comparator.comparingLong(this::checkedMicros).thenComparing(IN_BANDS))
+        .limit(PART_STATIONS_MAX)
+        .toList();
+  }
+
+  private long checkedMicros(Status station) {
+    Checked last = results.get(station.key());
+    return last == null ? Long.MIN_VALUE : last.checkedMicros();
+  }
+
+  private void check(List<Status> part, Board current) {
+    long begun = System.nanoTime();
+    try (Snapshot snapshot = snapshots.get()) {
+      results.putAll(
+          new SnapshotChecks(snapshot, current.timeMicros()).run(part, current.stations()));
+      failed = false;
+    } catch (RuntimeException e) {
+      failed = true;
+      if (!thread.isShutdown()) {
+        LOG.warn(
+            "the checks of {} stations failed; they are tried again in a minute", part.size(), e);
+      }
+    }
+    endedNanos = System.nanoTime();
+    tookNanos = endedNanos - begun;
+  }
+
+  private void forgetOthers(Board current) {
+    if (results.size() > current.stations().size()) {
+      results
+          .keySet()
+          .retainAll(current.stations().stream().map(Status::key).collect(Collectors.toSet()));
+    }
+  }
+
+  @Override
+  public void close() {
+    thread.shutdownNow();
+    waiters.forEach(waiter -> waiter.done.complete(null));
+  }
+}

@@ -1,0 +1,153 @@
+package org.mesohub.monitor;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.NodeApi;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.overview.Listing;
+import org.mesohub.query.Answer;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.Query;
+import org.mesohub.query.QueryEngine;
+import org.mesohub.query.Selection;
+import org.mesohub.statistics.Aggregation;
+import org.mesohub.statistics.StationFacts;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.Workspace;
+
+/**
+ * The reads of one pinned state of this cluster. They block.
+ *
+ * @param directory lists the stations of a state
+ * @param pin releases the state
+ */
+@Internal(shared = true)
+public record Snapshot(
+    CatalogueState state,
+    QueryEngine engine,
+    BiFunction<CatalogueState, Selection, List<NodeApi.StationInfo>> directory,
+    Runnable pin)
+    implements AutoCloseable {
+  /** Receives consecutive rows of one station. */
+  interface StationRows {
+    void accept(StationKey station, ObservationBatch batch, int from, int to);
+
+    default void split(ObservationBatch batch) {
+      int[] station = batch.station();
+      for (int from = 0, to = 0; from < batch.rows(); from = to) {
+        while (to < batch.rows() && station[to] == station[from]) {
+          to++;
+        }
+        accept(batch.stationAt(from), batch, from, to);
+      }
+    }
+  }
+
+  /** For a few days of a limited number of stations, whose periods never spill. */
+  private static final class Heap implements Workspace {
+    @Override
+    public long bufferBytes() {
+      return Long.MAX_VALUE;
+    }
+
+    @Override
+    public void hold(long bytes) {}
+
+    @Override
+    public void append(byte[] bytes) {
+      throw new IllegalStateException("an unlimited buffer cannot be full");
+    }
+
+    @Override
+    public byte[] read(long offset, int count) {
+      throw new IllegalStateException("nothing was spilled");
+    }
+
+    @Override
+    public void close() {}
+  }
+
+  static Selection selection(Collection<StationKey> stations, TimeRange range) {
+    return new Selection(
+        range.intersect(TimeRange.ALL),
+        stations.stream().map(key -> new StationSelector(key.network(), key.station())).toList(),
+        Set.of(),
+        null,
+        List.of());
+  }
+
+  List<Listing> stations(Selection selection) {
+    return directory.apply(state, selection).stream()
+        .map(
+            one ->
+                new Listing(
+                    one.key(),
+                    one.description(),
+                    one.firstMicros(),
+                    one.lastMicros(),
+                    one.rows(),
+                    one.variables(),
+                    one.places(),
+                    one.history()))
+        .toList();
+  }
+
+  void read(Query query, Consumer<AnswerBatch> rows) {
+    try (Answer answer = engine.open(state, query)) {
+      drain(answer, rows);
+    }
+  }
+
+  private static void drain(Answer answer, Consumer<AnswerBatch> rows) {
+    for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
+      if (Thread.currentThread().isInterrupted()) {
+        throw new ApiException(
+            ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one");
+      }
+      rows.accept(batch);
+    }
+  }
+
+  /**
+   * Computes statistics.
+   *
+   * @param input sees the rows that are read
+   * @param results also receives the columns that were read
+   */
+  void aggregate(
+      StatisticsRequest request,
+      List<StationFacts> stations,
+      Consumer<ObservationBatch> input,
+      BiConsumer<StatisticsRow, List<Column>> results) {
+    try (Answer answer = engine.open(state, request.query())) {
+      List<Column> columns = answer.header().columns();
+      var aggregation = new Aggregation(request, columns, stations, new Heap());
+      drain(answer, batch -> input.andThen(aggregation::add).accept(batch.rows()));
+      for (var rows = aggregation.next(1_024); !rows.isEmpty(); rows = aggregation.next(1_024)) {
+        rows.forEach(row -> results.accept(row, columns));
+      }
+    }
+  }
+
+  /** A view of the runs that were added after a commit. It does not own the pin. */
+  Snapshot after(long commit) {
+    return new Snapshot(state.withRunsAfter(commit), engine, directory, () -> {});
+  }
+
+  @Override
+  public void close() {
+    pin.run();
+  }
+}

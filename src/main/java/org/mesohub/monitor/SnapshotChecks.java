@@ -1,0 +1,109 @@
+package org.mesohub.monitor;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.Horizon;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
+import org.mesohub.overview.Checked;
+import org.mesohub.overview.Status;
+import org.mesohub.quality.check.Checks;
+import org.mesohub.quality.check.Finding;
+import org.mesohub.quality.check.Observations;
+import org.mesohub.quality.check.Site;
+import org.mesohub.query.Query;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.Subject;
+
+/** Runs the checks of {@code mesohub check} on the recent rows of a snapshot. */
+record SnapshotChecks(Snapshot snapshot, long nowMicros) implements Observations {
+  /** The rows of history that a check of all stations reads, unless that is less than 4 days. */
+  private static final double HISTORY_ROWS = 4e6;
+
+  /** The heap per hourly value of a variable: a check of all variables takes about a tenth. */
+  private static final long HEAP_BYTES_PER_HOUR = 400;
+
+  /**
+   * @param all the possible neighbours
+   */
+  Map<StationKey, Checked> run(List<Status> checked, List<Status> all) {
+    List<Site> sites =
+        all.stream()
+            .filter(station -> station.lastMicros() >= nowMicros - Checked.RANGE_MICROS)
+            .flatMap(station -> station.extendedListing().sites().stream())
+            .toList();
+    List<Edit> flags =
+        snapshot.state().edits().ledger().inForce().stream()
+            .filter(
+                edit ->
+                    edit.change() instanceof Change.Flag || edit.change() instanceof Change.Rename)
+            .toList();
+    // The same for every part of the stations, so that a finding does not depend on its part.
+    double rowsPerDay = sites.stream().mapToDouble(site -> Math.max(48, site.rowsPerDay())).sum();
+    var budget =
+        new Checks.Budget(
+            Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_HOUR,
+            (long) (HISTORY_ROWS / rowsPerDay));
+    Set<StationKey> keys = checked.stream().map(Status::key).collect(Collectors.toSet());
+    var found = new HashMap<StationKey, List<Finding>>();
+    new Checks(this, sites, flags, budget)
+        .run(
+            keys::contains,
+            Set.copyOf(Checks.variables()),
+            new TimeRange(nowMicros - Checked.RANGE_MICROS, Horizon.at(nowMicros)),
+            one -> found.computeIfAbsent(one.station(), key -> new ArrayList<>()).add(one));
+    return checked.stream()
+        .collect(
+            Collectors.toMap(
+                Status::key,
+                one -> Checked.of(one, found.getOrDefault(one.key(), List.of()), nowMicros)));
+  }
+
+  @Override
+  public void read(
+      Set<StationKey> stations,
+      Set<String> variables,
+      TimeRange range,
+      Consumer<ObservationBatch> rows) {
+    snapshot.read(
+        Query.builder(Snapshot.selection(stations, range))
+            .variables(List.copyOf(variables))
+            .units("dictionary")
+            .build(),
+        batch -> rows.accept(batch.rows()));
+  }
+
+  @Override
+  public void readTotals(Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> totals) {
+    var options = new StatisticsOptions();
+    options.selection = Snapshot.selection(stations, TimeRange.ALL);
+    options.from = range.firstDay().toString();
+    options.to = Day.of(range.toMicros()).toString();
+    options.variables = List.of(Subject.PRECIPITATION);
+    options.statistics = List.of("sum");
+    options.units = "metric";
+    snapshot.aggregate(
+        new StatisticsRequest(options, nowMicros),
+        List.of(),
+        batch -> {},
+        (row, columns) -> {
+          if (!Double.isNaN(row.values()[0]) && Units.convertible(row.unit(), "mm")) {
+            double sum = Units.convert(row.values()[0], row.unit(), "mm");
+            totals.accept(
+                new DailyTotal(
+                    row.station(), Day.of(row.range().fromMicros()), sum, row.coverage()));
+          }
+        });
+  }
+}

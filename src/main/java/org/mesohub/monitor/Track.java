@@ -1,0 +1,136 @@
+package org.mesohub.monitor;
+
+import java.time.ZoneId;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.overview.Listing;
+import org.mesohub.overview.Recent;
+import org.mesohub.overview.Status;
+import org.mesohub.overview.Today;
+import org.mesohub.quality.Target;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.statistics.precipitation.Reports;
+
+/** The mutable state of one station, which {@link Tracker} owns. */
+final class Track {
+  Listing listing;
+  Recent recent = new Recent();
+  Today today;
+
+  /** Its flags and adjustments. */
+  List<Edit> rules = List.of();
+
+  /** Whether {@link #recent} must be read again. */
+  boolean stale = true;
+
+  private long changed;
+  private long revised;
+  private @Nullable Status status;
+
+  Track(Listing listing, long nowMicros, long version) {
+    this.listing = listing;
+    this.today = new Today(listing.zoneAt(nowMicros), nowMicros);
+    revise(version);
+  }
+
+  StationKey key() {
+    return listing.key();
+  }
+
+  /** Discards all that was read. */
+  void touch(long version) {
+    stale = true;
+    Stream.of(Today.Part.values()).forEach(today::invalidate);
+    changed = version;
+    status = null;
+  }
+
+  /** As {@link #touch}, and outdates its check. */
+  void revise(long version) {
+    touch(version);
+    revised = version;
+  }
+
+  void relist(Listing next, long version) {
+    if (!next.description().equals(listing.description())
+        || !next.history().equals(listing.history())) {
+      changed = version;
+      revised = version;
+    }
+    listing = next;
+    status = null;
+  }
+
+  /** Starts another day at midnight, or if the zone has changed. */
+  void turnDay(long nowMicros) {
+    ZoneId zone = listing.zoneAt(nowMicros);
+    if (!today.range().contains(nowMicros) || !zone.equals(today.zone())) {
+      today = new Today(zone, nowMicros);
+      status = null;
+    }
+  }
+
+  /** Forgets the recent rows, which are then read again. */
+  void restart() {
+    recent = new Recent();
+    stale = false;
+    status = null;
+  }
+
+  void reset(Today.Part part) {
+    today.reset(part);
+    status = null;
+  }
+
+  /** Takes rows that were stored or corrected since the last version, in time order. */
+  void add(ObservationBatch batch, int from, int to, long horizonMicros, long version) {
+    long[] times = batch.timeMicros();
+    if (times[to - 1] < Math.min(recent.neededFromMicros(), today.neededFromMicros())) {
+      return; // a backfill, which changes nothing that is shown
+    }
+    if (stale
+        || recent.isEmpty()
+        || times[from] <= recent.lastMicros()
+        || times[to - 1] >= horizonMicros
+        || listing.lastMicros() >= horizonMicros) {
+      revise(version);
+      return;
+    }
+    recent.add(batch, from, to);
+    today.append(batch, from, to);
+    if (rules.stream().anyMatch(this::affectsRain)) {
+      today.invalidate(Today.Part.RAIN);
+    }
+    changed = version;
+    status = null;
+  }
+
+  /** Totals apply a rule to the time that a report covers, and not only to its row. */
+  private boolean affectsRain(Edit rule) {
+    Target target = Target.parse(((Change.Rule) rule.change()).variable());
+    return rule.period().toMicros() > today.neededFromMicros()
+        && (target == null
+            || Reports.VARIABLES.stream()
+                .anyMatch(id -> target.overlaps(new Target(id, null, Target.ANY, Target.ANY))));
+  }
+
+  Status status() {
+    if (status == null) {
+      status =
+          new Status(
+              listing,
+              recent.lastMicros(),
+              recent.intervalMicros(),
+              recent.current(),
+              today.figures(),
+              rules.stream().filter(rule -> rule.change() instanceof Change.Flag).toList(),
+              changed,
+              revised);
+    }
+    return status;
+  }
+}

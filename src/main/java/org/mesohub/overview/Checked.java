@@ -1,0 +1,104 @@
+package org.mesohub.overview;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.mesohub.Internal;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Timestamps;
+import org.mesohub.quality.Target;
+import org.mesohub.quality.check.Check;
+import org.mesohub.quality.check.Finding;
+import org.mesohub.query.VariableNames;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+
+/**
+ * The outcome of the last check of a station.
+ *
+ * @param version that of {@link Status#changed} which it includes
+ * @param checkedMicros the clock at the check
+ * @param lastMicros of the station's last row at that time
+ * @param findings those near that row
+ */
+@Internal(shared = true)
+public record Checked(long version, long checkedMicros, long lastMicros, List<Finding> findings) {
+  /** The rows that are checked. They cover the longest limit of the persistence check. */
+  public static final long RANGE_MICROS = TimeUnit.HOURS.toMicros(78);
+
+  /** A finding is open while it ends this near to the last row. */
+  private static final long OPEN_MICROS = TimeUnit.HOURS.toMicros(6);
+
+  /** These compare whole days, so the day in progress may be undecided. */
+  private static final Set<Check> DAILY =
+      EnumSet.of(Check.OFFSET, Check.LEVEL, Check.DRY_GAUGE, Check.WET_GAUGE);
+
+  /** The appended rows by which a check may lag without counting as outdated. */
+  private static final long LAG_MICROS_MAX = TimeUnit.MINUTES.toMicros(30);
+
+  /** Keeps the recent ones of a station's findings. */
+  public static Checked of(Status station, List<Finding> all, long nowMicros) {
+    long since = station.lastMicros() - OPEN_MICROS;
+    return new Checked(
+        station.changed(),
+        nowMicros,
+        station.lastMicros(),
+        all.stream()
+            .filter(one -> one.toMicros() >= since - (DAILY.contains(one.check()) ? Day.MICROS : 0))
+            .sorted(Finding.ORDER)
+            .toList());
+  }
+
+  /** Whether a station has rows to check. */
+  public static boolean appliesTo(Status station, long nowMicros) {
+    return station.lastMicros() >= nowMicros - RANGE_MICROS
+        && !station.listing().isRetiredAt(nowMicros);
+  }
+
+  public boolean includes(Status station) {
+    return version >= station.changed();
+  }
+
+  /** Whether the station has changed by more than a few appended rows. */
+  public boolean isOutdatedFor(Status station) {
+    return version < station.revised() || station.lastMicros() - lastMicros > LAG_MICROS_MAX;
+  }
+
+  /**
+   * The findings that no flag covers, each as a phrase.
+   *
+   * @param networks evidence from other networks is left out
+   */
+  List<String> open(Status station, Predicate<String> networks) {
+    return findings.isEmpty()
+        ? List.of()
+        : findings.stream()
+            .filter(finding -> station.flags().stream().noneMatch(flag -> covers(flag, finding)))
+            .map(finding -> phrase(finding, networks))
+            .toList();
+  }
+
+  private static boolean covers(Edit flag, Finding finding) {
+    Target target = Target.parse(((Change.Flag) flag.change()).variable());
+    TimeRange period = flag.period();
+    // A gauge's finding ends with its last day, and a step lies between two rows.
+    boolean end = period.contains(finding.toMicros()) || period.equals(finding.wrong());
+    return target != null
+        && target.covers(finding.column())
+        && (finding.check() == Check.STEP ? end || period.contains(finding.fromMicros()) : end);
+  }
+
+  private static String phrase(Finding finding, Predicate<String> networks) {
+    boolean visible = finding.neighbours().stream().allMatch(one -> networks.test(one.network()));
+    return "%s: %s %s %s%s"
+        .formatted(
+            VariableNames.of(finding.column()),
+            finding.check(),
+            finding.fromMicros() == finding.toMicros() ? "at" : "since",
+            Timestamps.format(finding.fromMicros()),
+            visible ? " (" + finding.evidence() + ")" : "");
+  }
+}

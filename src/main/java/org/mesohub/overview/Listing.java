@@ -1,0 +1,138 @@
+package org.mesohub.overview;
+
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.mesohub.Internal;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.check.Site;
+import org.mesohub.query.StationPlace;
+import org.mesohub.station.Description;
+import org.mesohub.station.History;
+import org.mesohub.station.Located;
+import org.mesohub.station.Period;
+
+/**
+ * A station as a listing describes it.
+ *
+ * @param firstMicros like {@code lastMicros} and {@code rows}, 0 without rows
+ * @param variables the dictionary ids of its values
+ * @param places the positions that its rows have, in time order
+ */
+@Internal(shared = true)
+public record Listing(
+    StationKey key,
+    Description description,
+    long firstMicros,
+    long lastMicros,
+    long rows,
+    List<String> variables,
+    List<StationPlace> places,
+    History history)
+    implements Located {
+  /** A listing has at most this many places; a station with that many is mobile. */
+  private static final int PLACES_MAX = 20;
+
+  private record Position(long fromMicros, double latitude, double longitude, double elevation) {
+    boolean isAt(Position other) {
+      return equals(new Position(fromMicros, other.latitude, other.longitude, other.elevation));
+    }
+  }
+
+  public boolean hasRows() {
+    return rows != 0 || firstMicros != 0 || lastMicros != 0;
+  }
+
+  public boolean isRetiredAt(long timeMicros) {
+    return history.at(timeMicros).status().equalsIgnoreCase("INACTIVE");
+  }
+
+  /** The zone of the statistics of a day: the recorded one, else UTC. */
+  public ZoneId zoneAt(long timeMicros) {
+    String recorded = history.at(timeMicros).timeZone();
+    return Today.ZONES.of(key, recorded.isEmpty() ? timeZone() : recorded, Double.NaN);
+  }
+
+  /** The attribute {@code interval}, such as {@code 10min}; 0 unless it is a duration. */
+  long recordedIntervalMicros(long timeMicros) {
+    String text = history.at(timeMicros).attributes().get("interval");
+    long seconds = text == null ? 0 : TimeExpression.seconds(text.replace("min", "m")).orElse(0);
+    return TimeUnit.SECONDS.toMicros(Math.min(seconds, 366 * 86_400));
+  }
+
+  /** The sites at which it has stood; empty without rows. */
+  public List<Site> sites() {
+    var sites = new ArrayList<Site>();
+    if (!hasRows()) {
+      return sites;
+    }
+    var stored = new TimeRange(firstMicros, lastMicros + 1);
+    double days = (stored.toMicros() - stored.fromMicros()) / (double) Day.MICROS;
+    List<Position> positions = positions();
+    for (int i = 0; i < positions.size(); i++) {
+      Position position = positions.get(i);
+      var period =
+          new TimeRange(
+              i == 0 ? TimeRange.TIME_MIN_MICROS : position.fromMicros,
+              i + 1 < positions.size()
+                  ? positions.get(i + 1).fromMicros
+                  : TimeRange.TIME_END_MICROS);
+      sites.add(
+          new Site(
+              key,
+              period,
+              stored.intersect(period),
+              position.latitude,
+              position.longitude,
+              position.elevation,
+              Set.copyOf(variables),
+              rows / Math.max(1, days)));
+    }
+    return sites;
+  }
+
+  /** In time order. Coordinates in rows take precedence over records. */
+  private List<Position> positions() {
+    if (places.size() >= PLACES_MAX) {
+      return List.of(new Position(0, Double.NaN, Double.NaN, Double.NaN));
+    }
+    var positions = new ArrayList<Position>();
+    if (places.size() > 1) {
+      for (int i = 0; i < places.size(); i++) {
+        StationPlace place = places.get(i);
+        // The listed elevation is that of the last place.
+        String elevation =
+            i == places.size() - 1
+                ? elevation()
+                : history.hasMoved() ? history.at(place.sinceMicros()).elevation() : "";
+        positions.add(
+            new Position(
+                place.sinceMicros(), place.latitude(), place.longitude(), number(elevation)));
+      }
+    } else if (history.hasMoved()) {
+      for (Period period : history.periods()) {
+        var position =
+            new Position(
+                period.range().fromMicros(),
+                places.isEmpty() ? number(period.latitude()) : places.get(0).latitude(),
+                places.isEmpty() ? number(period.longitude()) : places.get(0).longitude(),
+                number(period.elevation()));
+        if (positions.isEmpty() || !position.isAt(positions.get(positions.size() - 1))) {
+          positions.add(position);
+        }
+      }
+    } else {
+      positions.add(new Position(0, number(latitude()), number(longitude()), number(elevation())));
+    }
+    return positions;
+  }
+
+  static double number(String text) {
+    return text.isEmpty() ? Double.NaN : Double.parseDouble(text);
+  }
+}

@@ -1,0 +1,121 @@
+package org.mesohub.overview;
+
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.BoundingBox;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Selection;
+import org.mesohub.query.UnitChoice;
+import org.mesohub.station.SearchFold;
+
+/**
+ * A validated request for an overview. Invalid options throw {@link InvalidQueryException}.
+ *
+ * @param selection only its stations, networks and box count
+ * @param states empty for all
+ * @param variables those of the current values; empty for the usual ones
+ * @param sort a column, with a minus sign for descending order; empty for the state
+ * @param limit negative for none
+ * @param waitMillis for outdated checks; negative for the default
+ */
+@Internal(shared = true)
+public record OverviewRequest(
+    Selection selection,
+    Set<State> states,
+    String search,
+    List<String> variables,
+    UnitChoice units,
+    String sort,
+    long offset,
+    long limit,
+    long waitMillis) {
+  private static final int VARIABLES_MAX = 100;
+  private static final int SEARCH_CHARS_MAX = 256;
+  private static final long WAIT_MS_MAX = 600_000;
+
+  /** By default, a request waits this long if it selects few enough stations. */
+  private static final long WAIT_MS = 15_000;
+
+  private static final int WAITED_STATIONS_MAX = 1_000;
+
+  public OverviewRequest {
+    refuse(variables.size() > VARIABLES_MAX, "var: name at most " + VARIABLES_MAX + " variables");
+    refuse(
+        search.length() > SEARCH_CHARS_MAX,
+        "search: use at most " + SEARCH_CHARS_MAX + " characters");
+    refuse(offset < 0, "offset: use 0 or more");
+    refuse(waitMillis > WAIT_MS_MAX, "wait: use at most " + WAIT_MS_MAX / 1_000 + " seconds");
+    refuse(
+        !selection.where().isEmpty() || !selection.range().equals(TimeRange.ALL),
+        "selection: an overview shows the present; remove the times and conditions");
+  }
+
+  private static void refuse(boolean wrong, String message) {
+    if (wrong) {
+      throw new InvalidQueryException(message);
+    }
+  }
+
+  public static Set<State> parseStates(List<String> names) {
+    var states = EnumSet.noneOf(State.class);
+    for (String name : names) {
+      states.add(
+          Stream.of(State.values())
+              .filter(state -> state.toString().equalsIgnoreCase(name.strip()))
+              .findFirst()
+              .orElseThrow(
+                  () ->
+                      new InvalidQueryException(
+                          "state: '" + name + "' is not one of ok, late, silent and suspect")));
+    }
+    return states;
+  }
+
+  /** An empty text chooses the stored units. */
+  public static UnitChoice parseUnits(String text) {
+    return UnitChoice.parse(text.isEmpty() ? "source" : text);
+  }
+
+  public OverviewRequest selecting(Selection other) {
+    return new OverviewRequest(
+        other, states, search, variables, units, sort, offset, limit, waitMillis);
+  }
+
+  /** The time to wait for the checks of some stations. */
+  public long waitMillis(int stations) {
+    return waitMillis >= 0 ? waitMillis : stations <= WAITED_STATIONS_MAX ? WAIT_MS : 0;
+  }
+
+  /** The test of all filters but the state. A station is also found by its former ids. */
+  public Predicate<Status> filter() {
+    Set<StationSelector> named = Set.copyOf(selection.stations());
+    String[] words = SearchFold.of(search).strip().split("\\s+", -1);
+    BoundingBox box = selection.bbox();
+    return station ->
+        (selection.networks().isEmpty() || selection.networks().contains(station.key().network()))
+            && (named.isEmpty() || isNamed(station, named))
+            && (box == null || box.contains(station.longitude(), station.latitude()))
+            && (search.isBlank() || isFound(station, words));
+  }
+
+  private static boolean isNamed(Status station, Set<StationSelector> named) {
+    StationKey key = station.key();
+    return Stream.concat(Stream.of(key.station()), station.listing().history().formerIds().stream())
+        .anyMatch(
+            id ->
+                named.contains(new StationSelector("", id))
+                    || named.contains(new StationSelector(key.network(), id)));
+  }
+
+  private static boolean isFound(Status station, String[] words) {
+    String text = SearchFold.of(station.key() + " " + station.listing().name());
+    return Stream.of(words).allMatch(text::contains);
+  }
+}

@@ -1,0 +1,349 @@
+package org.mesohub.overview;
+
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.AbstractList;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.CustomNames;
+import org.mesohub.observation.Named;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.UnitSystem;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.overview.Overview.Heading;
+import org.mesohub.overview.Overview.Kind;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Suggestions;
+import org.mesohub.query.VariableNames;
+import org.mesohub.station.SearchFold;
+
+/** Defines the columns of an overview, and filters, sorts and limits its rows. */
+@Internal(shared = true)
+public final class OverviewTable {
+  private static final List<String> USUAL_VARIABLES =
+      List.of(
+          Today.TEMPERATURE,
+          "dew_point_temperature",
+          "relative_humidity",
+          "wind_speed",
+          "wind_speed_of_gust",
+          "wind_from_direction",
+          "air_pressure_at_mean_sea_level",
+          "altimeter_setting",
+          "surface_air_pressure");
+
+  private static final List<State> URGENCY =
+      List.of(State.SILENT, State.SUSPECT, State.LATE, State.OK);
+
+  /** The names that loggers and consoles give a battery's column. */
+  private static final Pattern BATTERY = Pattern.compile("(?i).*batt.*|v_?bat.*|bat(_.*|v)?|volt");
+
+  private record Field(Heading heading, Function<Report, @Nullable Object> cell) {}
+
+  private record Keyed(Report report, @Nullable Object key) {}
+
+  private final OverviewRequest request;
+  private final List<Report> selected;
+  private final long nowMicros;
+  private final List<Field> fields = new ArrayList<>();
+  private final Map<String, Boolean> batteries = new ConcurrentHashMap<>();
+
+  /**
+   * Throws {@link InvalidQueryException} for an unknown variable or column.
+   *
+   * @param selected the stations that pass {@link OverviewRequest#filter}, in key order
+   * @param stored the variables that the caller may name beside those of the dictionary
+   */
+  public static Overview of(
+      OverviewRequest request, List<Report> selected, Predicate<String> stored, long nowMicros) {
+    return new OverviewTable(request, selected, stored, nowMicros).overview();
+  }
+
+  private OverviewTable(
+      OverviewRequest request, List<Report> selected, Predicate<String> stored, long nowMicros) {
+    this.request = request;
+    this.selected = selected;
+    this.nowMicros = nowMicros;
+    text("network", row -> row.status().key().network());
+    text("station", row -> row.status().key().station());
+    add("name", Kind.TEXT, "", row -> row.status().listing().name());
+    text("state", row -> row.state().toString());
+    add("time", Kind.TIME, "", row -> row.status().hasRows() ? row.status().lastMicros() : null);
+    number("age", "s", row -> row.status().hasRows() ? ageSeconds(row.status()) : Double.NaN);
+    number(
+        "interval", "s", row -> row.intervalMicros() > 0 ? row.intervalMicros() / 1e6 : Double.NaN);
+    int values = fields.size();
+    addToday();
+    addBattery();
+    add("findings", Kind.PHRASES, "", Report::findings);
+    number("latitude", "deg", row -> row.status().latitude());
+    number("longitude", "deg", row -> row.status().longitude());
+    number(
+        "elevation",
+        "m",
+        row ->
+            row.status().coordinate("surface_altitude", "m", row.status().listing().elevation()));
+    for (String name : request.variables().isEmpty() ? USUAL_VARIABLES : request.variables()) {
+      for (String variable : resolve(name.strip(), stored)) {
+        if (field(variable) == null) {
+          fields.add(values++, current(variable));
+        }
+      }
+    }
+  }
+
+  /** Rows that are stamped ahead of the clock, as those of a daily table are, have no age yet. */
+  private long ageSeconds(Status station) {
+    return Math.max(0, nowMicros - station.lastMicros()) / 1_000_000;
+  }
+
+  private void add(String name, Kind kind, String unit, Function<Report, @Nullable Object> cell) {
+    fields.add(new Field(new Heading(name, kind, unit), cell));
+  }
+
+  private void text(String name, Function<Report, String> text) {
+    add(name, Kind.TEXT, "", text::apply);
+  }
+
+  private void number(String name, String unit, ToDoubleFunction<Report> number) {
+    add(name, Kind.NUMBER, unit, row -> known(number.applyAsDouble(row)));
+  }
+
+  private static @Nullable Double known(double number) {
+    return Double.isNaN(number) ? null : number + 0.0;
+  }
+
+  private void addToday() {
+    String degrees = unit(Today.TEMPERATURE, row -> row.status().today().temperatureUnit());
+    String depth = unit(PlainNames.PRECIPITATION, row -> row.status().today().rainUnit());
+    figure("today_min", degrees, Today.Figures::min, Today.Figures::temperatureUnit);
+    figure("today_max", degrees, Today.Figures::max, Today.Figures::temperatureUnit);
+    figure("today_rain", depth, Today.Figures::rain, Today.Figures::rainUnit);
+    text("zone", row -> zoneName(row.status().today().zone()));
+  }
+
+  /** A spreadsheet takes a bare -07:00 for a formula. */
+  private static String zoneName(ZoneId zone) {
+    return (zone instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : zone).getId();
+  }
+
+  /** To six decimal places, as statistics are. */
+  private void figure(
+      String name,
+      String unit,
+      ToDoubleFunction<Today.Figures> number,
+      Function<Today.Figures, String> storedUnit) {
+    number(
+        name,
+        unit,
+        row -> {
+          double value = number.applyAsDouble(row.status().today());
+          String stored = storedUnit.apply(row.status().today());
+          return Double.isNaN(value) || !Units.convertible(stored, unit)
+              ? Double.NaN
+              : Math.rint(Units.convert(value, stored, unit) * 1e6) / 1e6;
+        });
+  }
+
+  private void addBattery() {
+    number(
+        "battery", "", row -> battery(row).map(one -> one.number().toDouble()).orElse(Double.NaN));
+    add(
+        "battery_unit",
+        Kind.TEXT,
+        "",
+        row ->
+            battery(row)
+                .map(one -> one.column().unit())
+                .filter(unit -> !unit.isEmpty())
+                .orElse(null));
+  }
+
+  /** A voltage says more than a level or a warning bit. */
+  private Optional<Value> battery(Report row) {
+    Predicate<Column> named =
+        column -> batteries.computeIfAbsent(column.variable(), BATTERY.asMatchPredicate()::test);
+    Value volts = row.status().value(column -> column.unit().endsWith("V") && named.test(column));
+    return Optional.ofNullable(volts != null ? volts : row.status().value(named));
+  }
+
+  /** The names of the columns for a requested name. */
+  private static List<String> resolve(String name, Predicate<String> stored) {
+    if (VariableDictionary.variable(name).isEmpty() && stored.test(name)) {
+      return List.of(name);
+    }
+    if (!VariableNames.common(name).isEmpty()) {
+      return VariableNames.common(name);
+    }
+    Named named = VariableNames.find(name).orElse(null);
+    if (named == null) {
+      if (stored.test(CustomNames.of(name))) {
+        return List.of(CustomNames.of(name));
+      }
+      throw new InvalidQueryException(Suggestions.unknownVariable(name, List.of()));
+    }
+    if (named.variable().kind() == ValueKind.TEXT) {
+      throw new InvalidQueryException("var: " + name + " is text; choose a numeric variable");
+    }
+    return List.of(VariableNames.of(named.column()));
+  }
+
+  /**
+   * @param name a variable, or one of its columns as tables name it
+   */
+  private Field current(String name) {
+    var matches = new ConcurrentHashMap<Column, Boolean>();
+    Function<Column, Boolean> test =
+        column -> column.variable().equals(name) || VariableNames.of(column).equals(name);
+    Predicate<Column> columns =
+        column -> name.startsWith(column.variable()) && matches.computeIfAbsent(column, test);
+    Function<Report, String> storedUnit =
+        row -> {
+          Value value = row.status().value(columns);
+          return value == null ? "" : value.column().unit();
+        };
+    String unit =
+        unit(VariableNames.find(name).map(one -> one.variable().id()).orElse(name), storedUnit);
+    return new Field(
+        new Heading(name, Kind.NUMBER, unit),
+        row -> {
+          Value value = row.status().value(columns);
+          return value == null ? null : known(value.in(unit));
+        });
+  }
+
+  /** The requested unit; by default the one that all stations have, else the metric one. */
+  private String unit(String variable, Function<Report, String> stored) {
+    List<String> units =
+        selected.stream().map(stored).filter(unit -> !unit.isEmpty()).distinct().limit(2).toList();
+    String first = units.isEmpty() ? "" : units.get(0);
+    return request
+        .units()
+        .unit(
+            variable,
+            units.size() == 1
+                ? first
+                : VariableDictionary.variable(variable)
+                    .map(known -> VariableDictionary.unit(known, UnitSystem.METRIC))
+                    .orElse(first));
+  }
+
+  private @Nullable Field field(String name) {
+    return fields.stream().filter(one -> one.heading.name().equals(name)).findFirst().orElse(null);
+  }
+
+  private Overview overview() {
+    var counts = new EnumMap<State, Integer>(State.class);
+    Stream.of(State.values()).forEach(state -> counts.put(state, 0));
+    selected.forEach(row -> counts.merge(row.state(), 1, Integer::sum));
+    int unchecked = (int) selected.stream().filter(Report::unchecked).count();
+    List<Report> matching =
+        sorted(
+            selected.stream()
+                .filter(
+                    row -> request.states().isEmpty() || request.states().contains(row.state())));
+    List<Report> page =
+        matching.stream()
+            .skip(request.offset())
+            .limit(request.limit() < 0 ? Long.MAX_VALUE : request.limit())
+            .toList();
+    String notice =
+        String.format(
+            Locale.ROOT,
+            "the checks of %,d of %,d stations are not done, so findings may be missing or outdated",
+            unchecked,
+            selected.size());
+    return new Overview(
+        nowMicros,
+        fields.stream().map(Field::heading).toList(),
+        rows(page),
+        matching.size(),
+        counts,
+        unchecked,
+        unchecked == 0 ? List.of() : List.of(notice));
+  }
+
+  /** Cells are made on demand, so a response holds those of one page at a time. */
+  private List<List<@Nullable Object>> rows(List<Report> reports) {
+    return new AbstractList<>() {
+      @Override
+      public List<@Nullable Object> get(int index) {
+        var cells = new ArrayList<@Nullable Object>(fields.size());
+        fields.forEach(field -> cells.add(field.cell.apply(reports.get(index))));
+        return cells;
+      }
+
+      @Override
+      public int size() {
+        return reports.size();
+      }
+    };
+  }
+
+  /** Empty cells come last in either direction, and ties stay in key order. */
+  private List<Report> sorted(Stream<Report> rows) {
+    boolean descending = request.sort().startsWith("-");
+    String name = request.sort().substring(descending ? 1 : 0).strip().replaceFirst("\\[.*", "");
+    Function<Report, @Nullable Object> key = sortKey(name.isEmpty() ? "state" : name);
+    Comparator<Object> ascending = OverviewTable::compare;
+    Comparator<@Nullable Object> order =
+        Comparator.nullsLast(descending ? ascending.reversed() : ascending);
+    return rows.map(row -> new Keyed(row, key.apply(row)))
+        .sorted((a, b) -> order.compare(a.key, b.key))
+        .map(Keyed::report)
+        .toList();
+  }
+
+  private Function<Report, @Nullable Object> sortKey(String name) {
+    if (name.equals("state")) {
+      return row -> row.status().hasRows() ? row : null;
+    }
+    Field field = field(name);
+    if (field == null) {
+      throw new InvalidQueryException(
+          "sort: '%s' is not a column; use one of %s"
+              .formatted(
+                  name,
+                  fields.stream()
+                      .map(one -> one.heading.name())
+                      .collect(Collectors.joining(", "))));
+    }
+    return row -> {
+      Object cell = field.cell.apply(row);
+      return cell instanceof String text ? (text.isEmpty() ? null : SearchFold.of(text)) : cell;
+    };
+  }
+
+  private static int compare(Object a, Object b) {
+    if (a instanceof Report first && b instanceof Report second) {
+      int urgency = URGENCY.indexOf(first.state()) - URGENCY.indexOf(second.state());
+      // A station that has just stopped needs attention before one that is long dead.
+      return urgency != 0 || first.state() != State.SILENT
+          ? urgency
+          : Long.compare(second.status().lastMicros(), first.status().lastMicros());
+    }
+    if (a instanceof List<?> phrases) {
+      return phrases.size() - ((List<?>) b).size();
+    }
+    return a instanceof String text
+        ? text.compareTo((String) b)
+        : Double.compare(((Number) a).doubleValue(), ((Number) b).doubleValue());
+  }
+}

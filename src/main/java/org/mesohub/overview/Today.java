@@ -1,0 +1,267 @@
+package org.mesohub.overview;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.query.Selection;
+import org.mesohub.query.VariableNames;
+import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.Subject;
+import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.statistics.time.ZoneChoice;
+
+/**
+ * The extremes and the rain of a station's local day. They are results of statistics. Later rows
+ * update them only where the outcome is certain; otherwise they become stale. Not thread-safe.
+ */
+@Internal(shared = true)
+public final class Today {
+  private static final String ZONE_RULE = "station,UTC";
+  static final ZoneChoice ZONES = ZoneChoice.parse(ZONE_RULE);
+  static final String TEMPERATURE = "air_temperature";
+  private static final List<String> EXTREMES = Subject.extremes(TEMPERATURE);
+
+  /** What one request for statistics computes. */
+  @Internal(shared = true)
+  public enum Part {
+    EXTREMES(TEMPERATURE, List.of("min", "max")),
+    RAIN(Subject.PRECIPITATION, List.of("sum"));
+
+    private final String variable;
+    private final List<String> statistics;
+
+    Part(String variable, List<String> statistics) {
+      this.variable = variable;
+      this.statistics = statistics;
+    }
+
+    /** The options for the days of the selected range, each in its station's zone. */
+    public StatisticsOptions options(Selection selection) {
+      var options = new StatisticsOptions();
+      options.selection = selection;
+      options.variables = List.of(variable);
+      options.statistics = statistics;
+      options.zone = ZONE_RULE;
+      return options;
+    }
+  }
+
+  /** Numbers are NaN, and their units empty, where unknown. */
+  @Internal(shared = true)
+  public record Figures(
+      ZoneId zone, double min, double max, String temperatureUnit, double rain, String rainUnit) {}
+
+  private final ZoneId zone;
+  private final TimeRange range;
+  private final Set<Part> stale = EnumSet.allOf(Part.class);
+  private final Map<Column, RainColumn> gauges = new HashMap<>(2);
+
+  /** The column of the extremes, in their unit. */
+  private @Nullable Column thermometer;
+
+  /**
+   * Thermometers with a value today. Values at 00 UTC do not count: they may be of a daily table.
+   */
+  private final Set<Column> sampled = new HashSet<>(2);
+
+  private double min = Double.NaN;
+  private double max = Double.NaN;
+  private double rain = Double.NaN;
+  private String rainUnit = "";
+
+  public Today(ZoneId zone, long nowMicros) {
+    this.zone = zone;
+    LocalDate date = Instant.ofEpochSecond(nowMicros / 1_000_000).atZone(zone).toLocalDate();
+    this.range = new TimeRange(start(date), start(date.plusDays(1)));
+  }
+
+  private long start(LocalDate date) {
+    return TimeUnit.SECONDS.toMicros(date.atStartOfDay(zone).toEpochSecond());
+  }
+
+  public ZoneId zone() {
+    return zone;
+  }
+
+  public TimeRange range() {
+    return range;
+  }
+
+  /** The time before which no row matters. */
+  public long neededFromMicros() {
+    return range.fromMicros() - Reports.MARGIN;
+  }
+
+  public Figures figures() {
+    return new Figures(
+        zone, min, max, thermometer == null ? "" : thermometer.unit(), rain, rainUnit);
+  }
+
+  public boolean isStale(Part part) {
+    return stale.contains(part);
+  }
+
+  public void invalidate(Part part) {
+    stale.add(part);
+  }
+
+  /** Makes a part unknown; {@link #observe} and {@link #take} follow. */
+  public void reset(Part part) {
+    stale.remove(part);
+    if (part == Part.RAIN) {
+      gauges.clear();
+      rain = Double.NaN;
+      rainUnit = "";
+    } else {
+      thermometer = null;
+      sampled.clear();
+      min = Double.NaN;
+      max = Double.NaN;
+    }
+  }
+
+  /** Takes rows of the station that the statistics of a part have read. */
+  public void observe(Part part, ObservationBatch batch, int from, int to) {
+    for (ColumnVector cells : batch.columns()) {
+      if (part == Part.RAIN && isRain(cells.column())) {
+        observeRain(cells, batch.timeMicros(), from, to);
+      } else if (cells.column().variable().equals(TEMPERATURE)) {
+        for (int row = to - 1; row >= from; row--) {
+          long time = batch.timeMicros()[row];
+          if (cells.isPresent(row) && time > range.fromMicros() && time % Day.MICROS != 0) {
+            sampled.add(cells.column());
+            break;
+          }
+        }
+      }
+    }
+  }
+
+  private void observeRain(ColumnVector cells, long[] times, int from, int to) {
+    RainColumn gauge = null;
+    for (int row = from; row < to; row++) {
+      if (cells.isPresent(row)) {
+        gauge = gauge == null ? gauges.computeIfAbsent(cells.column(), RainColumn::new) : gauge;
+        gauge.add(times[row], amount(cells, row));
+      }
+    }
+  }
+
+  /**
+   * Takes a result of the statistics of a part.
+   *
+   * @param columns those that were read
+   */
+  public void take(Part part, StatisticsRow row, List<Column> columns) {
+    if (!row.range().contains(range.fromMicros()) || Double.isNaN(row.values()[0])) {
+      return;
+    }
+    if (part == Part.RAIN) {
+      rain = row.values()[0];
+      rainUnit = row.unit();
+      return;
+    }
+    // A daily table without means has a series but no column.
+    Column read =
+        columns.stream()
+            .filter(column -> VariableNames.of(column).equals(row.variable()))
+            .findFirst()
+            .orElse(Column.decimal(TEMPERATURE, 86_400, ""));
+    var series =
+        new Column(
+            TEMPERATURE,
+            read.level(),
+            read.sensor(),
+            read.intervalSeconds(),
+            row.unit(),
+            read.kind());
+    if (thermometer == null || Value.PREFERENCE.compare(series, thermometer) < 0) {
+      thermometer = series;
+      min = row.values()[0];
+      max = row.values()[1];
+    }
+  }
+
+  /** Takes rows of the station that are later than all before. */
+  public void append(ObservationBatch batch, int from, int to) {
+    for (ColumnVector cells : batch.columns()) {
+      Column column = cells.column();
+      for (int row = from; row < to; row++) {
+        if (!cells.isPresent(row)) {
+          continue;
+        }
+        long time = batch.timeMicros()[row];
+        if (column.variable().equals(TEMPERATURE) && column.kind() != ValueKind.TEXT) {
+          appendTemperature(column, time, Value.number(cells, row));
+        } else if (isRain(column)) {
+          appendRain(column, time, amount(cells, row));
+        } else if (column.equals(Day.TABLE_DATE)) {
+          stale.addAll(List.of(Part.values()));
+        } else if (column.intervalSeconds() >= 23 * 3_600 && EXTREMES.contains(column.variable())) {
+          stale.add(Part.EXTREMES);
+        }
+      }
+    }
+  }
+
+  private void appendTemperature(Column column, long time, double value) {
+    int rank = thermometer == null ? -1 : Value.PREFERENCE.compare(column, thermometer);
+    if (rank > 0) {
+      return;
+    }
+    if (rank == 0
+        && column.unit().equals(figures().temperatureUnit)
+        && column.intervalSeconds() <= 3_600
+        && sampled.contains(column)
+        && time < range.toMicros()) {
+      min = Math.min(min, value);
+      max = Math.max(max, value);
+    } else {
+      stale.add(Part.EXTREMES);
+    }
+  }
+
+  private void appendRain(Column column, long time, double amount) {
+    RainColumn gauge = gauges.get(column);
+    if (gauge == null || Double.isNaN(rain) || time >= range.toMicros()) {
+      stale.add(Part.RAIN);
+      return;
+    }
+    if (gauges.size() == 1 && column.unit().equals(rainUnit) && gauge.adds(time, amount, range)) {
+      rain += amount;
+    } else if (rain != 0
+        || !gauges.values().stream().allMatch(one -> one.isDry(range))
+        || !gauge.repeats(amount)) {
+      stale.add(Part.RAIN);
+    }
+    gauge.add(time, amount);
+  }
+
+  /** Whether totals read a column, including the texts that say how to read others. */
+  private static boolean isRain(Column column) {
+    String variable = column.variable();
+    return Reports.VARIABLES.contains(variable)
+        || variable.equals(Reports.METAR)
+        || variable.equals(Reports.FLAGS);
+  }
+
+  private static double amount(ColumnVector cells, int row) {
+    return cells instanceof ColumnVector.Texts ? Double.NaN : Value.number(cells, row);
+  }
+}

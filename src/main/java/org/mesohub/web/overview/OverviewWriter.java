@@ -1,0 +1,172 @@
+package org.mesohub.web.overview;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.FormulaGuard;
+import org.mesohub.format.JsonText;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.overview.Overview;
+import org.mesohub.overview.Overview.Heading;
+import org.mesohub.overview.Overview.Kind;
+import org.mesohub.web.statistics.StatisticsFormats;
+import org.mesohub.web.table.Cells;
+import org.mesohub.web.table.Rows;
+import org.mesohub.web.table.TableColumn;
+import org.mesohub.web.table.TableWriter;
+
+/**
+ * Writes an overview, a page at a time. JSON is an object with the counts and an object for each
+ * station; the other formats are those of statistics, with units in the headings.
+ */
+@Internal(shared = true)
+public final class OverviewWriter {
+  private static final int PAGE_ROWS = 1_000;
+
+  private final Overview overview;
+
+  /** Null for JSON. */
+  private final @Nullable TableWriter table;
+
+  private int written;
+
+  /** Throws {@link InvalidQueryException} for an unknown format. */
+  public OverviewWriter(Overview overview, String format, FormulaGuard guard) {
+    this.overview = overview;
+    List<TableColumn> columns = overview.headings().stream().map(OverviewWriter::column).toList();
+    this.table = format.equals("json") ? null : StatisticsFormats.writer(format, columns, guard);
+  }
+
+  /** Throws {@link InvalidQueryException} for an unknown format. */
+  public static String mediaType(String format) {
+    var any = new Heading("station", Kind.TEXT, "");
+    return StatisticsFormats.writer(format, List.of(column(any)), FormulaGuard.values()[0])
+        .mediaType();
+  }
+
+  private static TableColumn column(Heading heading) {
+    String name = heading.name() + (heading.unit().isEmpty() ? "" : "[" + heading.unit() + "]");
+    ValueKind kind = heading.kind() == Kind.NUMBER ? ValueKind.DECIMAL : ValueKind.TEXT;
+    return heading.kind() == Kind.TIME
+        ? new TableColumn(name, TableColumn.Source.TIME, null, "UTC")
+        : new TableColumn(name, TableColumn.Source.VALUE, new Column(name, "", 0, 0, "", kind), "");
+  }
+
+  /** Appends the next part, and returns whether more follow. */
+  public boolean write(ByteBuilder out) {
+    int total = overview.rows().size();
+    int end = Math.min(total, written + PAGE_ROWS);
+    List<List<@Nullable Object>> page = List.copyOf(overview.rows().subList(written, end));
+    if (table == null) {
+      writeJson(page, end == total, out);
+    } else {
+      if (written == 0) {
+        table.head(out);
+      }
+      if (!page.isEmpty()) {
+        table.rows(rows(page), out);
+      }
+      if (end == total) {
+        table.tail(out, notice("mesohub_notice"));
+      }
+    }
+    written = end;
+    return end < total;
+  }
+
+  /** The notices as one entry; empty without any. */
+  public Map<String, String> notice(String key) {
+    return overview.notices().isEmpty()
+        ? Map.of()
+        : Map.of(key, String.join("; ", overview.notices()));
+  }
+
+  private Rows rows(List<List<@Nullable Object>> page) {
+    return new Rows(
+        page.size(),
+        IntStream.range(0, overview.headings().size()).mapToObj(at -> cells(page, at)).toList());
+  }
+
+  private Cells cells(List<List<@Nullable Object>> page, int at) {
+    return switch (overview.headings().get(at).kind()) {
+      case NUMBER ->
+          Cells.numbers(
+              page.size(), row -> page.get(row).get(at) instanceof Double one ? one : Double.NaN);
+      case TIME ->
+          new Cells.Times(
+              page.stream()
+                  .mapToLong(row -> row.get(at) instanceof Long time ? time : Cells.Times.MISSING)
+                  .toArray());
+      case TEXT -> Cells.texts(page.size(), row -> Objects.toString(page.get(row).get(at), ""));
+      case PHRASES -> Cells.texts(page.size(), row -> findings(overview, page.get(row)));
+    };
+  }
+
+  /**
+   * The findings of a row as one text, in which a missing check does not look like a passed one.
+   */
+  public static String findings(Overview overview, List<@Nullable Object> row) {
+    int at = overview.indexOf("findings");
+    if (row.get(at) instanceof List<?> phrases) {
+      return phrases.stream().map(String::valueOf).collect(Collectors.joining("; "));
+    }
+    return row.get(overview.indexOf("time")) == null ? "" : "unchecked";
+  }
+
+  private void writeJson(List<List<@Nullable Object>> page, boolean last, ByteBuilder out) {
+    if (written == 0) {
+      out.append(jsonHead());
+    }
+    List<byte[]> keys =
+        overview.headings().stream()
+            .map(one -> (JsonText.quote(one.name()) + ":").getBytes(StandardCharsets.UTF_8))
+            .toList();
+    for (int row = 0; row < page.size(); row++) {
+      out.append(written + row == 0 ? "\n" : ",\n");
+      for (int at = 0; at < keys.size(); at++) {
+        out.append(at == 0 ? '{' : ',');
+        out.append(keys.get(at));
+        out.append(json(page.get(row).get(at)));
+      }
+      out.append('}');
+    }
+    out.append(last ? "\n]}\n" : "");
+  }
+
+  private String jsonHead() {
+    return "{\"time\":%s,\"total\":%s,\"counts\":{%s},\"unchecked\":%s,\"notices\":%s,\n\"units\":{%s},\n\"stations\":["
+        .formatted(
+            json(overview.timeMicros() / 1_000_000 * 1_000_000),
+            overview.total(),
+            overview.counts().entrySet().stream()
+                .map(count -> "\"" + count.getKey() + "\":" + count.getValue())
+                .collect(Collectors.joining(",")),
+            overview.unchecked(),
+            json(overview.notices()),
+            overview.headings().stream()
+                .filter(one -> !one.unit().isEmpty())
+                .map(one -> json(one.name()) + ":" + json(one.unit()))
+                .collect(Collectors.joining(",")));
+  }
+
+  private static String json(@Nullable Object cell) {
+    if (cell instanceof Double number) {
+      return number == number.longValue() ? Long.toString(number.longValue()) : number.toString();
+    }
+    if (cell instanceof Long time) {
+      return '"' + Timestamps.format(time) + '"';
+    }
+    if (cell instanceof List<?> list) {
+      return list.stream().map(OverviewWriter::json).collect(Collectors.joining(",", "[", "]"));
+    }
+    return cell == null ? "null" : JsonText.quote(cell.toString());
+  }
+}
