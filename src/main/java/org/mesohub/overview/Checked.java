@@ -36,6 +36,9 @@ public record Checked(long version, long checkedMicros, long lastMicros, List<Fi
   private static final Set<Check> DAILY =
       EnumSet.of(Check.OFFSET, Check.LEVEL, Check.DRY_GAUGE, Check.WET_GAUGE);
 
+  /** A finding that begins this near to the start of the checked rows may have begun before. */
+  private static final long CLIPPED_MICROS = TimeUnit.HOURS.toMicros(3);
+
   /** The appended rows by which a check may lag without counting as outdated. */
   private static final long LAG_MICROS_MAX = TimeUnit.MINUTES.toMicros(30);
 
@@ -91,14 +94,16 @@ public record Checked(long version, long checkedMicros, long lastMicros, List<Fi
         && (finding.check() == Check.STEP ? end || period.contains(finding.fromMicros()) : end);
   }
 
-  private static String phrase(Finding finding, Predicate<String> networks) {
+  private String phrase(Finding finding, Predicate<String> networks) {
+    boolean clipped = finding.fromMicros() < checkedMicros - RANGE_MICROS + CLIPPED_MICROS;
     boolean visible = finding.neighbours().stream().allMatch(one -> networks.test(one.network()));
-    return "%s: %s %s %s%s"
+    return "%s: %s %s %s%s%s"
         .formatted(
             VariableNames.of(finding.column()),
             finding.check(),
             finding.fromMicros() == finding.toMicros() ? "at" : "since",
             Timestamps.format(finding.fromMicros()),
+            clipped ? " or earlier" : "",
             visible ? " (" + finding.evidence() + ")" : "");
   }
 }

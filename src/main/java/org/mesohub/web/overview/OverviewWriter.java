@@ -1,9 +1,11 @@
 package org.mesohub.web.overview;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +33,11 @@ import org.mesohub.web.table.TableWriter;
 public final class OverviewWriter {
   private static final int PAGE_ROWS = 1_000;
 
+  /** In these, an unknown number is an empty cell and not NaN. */
+  private static final Set<String> TEXT_FORMATS = Set.of("csv", "tsv", "html");
+
   private final Overview overview;
+  private final boolean spellsNumbers;
 
   /** Null for JSON. */
   private final @Nullable TableWriter table;
@@ -41,20 +47,23 @@ public final class OverviewWriter {
   /** Throws {@link InvalidQueryException} for an unknown format. */
   public OverviewWriter(Overview overview, String format, FormulaGuard guard) {
     this.overview = overview;
-    List<TableColumn> columns = overview.headings().stream().map(OverviewWriter::column).toList();
+    this.spellsNumbers = TEXT_FORMATS.contains(format);
+    List<TableColumn> columns =
+        overview.headings().stream().map(one -> column(one, spellsNumbers)).toList();
     this.table = format.equals("json") ? null : StatisticsFormats.writer(format, columns, guard);
   }
 
   /** Throws {@link InvalidQueryException} for an unknown format. */
   public static String mediaType(String format) {
     var any = new Heading("station", Kind.TEXT, "");
-    return StatisticsFormats.writer(format, List.of(column(any)), FormulaGuard.values()[0])
+    return StatisticsFormats.writer(format, List.of(column(any, false)), FormulaGuard.ON)
         .mediaType();
   }
 
-  private static TableColumn column(Heading heading) {
+  private static TableColumn column(Heading heading, boolean spellsNumbers) {
     String name = heading.name() + (heading.unit().isEmpty() ? "" : "[" + heading.unit() + "]");
-    ValueKind kind = heading.kind() == Kind.NUMBER ? ValueKind.DECIMAL : ValueKind.TEXT;
+    ValueKind kind =
+        heading.kind() == Kind.NUMBER && !spellsNumbers ? ValueKind.DECIMAL : ValueKind.TEXT;
     return heading.kind() == Kind.TIME
         ? new TableColumn(name, TableColumn.Source.TIME, null, "UTC")
         : new TableColumn(name, TableColumn.Source.VALUE, new Column(name, "", 0, 0, "", kind), "");
@@ -98,8 +107,13 @@ public final class OverviewWriter {
   private Cells cells(List<List<@Nullable Object>> page, int at) {
     return switch (overview.headings().get(at).kind()) {
       case NUMBER ->
-          Cells.numbers(
-              page.size(), row -> page.get(row).get(at) instanceof Double one ? one : Double.NaN);
+          spellsNumbers
+              ? Cells.texts(
+                  page.size(),
+                  row -> page.get(row).get(at) instanceof Double one ? spelled(one) : "")
+              : Cells.numbers(
+                  page.size(),
+                  row -> page.get(row).get(at) instanceof Double one ? one : Double.NaN);
       case TIME ->
           new Cells.Times(
               page.stream()
@@ -157,9 +171,17 @@ public final class OverviewWriter {
                 .collect(Collectors.joining(",")));
   }
 
+  private static String spelled(double number) {
+    if (number == (long) number) {
+      return Long.toString((long) number);
+    }
+    String text = Double.toString(number);
+    return text.contains("E") ? new BigDecimal(text).stripTrailingZeros().toPlainString() : text;
+  }
+
   private static String json(@Nullable Object cell) {
     if (cell instanceof Double number) {
-      return number == number.longValue() ? Long.toString(number.longValue()) : number.toString();
+      return spelled(number);
     }
     if (cell instanceof Long time) {
       return '"' + Timestamps.format(time) + '"';
