@@ -51,6 +51,16 @@ listen: 127.0.0.1:8080
 # If listen uses TLS: an additional plaintext address that serves only the 2018 contract. Empty: none.
 plain:
 
+# Stations that send directly: docs/SENDERS.md.
+senders:
+  # Plaintext address for weather consoles, such as 0.0.0.0:8090. Empty: none.
+  listen:
+  # Each key writes one station: {network: home, station: SHED, key: ...}, or with keyFile.
+  stations: []
+  influx:
+    # The tags that name the station of an InfluxDB line.
+    stationTag: station
+
 # MongoDB to keep the data in (mongodb://host/database). Empty: an embedded engine in the data folder.
 mongo:
 

@@ -80,7 +80,7 @@ class ArchitectureTest {
       mqtt: hash concurrent observation format api config;
       http: hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache;
       grpc: proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http;
-      senders: hash observation format api access config grpc;
+      senders: hash observation format api admission access config grpc;
       forward: proto concurrent observation station quality format segment catalog query routing tls store api
           grpc;
       recovery: concurrent proto observation segment placement catalog query tls store cluster config
