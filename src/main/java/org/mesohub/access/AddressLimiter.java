@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.netty.util.NetUtil;
 import java.util.HexFormat;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.routing.TokenBucket;
 
@@ -40,7 +41,9 @@ public final class AddressLimiter {
     return buckets.get(key(address), absent -> new TokenBucket(perMinute, burst)).tryTake(nowNanos);
   }
 
-  private static String key(String address) {
+  /** What counts as one client: an IPv4 address or an IPv6 /64 network. */
+  @Internal(shared = true)
+  public static String key(String address) {
     byte[] bytes = NetUtil.createByteArrayFromIpAddressString(address);
     return bytes == null
         ? address

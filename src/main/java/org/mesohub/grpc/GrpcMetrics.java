@@ -27,6 +27,9 @@ public final class GrpcMetrics {
     Duration.ofSeconds(60)
   };
 
+  /** The protocol of InfluxDB's clients among the senders. */
+  @Internal public static final String INFLUX = "influx";
+
   private record Ending(String method, GrpcStatus status) {}
 
   private final MeterRegistry registry;
@@ -53,6 +56,7 @@ public final class GrpcMetrics {
     this.corrected = rows(registry, "corrected");
     this.rejected = rows(registry, "rejected");
     this.queryRows = registry.counter("mesohub.query.rows");
+    senders(INFLUX, senderOutcome(204));
   }
 
   private static Counter rows(MeterRegistry registry, String outcome) {
@@ -126,6 +130,30 @@ public final class GrpcMetrics {
         .tags("interface", "observations", "status", Integer.toString(status))
         .register(registry)
         .record(nanos, TimeUnit.NANOSECONDS);
+  }
+
+  /** Counts a request of a console or of a client of InfluxDB. */
+  @Internal(shared = true)
+  public void sender(String protocol, String outcome) {
+    senders(protocol, outcome).increment();
+  }
+
+  private Counter senders(String protocol, String outcome) {
+    return registry.counter("mesohub.sender.requests", "protocol", protocol, "outcome", outcome);
+  }
+
+  /** The outcome of a sender's request that has an HTTP status. */
+  @Internal(shared = true)
+  public static String senderOutcome(int status) {
+    return switch (status) {
+      case 200, 204 -> "accepted";
+      case 401 -> "unauthenticated";
+      case 403 -> "forbidden";
+      case 408 -> "timeout";
+      case 413 -> "too_large";
+      case 429 -> "overloaded";
+      default -> status < 500 ? "invalid" : "unavailable";
+    };
   }
 
   @Internal

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Right;
@@ -27,6 +28,7 @@ import org.mesohub.grpc.call.UpgradeFilter;
 import org.mesohub.grpc.proxy.HttpLeaderProxy;
 import org.mesohub.grpc.proxy.LeaderProxy;
 import org.mesohub.grpc.web.CallTranscoder;
+import org.mesohub.grpc.web.InfluxTranscoder;
 import org.mesohub.grpc.web.JsonResponse;
 import org.mesohub.grpc.web.UploadTranscoder;
 import org.mesohub.grpc.wire.GrpcTimeout;
@@ -111,6 +113,7 @@ public final class GrpcServerVerticle extends VerticleBase {
   private volatile @Nullable HttpLeaderProxy plainRelay;
   private volatile @Nullable HttpServer server;
   private @Nullable LoadShedder loopDelay;
+  private InfluxState influxState = new InfluxState();
 
   /** How long a gRPC call seeks a leader; read at deployment. */
   long patienceMillis = LeaderProxy.PATIENCE_MS;
@@ -146,6 +149,12 @@ public final class GrpcServerVerticle extends VerticleBase {
     this.relaying = relaying;
   }
 
+  /** Sets what this instance shares with others for InfluxDB's clients; before deployment. */
+  @Internal(shared = true)
+  public void share(InfluxState state) {
+    influxState = state;
+  }
+
   /** The port that is open, 0 when none is. */
   public int port() {
     HttpServer open = server;
@@ -177,11 +186,14 @@ public final class GrpcServerVerticle extends VerticleBase {
     var web = new CallTranscoder(vertx, served, guard, call -> call(call, grpc));
     var uploads =
         new UploadTranscoder(services.principals(), services.metrics(), call -> call(call, grpc));
+    var influx =
+        new InfluxTranscoder(
+            services.principals(), services.metrics(), influxState, call -> call(call, grpc));
     vertx.setPeriodic(SWEEP_MS, timer -> guard.connections().sweep());
     return vertx
         .createHttpServer(serverOptions(options, guard.limits()))
         .connectionHandler(guard.connections()::opened)
-        .requestHandler(request -> handle(request, grpc, web, uploads))
+        .requestHandler(request -> handle(request, grpc, web, uploads, influx))
         .invalidRequestHandler(GrpcServerVerticle::malformed)
         .listen(options.port() == 0 ? ANY_PORT : options.port(), options.host())
         .compose(
@@ -192,7 +204,9 @@ public final class GrpcServerVerticle extends VerticleBase {
                 return Future.succeededFuture();
               }
               var filtered =
-                  UpgradeFilter.install(open, uri -> uri.startsWith(UploadTranscoder.PATH));
+                  UpgradeFilter.install(
+                      open,
+                      uri -> uri.startsWith(UploadTranscoder.PATH) || InfluxTranscoder.takes(uri));
               return Future.fromCompletionStage(filtered, context).mapEmpty();
             });
   }
@@ -214,13 +228,16 @@ public final class GrpcServerVerticle extends VerticleBase {
       HttpServerRequest request,
       Handler<HttpServerRequest> grpc,
       CallTranscoder web,
-      UploadTranscoder uploads) {
+      UploadTranscoder uploads,
+      InfluxTranscoder influx) {
     var hosts =
         new HostGuard(services.principals().requiresTokens() ? AllowedHosts.ANY : options.hosts());
-    if (UploadTranscoder.takes(request) && !options.contractOnly()) {
+    boolean isUpload = UploadTranscoder.takes(request);
+    if ((isUpload || InfluxTranscoder.takes(request.path())) && !options.contractOnly()) {
       guard.connections().arrived(request);
       if (hosts.admits(request)) {
-        uploads.handle(request);
+        Handler<HttpServerRequest> transcoder = isUpload ? uploads::handle : influx::handle;
+        transcoder.handle(request);
       }
       return;
     }

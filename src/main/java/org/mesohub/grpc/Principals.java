@@ -172,6 +172,13 @@ public final class Principals implements Authenticator {
     return principal.isAnonymous() ? "" : principal.name();
   }
 
+  /** Whether a token is one of those configured. */
+  @Internal
+  public boolean knows(String token) {
+    byte[] hash = sha256(token);
+    return rules.known.stream().filter(one -> MessageDigest.isEqual(one.hash(), hash)).count() > 0;
+  }
+
   /** Sets whether the metrics need a token. */
   @Internal(shared = true)
   public void protectMetrics(boolean required) {

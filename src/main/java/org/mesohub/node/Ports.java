@@ -31,7 +31,9 @@ import org.mesohub.grpc.GrpcServerVerticle;
 import org.mesohub.grpc.GrpcServices;
 import org.mesohub.grpc.HostGuard;
 import org.mesohub.grpc.HttpAccess;
+import org.mesohub.grpc.InfluxState;
 import org.mesohub.grpc.InternalServerVerticle;
+import org.mesohub.grpc.LeaderPuts;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.PortLimits;
 import org.mesohub.grpc.Principals;
@@ -44,6 +46,7 @@ import org.mesohub.http.WebGuard;
 import org.mesohub.http.spool.Spool;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
+import org.mesohub.senders.ConsoleListener;
 import org.mesohub.service.LocalNode;
 import org.mesohub.tls.ClusterTrusts;
 import org.mesohub.tls.PublicTls;
@@ -78,6 +81,8 @@ final class Ports {
       SendBudget.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory());
   private final Spool spool;
   private final WebGuard webGuard;
+  private final InfluxState influx = new InfluxState();
+  private volatile @Nullable ConsoleListener consoles;
 
   /** Completes with the reason when the node has stopped for good. */
   final CompletableFuture<String> fatal = new CompletableFuture<>();
@@ -101,6 +106,7 @@ final class Ports {
     Gauge.builder("mesohub.http.spool.bytes", spool, Spool::usedBytes)
         .description("Disk space of binary files held for downloads")
         .register(registry);
+    influx.stationTag(config.senders().stationTag());
     var metrics = new NodeMetrics(registry);
     metrics.results(results);
     metrics.web(webGuard);
@@ -108,7 +114,7 @@ final class Ports {
   }
 
   /**
-   * Opens the internal port, then the public one.
+   * Opens the internal port, then the public one and that of consoles.
    *
    * @param between runs after the internal port has opened and before the public one does
    */
@@ -164,7 +170,34 @@ final class Ports {
             deployed ->
                 cluster == null ? Future.succeededFuture() : openInternal(services, http, cluster))
         .compose(deployed -> between.get())
-        .compose(ready -> openPublic(services, http, cluster, federation.trusts()));
+        .compose(ready -> openPublic(services, http, cluster, federation.trusts()))
+        .compose(opened -> openConsoles(services, cluster));
+  }
+
+  private Future<?> openConsoles(GrpcServices services, @Nullable ClusterModule cluster) {
+    HostPort address = config.senders().listen();
+    if (address == null) {
+      return Future.succeededFuture();
+    }
+    var listener =
+        new ConsoleListener(
+            address,
+            () -> new LeaderPuts(vertx, services, relay(cluster), guard()),
+            services.metrics(),
+            services.principals().refusals(),
+            clockMicros);
+    listener.configure(config.senders(), config.networks().aliases());
+    consoles = listener;
+    return vertx
+        .deployVerticle(listener)
+        .recover(failure -> Future.failedFuture(bindFailure(failure, address)));
+  }
+
+  private @Nullable RelayOptions relay(@Nullable ClusterModule cluster) {
+    return cluster == null
+        ? null
+        : new RelayOptions(
+            config.nodeId(), cluster.leadership(), cluster.leadership(), config.cluster().tls());
   }
 
   private Future<?> openPublic(
@@ -200,18 +233,12 @@ final class Ports {
             contractOnly,
             allowedHosts());
     PortGuard guard = guard();
-    RelayOptions relay =
-        cluster == null
-            ? null
-            : new RelayOptions(
-                config.nodeId(),
-                cluster.leadership(),
-                cluster.leadership(),
-                config.cluster().tls());
+    RelayOptions relay = relay(cluster);
     return vertx
         .deployVerticle(
             () -> {
               var server = new GrpcServerVerticle(options, services, guard, http, relay);
+              server.share(influx);
               synchronized (servers) {
                 servers.add(server);
               }
@@ -283,8 +310,14 @@ final class Ports {
         config.http().allowPartial());
   }
 
-  /** SKELETON. */
-  void reload(NodeConfig next) {}
+  /** Applies the keys of consoles and the station tag. */
+  void reload(NodeConfig next) {
+    influx.stationTag(next.senders().stationTag());
+    ConsoleListener listener = consoles;
+    if (listener != null) {
+      listener.configure(next.senders(), config.networks().aliases());
+    }
+  }
 
   /** The public port; 0 before it is open. */
   int port() {
@@ -304,6 +337,10 @@ final class Ports {
     if (config.plain() != null) {
       all.add("the contract of 2018 in plain text on " + config.plain());
     }
+    ConsoleListener listener = consoles;
+    if (listener != null) {
+      all.add("weather consoles on " + listener.address());
+    }
     Members members = config.cluster().members();
     if (members != null) {
       Member self = members.self();
@@ -320,13 +357,16 @@ final class Ports {
     if (federation != null) {
       federation.leave();
     }
-    List<GrpcServerVerticle> open;
+    List<String> deployments = new ArrayList<>();
     synchronized (servers) {
-      open = List.copyOf(servers);
+      servers.forEach(server -> deployments.add(server.deploymentID()));
+    }
+    ConsoleListener listener = consoles;
+    if (listener != null) {
+      deployments.add(listener.deploymentID());
     }
     return Future.join(
-            open.stream()
-                .map(GrpcServerVerticle::deploymentID)
+            deployments.stream()
                 .filter(Objects::nonNull)
                 .distinct() // the instances share one deployment
                 .filter(vertx.deploymentIDs()::contains) // not one that failed to open the port

@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
+import org.mesohub.format.influx.LineProtocolReaderTest;
 import org.mesohub.observation.Day;
 
 public class BadInputTest {
@@ -150,7 +151,7 @@ public class BadInputTest {
 
   @Test
   void mutated_input_gives_rows_rejects_or_a_format_exception() {
-    byte[][] seeds = {FILE, gzip(FILE), csv(), catalog()};
+    byte[][] seeds = {FILE, gzip(FILE), csv(), catalog(), points()};
     for (long seed = 1; seed <= Seeds.count(500, 1_500); seed++) {
       var random = new Random(seed);
       byte[] base = seeds[random.nextInt(seeds.length)];
@@ -233,6 +234,10 @@ public class BadInputTest {
     var writer = new ContractCsvWriter();
     writer.rows(all.batches.get(0), out);
     return out.toBytes();
+  }
+
+  private static byte[] points() {
+    return LineProtocolReaderTest.SAMPLE.repeat(8).getBytes(StandardCharsets.UTF_8);
   }
 
   private static byte[] catalog() {

@@ -8,6 +8,7 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.influx.LineProtocolReader;
 import org.mesohub.format.layout.TableLayouts;
 import org.mesohub.format.mesowest.CsvLayout;
 import org.mesohub.format.mesowest.MesoWestDatReader;
@@ -59,6 +60,10 @@ final class FormatDetector {
             .limit(LINES_MAX)
             .map(String::stripTrailing)
             .toList();
+    if (options.profiles().select(LineProtocolReader.FORMAT).equals(options.profiles())
+        || LineProtocolReader.recognizes(lines)) {
+      return new LineProtocolReader(options, sink);
+    }
     if (lines.isEmpty()) {
       throw new FormatException("input holds only blank lines; " + ACCEPTED, 0);
     }

@@ -70,10 +70,15 @@ public final class ProxyHeaders {
    */
   public static void set(
       MultiMap headers, Principal principal, String nodeId, HttpServerRequest request) {
+    set(headers, principal, nodeId, host(request));
+  }
+
+  /** Names a caller at a host. */
+  public static void set(MultiMap headers, Principal principal, String nodeId, String host) {
     headers.set(PRINCIPAL, URLEncoder.encode(principal.name(), StandardCharsets.UTF_8));
     headers.set(RIGHTS, GrantHeader.write(principal));
     headers.set(RELAYED, nodeId);
-    headers.set(HOST, host(request));
+    headers.set(HOST, host);
   }
 
   /** Hands on what a request says, but for what is its own connection's, or not for others. */

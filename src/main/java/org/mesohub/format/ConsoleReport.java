@@ -1,0 +1,201 @@
+package org.mesohub.format;
+
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.format.heading.SenderNames;
+import org.mesohub.format.layout.LoneHeading;
+import org.mesohub.format.read.Sentinels;
+import org.mesohub.format.text.DecimalParser;
+import org.mesohub.observation.BatchBuilder;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Horizon;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.VariableDictionary;
+
+/**
+ * One report of a weather console, in the protocol of Weather Underground, Ecowitt or Ambient.
+ *
+ * @param row the report; without columns if it names no value
+ * @param hasWrongClock whether the report's time is impossible, so that it has that of its arrival
+ */
+@Internal(shared = true)
+public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
+  private static final String CONSOLE = "console";
+  private static final String STATION_PRESSURE = "surface_air_pressure";
+  private static final String SEA_LEVEL_PRESSURE = "air_pressure_at_mean_sea_level";
+
+  private static final Pattern TIME =
+      Pattern.compile(
+          "([0-9]{4})-([0-9]{1,2})-([0-9]{1,2})[ T+]?([0-9]{1,2}):([0-9]{1,2})(?::([0-9]{1,2}))?(?:\\.[0-9]+)?Z?");
+
+  /** A clock that was never set counts from 1970, 2000 or 2007. */
+  private static final long EARLIEST_MICROS = Timestamps.parse("2010-01-01");
+
+  private static final long SECOND_MICROS = 1_000_000;
+  private static final long MINUTE_MICROS = 60 * SECOND_MICROS;
+
+  private static final Set<String> METRIC_NAMES = Set.of("outtemp", "intemp", "absbaro");
+  private static final Set<String> ABSOLUTE_FIRMWARES =
+      Set.of("WH2600GEN_V2.2.5", "WH2650A_V1.2.1");
+
+  /** AcuRite's sensors that may hang anywhere, of which a hub may have several. */
+  private static final Pattern EXTRA_SENSOR = Pattern.compile("(?i)tower|ProIn|ProOut");
+
+  private static final Pattern OWN_NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_]{0,31}");
+  private static final Pattern NOT_A_VALUE =
+      Pattern.compile(
+          "(?i)network|station|time|mac|pin|.*id|.*(?:pass|pwd|key|token|secret|auth).*");
+  private static final int OWN_NAMES_MAX = 64;
+
+  /**
+   * @param fields the decoded parameters of the request, without its key
+   */
+  public static ConsoleReport read(Map<String, String> fields, StationKey station, long nowMicros) {
+    String stated = fields.getOrDefault("dateutc", "").strip();
+    boolean isNow = stated.isEmpty() || stated.equalsIgnoreCase("now");
+    long micros = isNow ? Timestamps.INVALID : micros(stated);
+    boolean isPossible = micros >= EARLIEST_MICROS && micros < Horizon.at(nowMicros);
+    // AcuRite sends a request for each sensor; those of a minute form one row.
+    long step = fields.containsKey("mt") ? MINUTE_MICROS : SECOND_MICROS;
+    var batch = new BatchBuilder(1);
+    batch.addRow(batch.station(station), (isPossible ? micros : nowMicros) / step * step);
+    values(fields)
+        .forEach(
+            (column, value) -> {
+              int index = batch.column(ofSensor(column, fields));
+              value.ifPresentOrElse(
+                  number -> batch.decimal(index, number.unscaled(), number.state()),
+                  () -> batch.missing(index));
+            });
+    return new ConsoleReport(batch.build(), !isNow && !isPossible);
+  }
+
+  private static long micros(String text) {
+    Matcher time = TIME.matcher(text);
+    if (!time.matches()) {
+      return Timestamps.parse(text);
+    }
+    int[] parts = new int[6];
+    for (int i = 0; i < parts.length; i++) {
+      parts[i] = time.group(i + 1) == null ? 0 : Integer.parseInt(time.group(i + 1));
+    }
+    try {
+      Instant instant =
+          LocalDateTime.of(parts[0], parts[1], parts[2], parts[3], parts[4], parts[5])
+              .toInstant(ZoneOffset.UTC);
+      return TimeUnit.SECONDS.toMicros(instant.getEpochSecond());
+    } catch (DateTimeException e) {
+      return Timestamps.INVALID;
+    }
+  }
+
+  /** By column, its value; empty for a missing one. */
+  private static Map<Column, Optional<Decimal>> values(Map<String, String> fields) {
+    Map<String, String> open = new TreeMap<>(fields);
+    Map<Column, Optional<Decimal>> values = new TreeMap<>();
+    Set<String> matched = new HashSet<>();
+    for (SenderNames.Rule rule : rules(fields)) {
+      for (String name : List.copyOf(open.keySet())) {
+        Column column = rule.column(name).orElse(null);
+        if (column != null) {
+          matched.add(name);
+          if (values.keySet().stream().noneMatch(column::supersedes)) {
+            values.put(column, number(column, open.remove(name)));
+          }
+        }
+      }
+    }
+    open.keySet().stream()
+        .filter(name -> !matched.contains(name) && isHarmless(name))
+        .limit(OWN_NAMES_MAX)
+        .forEach(
+            name -> {
+              Column own = LoneHeading.of(name).own();
+              number(own, open.get(name))
+                  .ifPresent(number -> values.putIfAbsent(own, Optional.of(number)));
+            });
+    dropUnreducedPressure(values);
+    return values;
+  }
+
+  private static List<SenderNames.Rule> rules(Map<String, String> fields) {
+    List<SenderNames.Rule> rules = new ArrayList<>();
+    if (METRIC_NAMES.stream().anyMatch(fields::containsKey)) {
+      rules.addAll(SenderNames.rules("metric-console"));
+    }
+    if (fields.containsKey("mt")
+        || ABSOLUTE_FIRMWARES.contains(fields.getOrDefault("softwaretype", ""))) {
+      rules.addAll(SenderNames.rules("absolute-console"));
+    }
+    rules.addAll(SenderNames.rules(CONSOLE));
+    return rules;
+  }
+
+  /** Whether an unknown name can be taken neither for a variable nor for a part of a login. */
+  private static boolean isHarmless(String name) {
+    return OWN_NAME.matcher(name).matches()
+        && !NOT_A_VALUE.matcher(name).matches()
+        && !name.endsWith(VariableDictionary.FLAGS)
+        && !SenderNames.isIgnored(CONSOLE, name)
+        && VariableDictionary.named(name).isEmpty()
+        && !LoneHeading.of(name).isKnown();
+  }
+
+  private static Optional<Decimal> number(Column column, @Nullable String text) {
+    byte[] bytes = String.valueOf(text).getBytes(StandardCharsets.UTF_8);
+    var parser = new DecimalParser();
+    int state = parser.parse(bytes, 0, bytes.length);
+    return state < 0 || Sentinels.of(column).isMissing(Decimal.toDouble(parser.unscaled, state))
+        ? Optional.empty()
+        : Optional.of(new Decimal(parser.unscaled, state));
+  }
+
+  /** A console whose owner has set no offset repeats the absolute pressure as the relative one. */
+  private static void dropUnreducedPressure(Map<Column, Optional<Decimal>> values) {
+    for (Column column : List.copyOf(values.keySet())) {
+      if (column.variable().equals(SEA_LEVEL_PRESSURE)
+          && values
+              .get(column)
+              .equals(values.get(Column.decimal(STATION_PRESSURE, 0, column.unit())))) {
+        values.remove(column);
+      }
+    }
+  }
+
+  /** Names the values of an extra sensor of AcuRite by that sensor; the pressure is the hub's. */
+  private static Column ofSensor(Column column, Map<String, String> fields) {
+    if (!EXTRA_SENSOR.matcher(fields.getOrDefault("mt", "")).matches()
+        || column.variable().equals(STATION_PRESSURE)) {
+      return column;
+    }
+    String sensor = fields.getOrDefault("sensor", "");
+    return new Column(
+        "sensor%s_%s"
+            .formatted(
+                sensor.matches("[0-9A-Za-z]{1,12}") ? sensor : "",
+                column.variable().replaceFirst("^(air|relative)_", "")),
+        "",
+        column.sensor(),
+        column.intervalSeconds(),
+        column.unit(),
+        column.kind());
+  }
+}

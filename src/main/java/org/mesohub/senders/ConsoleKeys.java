@@ -1,0 +1,47 @@
+package org.mesohub.senders;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.config.SenderSettings;
+import org.mesohub.hash.Sha256;
+import org.mesohub.observation.StationKey;
+
+/** Finds the station of a key, in a time that does not depend on the keys. Immutable. */
+final class ConsoleKeys {
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Known(StationKey station, byte[] hash) {}
+
+  private final List<Known> known;
+
+  /**
+   * @param aliases by other name, a network's id
+   */
+  ConsoleKeys(List<SenderSettings.Console> consoles, Map<String, String> aliases) {
+    this.known =
+        consoles.stream()
+            .map(console -> new Known(resolved(console.station(), aliases), hash(console.key())))
+            .toList();
+  }
+
+  private static StationKey resolved(StationKey key, Map<String, String> aliases) {
+    return new StationKey(aliases.getOrDefault(key.network(), key.network()), key.station());
+  }
+
+  @Nullable StationKey station(String key) {
+    byte[] hash = hash(key);
+    StationKey found = null;
+    for (Known one : known) {
+      if (MessageDigest.isEqual(one.hash, hash)) {
+        found = one.station;
+      }
+    }
+    return found;
+  }
+
+  private static byte[] hash(String key) {
+    return Sha256.newDigest().digest(key.getBytes(StandardCharsets.UTF_8));
+  }
+}
