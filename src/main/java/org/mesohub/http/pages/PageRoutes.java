@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import org.mesohub.analysis.DerivedReads;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.Completeness;
@@ -25,11 +26,14 @@ import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
+import org.mesohub.observation.Column;
 import org.mesohub.query.Selection;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.pages.Field;
 import org.mesohub.web.pages.FieldRequest;
+import org.mesohub.web.pages.FieldVariables;
 import org.mesohub.web.pages.SeriesRequest;
 
 /** Serves the data that the web UI requests: {@code /pages/...}. */
@@ -52,6 +56,7 @@ public final class PageRoutes {
           PageRoutes::new,
           List.of(
               Endpoint.get("/pages/field", PageRoutes::field),
+              Endpoint.get("/pages/variables", PageRoutes::variables),
               Endpoint.get("/pages/series", PageRoutes::series),
               Endpoint.get("/pages/stations", PageRoutes::stations),
               Endpoint.get("/pages/holdings", PageRoutes::holdings),
@@ -133,15 +138,30 @@ public final class PageRoutes {
                     FIELD_BYTES * sites.size(), () -> status.holdings(exchange, sites, warning))));
   }
 
+  /** Lists what a map of a network can show: {@code {"variables": {ID: only derived}}}. */
+  private void variables(Exchange exchange) {
+    exchange.params().allow(Set.of("network", "scope", "partial", "token"));
+    String network = exchange.params().get("network");
+    // Without the columns, a user's text variables are listed too; their maps are empty.
+    Future<List<Column>> stored =
+        caches.columns(exchange).cached(Set.of(), exchange.scope()).otherwise(List.of());
+    reply(
+        exchange,
+        sites(exchange, Selection.ALL)
+            .compose(
+                sites ->
+                    stored.compose(
+                        columns ->
+                            vertx.executeBlocking(
+                                () ->
+                                    JsonObject.of(
+                                        "variables", FieldVariables.list(sites, network, columns)),
+                                false))));
+  }
+
   private void field(Exchange exchange) {
-    Params params = exchange.params();
-    // Without a time, the stations of all days decide which one is the latest.
-    Selection selection =
-        params.has("time")
-            ? FieldRequest.parse(params, List.of(), exchange.nowMicros()).query().selection()
-            : Selection.ALL;
     exchange.then(
-        sites(exchange, selection),
+        sites(exchange, FieldRequest.stations(exchange.params())),
         sites -> exchange.then(hash(sites), hash -> serveField(exchange, sites, hash)));
   }
 
@@ -167,8 +187,13 @@ public final class PageRoutes {
     exchange.serve(
         JSON,
         request + " " + hash,
-        request.range(),
-        node -> Content.of(PreparedReads.of(() -> node.prepare(request.query(), false)), json));
+        // Elevations may come from any day or station list.
+        request.derived().stream().anyMatch(Derived::needsElevation) ? null : request.range(),
+        node ->
+            Content.of(
+                PreparedReads.of(
+                    () -> DerivedReads.prepare(node, request.query(), false, request.derived())),
+                json));
   }
 
   private Future<Buffer> renderField(

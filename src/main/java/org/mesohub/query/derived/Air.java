@@ -1,6 +1,7 @@
 package org.mesohub.query.derived;
 
 import java.util.Arrays;
+import java.util.Set;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Compass;
 import org.mesohub.observation.VariableDictionary;
@@ -12,20 +13,27 @@ import org.mesohub.observation.VariableDictionary;
 final class Air {
   /** What formulas read. */
   enum Input {
-    TEMPERATURE("air_temperature"),
-    DEW_POINT("dew_point_temperature"),
-    HUMIDITY("relative_humidity"),
-    SPEED("wind_speed"),
-    DIRECTION("wind_from_direction"),
-    PRESSURE("surface_air_pressure"),
-    ALTIMETER("altimeter_setting"),
-    SEA_LEVEL("air_pressure_at_mean_sea_level"),
-    ELEVATION("surface_altitude");
+    TEMPERATURE("air_temperature", 5, 30),
+    DEW_POINT("dew_point_temperature", 0, 20),
+    HUMIDITY("relative_humidity", 70, 55),
+    SPEED("wind_speed", 5, 5),
+    DIRECTION("wind_from_direction", 90, 90),
+    PRESSURE("surface_air_pressure", 100_000, 100_000),
+    ALTIMETER("altimeter_setting", 101_000, 101_000),
+    SEA_LEVEL("air_pressure_at_mean_sea_level", 101_000, 101_000),
+    ELEVATION("surface_altitude", 100, 100);
 
     final String variable;
 
-    Input(String variable) {
+    /** Values of a cold and of a hot day: every formula is defined for one of them. */
+    private final double cold;
+
+    private final double hot;
+
+    Input(String variable, double cold, double hot) {
       this.variable = variable;
+      this.cold = cold;
+      this.hot = hot;
     }
 
     Column column() {
@@ -38,6 +46,17 @@ final class Air {
 
   Air() {
     Arrays.fill(values, Double.NaN);
+  }
+
+  /** A sample row that has only the inputs among some variables. */
+  static Air sample(Set<String> variables, boolean hot) {
+    var air = new Air();
+    for (Input input : Input.values()) {
+      if (variables.contains(input.variable)) {
+        air.set(input, hot ? input.hot : input.cold);
+      }
+    }
+    return air;
   }
 
   void set(Input input, double value) {

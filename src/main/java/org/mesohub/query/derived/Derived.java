@@ -48,6 +48,15 @@ public enum Derived {
         : names.stream().flatMap(name -> named(name).stream()).distinct().toList();
   }
 
+  /** Those that some variables, which may include {@code surface_altitude}, suffice to derive. */
+  @Internal(shared = true)
+  public static List<Derived> from(Set<String> variables) {
+    List<Air> samples = List.of(Air.sample(variables, false), Air.sample(variables, true));
+    return Stream.of(values())
+        .filter(one -> samples.stream().anyMatch(air -> !Double.isNaN(air.derive(one))))
+        .toList();
+  }
+
   /** The variable that a condition tests, if it can be derived. */
   @Internal(shared = true)
   public static Optional<Derived> testedBy(Condition condition) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
@@ -17,7 +18,12 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.Trace;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Channels;
+import org.mesohub.query.derived.Derivation;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.station.Located;
 import org.mesohub.web.Site;
 import org.mesohub.web.table.TableColumns;
@@ -36,16 +42,25 @@ public final class Field {
   private List<Column> targets = List.of();
   private @Nullable Channels channels;
 
+  /** Position in the response of the column that marks derived values; -1 without one. */
+  private int marks = -1;
+
   /** What a station said last. */
   private record Value(
       long timeMicros,
       Column source,
+      boolean derived,
       double number,
       double direction,
       double latitude,
       double longitude) {
     boolean hasPosition() {
       return !Double.isNaN(latitude) && !Double.isNaN(longitude);
+    }
+
+    /** Observed before derived, then the newer; of one instant, the first sensor counts. */
+    boolean replaces(Value other) {
+      return derived == other.derived ? timeMicros > other.timeMicros : other.derived;
     }
   }
 
@@ -60,16 +75,35 @@ public final class Field {
   /** An answer begins. */
   public void begin(List<Column> columns) {
     answer = columns;
+    marks = columns.indexOf(Derivation.MARKS);
     var offered = new ArrayList<>(columns);
     offered.addAll(PlainNames.offered(columns));
     targets = new ArrayList<>(Quantities.of(offered, request.units()));
     targets.removeIf(target -> !target.variable().equals(request.variable()));
+    targets.replaceAll(this::inDisplayUnit);
     var all = new ArrayList<>(targets);
     all.add(Quantities.LATITUDE);
     all.add(Quantities.LONGITUDE);
     all.add(Column.decimal("wind_from_direction", 0, "deg"));
     all.add(Column.decimal("wind_speed", 0, "m/s"));
     channels = Channels.withPlainNames(columns, all);
+  }
+
+  /** Wind components are not in the dictionary, and take the unit of the speed. */
+  private Column inDisplayUnit(Column target) {
+    return VariableDictionary.variable(Derived.unitVariable(target.variable()))
+        .map(variable -> Quantities.unit(variable, request.units()))
+        .filter(unit -> Units.convertible(target.unit(), unit))
+        .map(
+            unit ->
+                new Column(
+                    target.variable(),
+                    target.level(),
+                    target.sensor(),
+                    target.intervalSeconds(),
+                    unit,
+                    target.kind()))
+        .orElse(target);
   }
 
   /** Takes rows of the answer. */
@@ -92,7 +126,10 @@ public final class Field {
               new Value(
                   batch.timeMicros()[row],
                   source < 0 ? targets.get(i) : answer.get(source),
-                  number,
+                  marks >= 0
+                      && batch.columns().get(marks).isPresent(row)
+                      && isPlain(targets.get(i)),
+                  Trace.is(targets.get(i), number) ? Trace.CODE.toDouble() : number,
                   calm ? Double.NaN : Compact.value(cells.get(others + 2), row),
                   Compact.value(cells.get(others), row),
                   Compact.value(cells.get(others + 1), row)));
@@ -101,11 +138,14 @@ public final class Field {
     }
   }
 
-  /** Of one instant the first sensor counts. */
+  private static boolean isPlain(Column column) {
+    return column.level().isEmpty() && column.sensor() == 0 && column.intervalSeconds() == 0;
+  }
+
   private void add(int interval, StationKey key, Value value) {
     Map<StationKey, Value> values = byInterval.computeIfAbsent(interval, any -> new HashMap<>());
     Value before = values.get(key);
-    if (before == null || before.timeMicros() < value.timeMicros()) {
+    if (before == null || value.replaces(before)) {
       values.put(key, value);
     }
   }
@@ -162,6 +202,7 @@ public final class Field {
     if (!alike && !shown.isEmpty()) {
       texts(out, "mixed", shown.stream().map(TableColumns::name).toList());
     }
+    columns(dots, out);
     notes.forEach((name, json) -> out.append(",\"" + name + "\":" + json));
     networks(sites, dots, out);
     texts(out, "station", dots.stream().map(dot -> dot.key().station()).toList());
@@ -172,6 +213,9 @@ public final class Field {
     numbers(out, "longitude", dots, Dot::longitude);
     numbers(out, "value", dots, dot -> dot.value() == null ? Double.NaN : dot.value().number());
     numbers(out, "minutes", dots, this::minutes);
+    if (values.values().stream().anyMatch(Value::derived)) {
+      numbers(out, "derived", dots, dot -> dot.value() != null && dot.value().derived() ? 1 : 0);
+    }
     if (request.isWind()) {
       numbers(out, "from", dots, dot -> dot.value() == null ? Double.NaN : dot.value().direction());
     }
@@ -217,6 +261,33 @@ public final class Field {
           }
         });
     return dots;
+  }
+
+  /**
+   * {@code columns}: variable, level and interval of the values; if there are several, {@code
+   * column}: per station the position there.
+   */
+  private static void columns(List<Dot> dots, ByteBuilder out) {
+    Map<Column, Integer> positions = new LinkedHashMap<>();
+    ToDoubleFunction<Dot> position =
+        dot ->
+            dot.value() == null
+                ? Double.NaN
+                : positions.computeIfAbsent(dot.value().source(), absent -> positions.size());
+    dots.forEach(position::applyAsDouble);
+    out.append(
+        positions.keySet().stream()
+            .map(
+                one ->
+                    "{\"variable\":%s,\"level\":%s,\"interval\":%d}"
+                        .formatted(
+                            JsonText.quote(one.variable()),
+                            JsonText.quote(one.level()),
+                            one.intervalSeconds()))
+            .collect(Collectors.joining(",", ",\"columns\":[", "]")));
+    if (positions.size() > 1) {
+      numbers(out, "column", dots, position);
+    }
   }
 
   /** {@code networks}: id and name of each; {@code network}: per station the position there. */

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
-import org.mesohub.observation.Named;
+import java.util.TreeSet;
+import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.UnitSystem;
-import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
@@ -16,13 +16,14 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.Suggestions;
 import org.mesohub.query.VariableNames;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 
 /**
  * A variable at an instant, at every station.
  *
- * @param variable id in the dictionary
+ * @param variable id in the dictionary, of a derived variable, or of a user's own column
  * @param timeMicros rows up to and with this instant count
  * @param withinMinutes how old a value may be
  */
@@ -45,37 +46,65 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
    */
   public static FieldRequest parse(Params params, List<Site> sites, long nowMicros) {
     params.allow(NAMES);
-    double within = params.has("within") ? params.numbers("within", "minutes", 1)[0] : 0;
-    if (params.has("within") && !(within >= 1 && within <= WITHIN_MAX)) {
-      throw new InvalidQueryException("within: expected minutes from 1 to " + WITHIN_MAX);
-    }
-    String variable = variable(params);
+    String variable = variable(params, sites);
     return new FieldRequest(
         variable,
         params.has("time")
             ? instant(params, "time")
             : newest(shown(inNetwork(sites, params.get("network")), variable), nowMicros),
-        params.has("within") ? (int) within : WITHIN_DEFAULT,
+        within(params),
         units(params));
   }
 
-  private static String variable(Params params) {
-    String name = params.has("variable") ? params.get("variable") : "air_temperature";
-    return VariableDictionary.named(VariableNames.common(name).stream().findFirst().orElse(name))
-        .map(Named::variable)
-        .filter(variable -> variable.kind() != ValueKind.TEXT)
-        .orElseThrow(
-            () ->
-                new InvalidQueryException(
-                    "variable: '%s' is not known; the closest matches are %s"
-                        .formatted(name, String.join(", ", nearest(name)))))
-        .id();
+  /**
+   * The rows whose stations {@link #parse} needs. Without a time, the stations of all days decide
+   * which one is the latest.
+   */
+  @Internal(shared = true)
+  public static Selection stations(Params params) {
+    params.allow(NAMES);
+    return params.has("time")
+        ? new Selection(
+            range(instant(params, "time"), within(params)), List.of(), Set.of(), null, List.of())
+        : Selection.ALL;
   }
 
-  private static List<String> nearest(String name) {
-    var ids = new ArrayList<String>();
+  private static int within(Params params) {
+    double within =
+        params.has("within") ? params.numbers("within", "minutes", 1)[0] : WITHIN_DEFAULT;
+    if (!(within >= 1 && within <= WITHIN_MAX)) {
+      throw new InvalidQueryException("within: expected minutes from 1 to " + WITHIN_MAX);
+    }
+    return (int) within;
+  }
+
+  /** A stored variable of exactly that name comes before a common name. */
+  private static String variable(Params params, List<Site> sites) {
+    String name = params.has("variable") ? params.get("variable") : "air_temperature";
+    String meant = VariableNames.common(name).stream().findFirst().orElse(name);
+    String id =
+        sites.stream().anyMatch(site -> site.variables().contains(name))
+            ? name
+            : VariableDictionary.named(meant)
+                .map(named -> named.variable().id())
+                .or(() -> Derived.named(meant).map(Derived::variable))
+                .orElseThrow(
+                    () ->
+                        new InvalidQueryException(
+                            "variable: '%s' is not known; the closest matches are %s"
+                                .formatted(name, String.join(", ", nearest(name, sites)))));
+    if (!FieldVariables.isMapped(id)) {
+      throw new InvalidQueryException(
+          "variable: '%s' is a text or a coordinate; choose a measured quantity".formatted(name));
+    }
+    return id;
+  }
+
+  private static List<String> nearest(String name, List<Site> sites) {
+    var ids = new TreeSet<String>();
     VariableDictionary.variables().forEach(variable -> ids.add(variable.id()));
-    return Suggestions.nearest(name, ids);
+    sites.forEach(site -> ids.addAll(site.variables()));
+    return Suggestions.nearest(name, List.copyOf(ids));
   }
 
   static UnitSystem units(Params params) {
@@ -91,7 +120,7 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
     return micros;
   }
 
-  private static List<Site> inNetwork(List<Site> sites, String network) {
+  static List<Site> inNetwork(List<Site> sites, String network) {
     return network.isEmpty()
         ? sites
         : sites.stream().filter(site -> site.key().network().equals(network)).toList();
@@ -117,9 +146,13 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
 
   /** Those that can have a value on the map; all when none can. */
   private static List<Site> shown(List<Site> sites, String variable) {
+    var available = new FieldVariables();
     List<Site> shown =
         sites.stream()
-            .filter(site -> site.hasPosition() && site.variables().contains(variable))
+            .filter(Site::hasPosition)
+            .filter(
+                site ->
+                    site.variables().contains(variable) || available.of(site).contains(variable))
             .toList();
     return shown.isEmpty() ? sites : shown;
   }
@@ -149,7 +182,17 @@ public record FieldRequest(String variable, long timeMicros, int withinMinutes, 
 
   /** When the rows that count were taken. */
   public TimeRange range() {
+    return range(timeMicros, withinMinutes);
+  }
+
+  private static TimeRange range(long timeMicros, int withinMinutes) {
     return new TimeRange(timeMicros - withinMinutes * MINUTE, timeMicros + 1);
+  }
+
+  /** The variable, if it can be derived where it was not observed. */
+  @Internal(shared = true)
+  public List<Derived> derived() {
+    return Derived.named(variable).stream().toList();
   }
 
   /** What to ask the store: values that cannot be right are on no map. */

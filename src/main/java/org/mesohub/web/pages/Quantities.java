@@ -16,7 +16,7 @@ final class Quantities {
   static final Column LATITUDE = Column.decimal("latitude", 0, "deg");
   static final Column LONGITUDE = Column.decimal("longitude", 0, "deg");
 
-  private static final Set<String> POSITION = Set.of("latitude", "longitude", "surface_altitude");
+  static final Set<String> POSITION = Set.of("latitude", "longitude", "surface_altitude");
 
   private Quantities() {}
 

@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.ValueKind;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 
 class FieldRequestTest {
   private static final long NOW = Timestamps.parse("2020-01-01");
 
-  private static Site site(String id, String latitude, String last, String variable) {
+  private static Site site(String id, String latitude, String last, String... variables) {
     long micros = Timestamps.parse(last);
     return new Site(
         new StationKey("1", id),
@@ -29,7 +32,7 @@ class FieldRequestTest {
         micros,
         micros,
         1,
-        List.of(variable));
+        List.of(variables));
   }
 
   private static long latest(String query, Site... sites) {
@@ -58,5 +61,61 @@ class FieldRequestTest {
     assertThat(latest("variable=wind_speed", shown, nowhere, other))
         .isEqualTo(Timestamps.parse("2018-05-01 00:00"));
     assertThat(latest("", nowhere)).isEqualTo(Timestamps.parse("2019-07-01 12:50"));
+  }
+
+  @Test
+  void aStoredNameComesBeforeACommonOne() {
+    Params params = Params.parse("variable=temp");
+    assertThat(FieldRequest.parse(params, List.of(), NOW).variable()).isEqualTo("air_temperature");
+    assertThat(
+            FieldRequest.parse(params, List.of(site("A", "40", "2018-03-16", "temp")), NOW)
+                .variable())
+        .isEqualTo("temp");
+  }
+
+  @Test
+  void theListHasTheNumbersThatOneStationReportsOrCanDerive() {
+    List<Site> sites =
+        List.of(
+            site(
+                "A",
+                "40",
+                "2018-03-16",
+                "air_temperature",
+                "relative_humidity",
+                "air_temperature_qc",
+                "latitude"),
+            site(
+                "B",
+                "40",
+                "2018-03-16",
+                "wind_speed",
+                "Radon",
+                "Door",
+                "raw_report",
+                "dew_point_temperature"),
+            site("NO_ELEVATION", "40", "2018-03-16", "surface_air_pressure"),
+            site("NO_POSITION", "", "2018-03-16", "soil_temperature"));
+    List<Column> stored = List.of(new Column("Door", "", 0, 0, "", ValueKind.TEXT));
+    assertThat(FieldVariables.list(sites, "1", stored))
+        .isEqualTo(
+            Map.of(
+                "air_temperature",
+                false,
+                "relative_humidity",
+                false,
+                "dew_point_temperature",
+                false,
+                "wind_speed",
+                false,
+                "Radon",
+                false,
+                "surface_air_pressure",
+                false,
+                "wet_bulb_temperature",
+                true,
+                "heat_index_of_air_temperature",
+                true));
+    assertThat(FieldVariables.list(sites, "2", stored)).isEmpty();
   }
 }

@@ -1,0 +1,82 @@
+package org.mesohub.web.pages;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.derived.Derived;
+import org.mesohub.web.Site;
+
+/** The variables that stations can show on a map. Not thread-safe. */
+@Internal(shared = true)
+public final class FieldVariables {
+  private record Equipment(List<String> variables, boolean hasElevation) {}
+
+  /** Most stations share their equipment with others. */
+  private final Map<Equipment, Set<String>> byEquipment = new HashMap<>();
+
+  /**
+   * The numeric variables of the stations that have a position.
+   *
+   * @param network empty for all
+   * @param stored identifies the text variables that are not in the dictionary
+   * @return variable → whether it is only derived
+   */
+  public static SortedMap<String, Boolean> list(
+      List<Site> sites, String network, Collection<Column> stored) {
+    var known = new FieldVariables();
+    FieldRequest.inNetwork(sites, network).stream().filter(Site::hasPosition).forEach(known::of);
+    var variables = new TreeMap<String, Boolean>();
+    known.byEquipment.forEach(
+        (equipment, ids) ->
+            ids.forEach(
+                id -> {
+                  boolean derived =
+                      !equipment.variables.contains(id) && Derived.named(id).isPresent();
+                  variables.merge(id, derived, Boolean::logicalAnd);
+                }));
+    var texts = new HashSet<String>();
+    stored.stream().filter(FieldVariables::isText).forEach(text -> texts.add(text.variable()));
+    stored.stream().filter(one -> !isText(one)).forEach(one -> texts.remove(one.variable()));
+    variables.keySet().removeIf(id -> texts.contains(id) || !isMapped(id));
+    return variables;
+  }
+
+  /** The variables that a station reports or that can be derived from those. */
+  Set<String> of(Site site) {
+    return byEquipment.computeIfAbsent(
+        new Equipment(site.variables(), !site.elevation().isEmpty()), FieldVariables::available);
+  }
+
+  private static Set<String> available(Equipment equipment) {
+    var reported = new HashSet<>(equipment.variables);
+    equipment.variables.forEach(id -> reported.add(PlainNames.plainVariable(id)));
+    if (equipment.hasElevation) {
+      reported.add("surface_altitude");
+    }
+    var available = new HashSet<>(reported);
+    Derived.from(reported).forEach(derived -> available.add(derived.variable()));
+    return available;
+  }
+
+  private static boolean isText(Column column) {
+    return column.kind() == ValueKind.TEXT;
+  }
+
+  /** False for positions, quality flags and the texts that are known by name. */
+  static boolean isMapped(String id) {
+    return !Quantities.POSITION.contains(id)
+        && PlainNames.flagged(id) == null
+        && Derived.named(id).filter(derived -> isText(derived.column())).isEmpty()
+        && VariableDictionary.variable(id).filter(one -> one.kind() == ValueKind.TEXT).isEmpty();
+  }
+}
