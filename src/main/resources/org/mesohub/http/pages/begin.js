@@ -15,7 +15,10 @@ export function address() {
   };
 }
 
-const question = ({ variable, network, time, units }) => ({ variable, network: time ? "" : network, time, units });
+/** The overview's figures of the local day. The latest field of the usual variable supplies their stations. */
+export const TODAY = ["today_rain", "today_min", "today_max"];
+
+const question = ({ variable, network, time, units, within }) => ({ variable: TODAY.includes(variable) ? USUAL.variable : variable, network: time ? "" : network, time, units, within });
 const same = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
 const { page, shown } = address();

@@ -1,11 +1,11 @@
 /** A map on a canvas: outlines below, stations above. Mercator; the world is the square from 0 to 1. */
 
-import { drawDots } from "./dots.js";
+import { Space } from "./labels.js";
 import { worldX, worldY } from "./mercator.js";
 
 const ZOOM_MAX = 4_000_000; // pixels for the width of the world, per device pixel
-const MANY = 1500; // stations in view from which on dots are all that fits
-const DOT = 4.4; // radius; smaller where there are many
+const RING = 9; // radius of the mark around a station
+const CARDS = 620; // width that the cards take from a wide map if its stations stay centred
 
 export class StationMap extends EventTarget {
   #canvas;
@@ -14,8 +14,6 @@ export class StationMap extends EventTarget {
   #size = { width: 1, height: 1, ratio: 1 };
   #outlines = { land: [], borders: [], states: [], lakes: [], rivers: [] };
   #stations = null;
-  #sprites = [];
-  #dot = DOT;
   #drawn = 0;
   #pointers = new Map();
   #moved = 0;
@@ -24,6 +22,9 @@ export class StationMap extends EventTarget {
 
   /** Drawn in this order between the outlines and the stations. */
   layers = [];
+
+  /** Elements that lie over the map; labels avoid them. */
+  overlays = [];
 
   constructor(canvas) {
     super();
@@ -66,20 +67,11 @@ export class StationMap extends EventTarget {
     this.redraw();
   }
 
-  /**
-   * Stations as columns: latitude, longitude, value, from (direction in degrees, or none), and a scale. Only those with shown[i] are drawn.
-   */
-  stations(stations, shown, scale) {
-    const count = stations.latitude.length;
-    this.#stations = {
-      ...stations, shown, scale, count,
-      x: Float64Array.from(stations.longitude, worldX),
-      y: Float64Array.from(stations.latitude, worldY),
-    };
-    // The ones with values last, so that they are on top.
-    const all = [...Array(count).keys()];
-    this.#stations.order = [...all.filter((i) => stations.value[i] === null), ...all.filter((i) => stations.value[i] !== null)];
-    this.#restyle();
+  /** @param {import("./markers.js").Markers} markers */
+  stations(markers) {
+    this.#stations = markers;
+    this.#hover(-1);
+    this.redraw();
   }
 
   get view() {
@@ -95,19 +87,21 @@ export class StationMap extends EventTarget {
     this.#zoom(factor);
   }
 
-  /** Shows the stations that have a value, or else those that are drawn; of very many, nearly all. */
+  /** Shows the stations that are drawn; of very many, nearly all of those that have a value. */
   fit() {
     const s = this.#stations;
     if (!s) return;
     this.#resize();
-    const reporting = s.value.some((value, i) => s.shown[i] && value !== null);
+    const reporting = s.shown.reduce((sum, one) => sum + one, 0) > 100 && s.value.some((value, i) => s.shown[i] && value !== null);
     const of = (column) => column.filter((_, i) => s.shown[i] && (!reporting || s.value[i] !== null)).sort();
     const [xs, ys] = [of(s.x), of(s.y)];
     if (!xs.length) return;
     const at = (sorted, share) => sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))];
     const outliers = xs.length > 100 ? 0.04 : 0;
     const [west, east, north, south] = [at(xs, outliers), at(xs, 1 - outliers), at(ys, outliers), at(ys, 1 - outliers)];
-    const width = Math.min(this.#size.width / Math.max(east - west, 0.004), this.#size.height / Math.max(south - north, 0.003)) * (outliers ? 0.9 : 0.55); // few stations stay clear of the cards
+    const { width: w, height: h } = this.#size;
+    const [across, down] = outliers ? [0.9 * w, 0.9 * h] : [w <= 640 ? w - 100 : Math.max(w - CARDS, 0.4 * w), 0.78 * h];
+    const width = east === west && south === north ? across / 0.004 : Math.min(across / (east - west), down / (south - north), ZOOM_MAX / 2);
     this.#view = { x: (west + east) / 2, y: (north + south) / 2, width };
     this.dispatchEvent(new Event("fit"));
     this.redraw();
@@ -116,7 +110,7 @@ export class StationMap extends EventTarget {
   /**
    * Marks a station, and moves it into sight.
    *
-   * @param covered pixels at the right and at the bottom that something else covers; null leaves the view as it is
+   * @param {number[] | null} covered pixels at the right and at the bottom that something else covers; null leaves the view as it is
    */
   choose(index, covered = [0, 0]) {
     if (index === this.#chosen && !covered) return;
@@ -153,28 +147,8 @@ export class StationMap extends EventTarget {
   /** Colours of the page. */
   #restyle() {
     const style = getComputedStyle(this.#canvas);
-    this.colours = Object.fromEntries(["water", "land", "coast", "border", "state", "ink", "muted", "halo", "silent", "accent"].map((name) => [name, style.getPropertyValue(`--${name}`)]));
-    this.#paintDots();
+    this.colours = Object.fromEntries(["water", "land", "coast", "border", "state", "ink", "muted", "halo", "silent", "accent", "bad"].map((name) => [name, style.getPropertyValue(`--${name}`)]));
     this.redraw();
-  }
-
-  /** One picture of a dot for each colour of the scale: that is drawn sooner than a circle. */
-  #paintDots() {
-    const { ratio } = this.#size;
-    this.#sprites = (this.#stations?.scale?.colours ?? []).map((colour) => {
-      const side = Math.ceil((this.#dot + 1.5) * 2 * ratio);
-      const sprite = document.createElement("canvas");
-      sprite.width = sprite.height = side;
-      const c = sprite.getContext("2d");
-      c.beginPath();
-      c.arc(side / 2, side / 2, this.#dot * ratio, 0, 7);
-      c.fillStyle = colour;
-      c.fill();
-      c.lineWidth = 0.8 * ratio;
-      c.strokeStyle = this.colours.halo;
-      c.stroke();
-      return sprite;
-    });
   }
 
   #place(x, y) {
@@ -190,9 +164,17 @@ export class StationMap extends EventTarget {
     c.fillRect(0, 0, width, height);
     this.#drawOutlines(c);
     c.setTransform(ratio, 0, 0, ratio, 0, 0);
-    for (const layer of this.layers) layer.draw(c, this.#view, this.#size, this.colours);
+    const space = new Space(this.#size);
+    const origin = this.#canvas.getBoundingClientRect();
+    for (const overlay of this.overlays) {
+      const box = overlay.getBoundingClientRect();
+      space.fill({ x: box.x - origin.x, y: box.y - origin.y, width: box.width, height: box.height });
+    }
+    const drawMarkers = this.#stations?.layOut(c, this.#view, this.#size, space);
+    for (const layer of this.layers) layer.draw(c, this.#view, this.#size, this.colours, space);
     this.dispatchEvent(new Event("draw"));
-    if (this.#stations) this.#drawStations(c);
+    drawMarkers?.(this.colours);
+    if (this.#stations) this.#drawRings(c);
     if (this.#canvas.matches(":focus-visible")) {
       c.strokeStyle = this.colours.accent;
       c.lineWidth = 1.5;
@@ -236,100 +218,16 @@ export class StationMap extends EventTarget {
     c.restore();
   }
 
-  #drawStations(c) {
+  #drawRings(c) {
     const s = this.#stations;
-    const { width, height, ratio } = this.#size;
-    const visible = [];
-    for (const i of s.order) {
-      if (!s.shown[i]) continue;
-      const [x, y] = this.#place(s.x[i], s.y[i]);
-      if (x > -9 && y > -9 && x < width + 9 && y < height + 9) visible.push(i, x, y);
-    }
-    let many = 0;
-    for (let n = 0; n < visible.length; n += 3) if (s.value[visible[n]] !== null) many++;
-    const few = many <= MANY;
-    const alone = many <= 5 * MANY; // each with a rim
-    const dot = few ? DOT : 3.6;
-    if (alone && dot !== this.#dot) {
-      this.#dot = dot;
-      this.#paintDots();
-    }
-    const side = (this.#sprites[0]?.width ?? 0) / ratio;
-    const dots = [];
-    c.fillStyle = visible.length / 3 - many > MANY ? this.colours.state : this.colours.silent; // of those that come first
-    for (let n = 0; n < visible.length; n += 3) {
-      const [i, x, y] = [visible[n], visible[n + 1], visible[n + 2]];
-      if (s.value[i] === null) c.fillRect(x - 0.75, y - 0.75, 1.5, 1.5);
-      else if (alone) {
-        if (few && s.from) this.#barb(c, x, y, s.knots(s.value[i]), s.from[i], s.latitude[i] < 0 ? -1 : 1);
-        c.drawImage(this.#sprites[s.scale.index(s.value[i])], x - side / 2, y - side / 2, side, side);
-      } else dots.push(s.scale.index(s.value[i]), x, y);
-    }
-    if (few) this.#drawNumbers(c, visible);
-    if (dots.length) drawDots(c, this.#size, 2.7, dots, s.scale.colours);
     for (const [i, thick] of [[this.#hovered, 1.5], [this.#chosen, 2.5]]) {
       if (i < 0 || i >= s.count) continue;
       const [x, y] = this.#place(s.x[i], s.y[i]);
       c.strokeStyle = this.colours.ink;
       c.lineWidth = thick;
       c.beginPath();
-      c.arc(x, y, DOT + 3, 0, 7);
+      c.arc(x, y, RING, 0, 7);
       c.stroke();
-    }
-  }
-
-  /** Values beside the dots where no other number is. */
-  #drawNumbers(c, visible) {
-    const s = this.#stations;
-    const taken = new Set();
-    c.font = "600 11px system-ui, sans-serif";
-    c.textBaseline = "middle";
-    c.lineWidth = 3;
-    c.lineJoin = "round";
-    c.strokeStyle = this.colours.land;
-    c.fillStyle = this.colours.ink;
-    for (let n = visible.length - 3; n >= 0; n -= 3) {
-      const [i, x, y] = [visible[n], visible[n + 1], visible[n + 2]];
-      const cell = (dx) => `${Math.floor(x / 34) + dx}:${Math.floor(y / 15)}`;
-      if (s.value[i] === null || taken.has(cell(0)) || taken.has(cell(1)) || taken.has(cell(-1))) continue;
-      taken.add(cell(0));
-      const text = s.short(s.value[i]);
-      c.strokeText(text, x + DOT + 4, y + 0.5);
-      c.fillText(text, x + DOT + 4, y + 0.5);
-    }
-  }
-
-  /** A wind barb: half a line for 5 knots, a line for 10, a flag for 50, towards low pressure: left of the wind in the north, right of it in the south. */
-  #barb(c, x, y, knots, from, side) {
-    if (knots === 0) { // a calm is a ring, as on a station plot
-      c.strokeStyle = this.colours.ink;
-      c.lineWidth = 0.8;
-      c.beginPath();
-      c.arc(x, y, DOT + 2, 0, 7);
-      c.stroke();
-    }
-    if (from === null || !(knots >= 2.5)) return;
-    const length = 24;
-    const turn = ((from - 90) * Math.PI) / 180;
-    const [ux, uy] = [Math.cos(turn), Math.sin(turn)];
-    const at = (along, out) => [x + ux * along - uy * out * side, y + uy * along + ux * out * side];
-    c.strokeStyle = c.fillStyle = this.colours.ink;
-    c.lineWidth = 1.1;
-    c.beginPath();
-    c.moveTo(x, y);
-    c.lineTo(...at(length, 0));
-    let left = Math.round(knots / 5) * 5;
-    let along = length;
-    const flags = [];
-    for (; left >= 50; left -= 50, along -= 5) flags.push([at(along, 0), at(along, 8), at(along - 5, 0)]);
-    if (left < 10 && along === length) along -= 4;
-    for (; left >= 10; left -= 10, along -= 4) { c.moveTo(...at(along, 0)); c.lineTo(...at(along + 2.5, 9)); }
-    if (left >= 5) { c.moveTo(...at(along, 0)); c.lineTo(...at(along + 1.3, 4.5)); }
-    c.stroke();
-    for (const flag of flags) {
-      c.beginPath();
-      flag.forEach((point, i) => (i ? c.lineTo(...point) : c.moveTo(...point)));
-      c.fill();
     }
   }
 
@@ -340,7 +238,7 @@ export class StationMap extends EventTarget {
     for (let i = 0; s && i < s.count; i++) {
       if (!s.shown[i]) continue;
       const [px, py] = this.#place(s.x[i], s.y[i]);
-      const distance = Math.hypot(px - x, py - y) + (s.value[i] === null ? 4 : 0);
+      const distance = Math.hypot(px - x, py - y) + (s.value[i] === null ? 1 : 0);
       if (distance < least) [best, least] = [i, distance];
     }
     return best;

@@ -51,6 +51,16 @@ export async function lookUp(key, signal) {
 export const sitedAt = (station, instant) => ({ ...station, ...station.sitings?.find(({ from, to }) => from <= instant && instant < to) });
 
 /**
+ * Browsers hide an option unless it contains the typed text, accents included, so the label repeats the text where needed.
+ * @type {(station: Station, text: string) => HTMLElement}
+ */
+function suggestion({ key, name, latitude }, text) {
+  const label = [name, latitude === null && "no position"].filter(Boolean).join(", ");
+  const literal = [key, label].some((part) => part.toLowerCase().includes(text.toLowerCase()));
+  return h("option", { value: key }, literal ? label : `${label} (${text})`.trim());
+}
+
+/**
  * Suggests stations in an input's datalist. Enter picks the best match.
  * @param {HTMLInputElement} input
  * @param {(station: Station) => void} onPick
@@ -63,8 +73,9 @@ export function attachSearch(input, onPick) {
   async function run(pick) {
     const { signal } = pending;
     try {
-      const { stations, incomplete } = await search(input.value.trim(), signal);
-      input.list?.replaceChildren(...stations.map(({ key, name, latitude }) => h("option", { value: key }, [name, latitude === null && "no position"].filter(Boolean).join(", "))));
+      const text = input.value.trim();
+      const { stations, incomplete } = await search(text, signal);
+      input.list?.replaceChildren(...stations.map((station) => suggestion(station, text)));
       if (!pick) return;
       if (!stations.length) throw new Error(`No station has that id or name${incomplete ? ", but another cluster did not respond" : ""}.`);
       input.value = "";

@@ -1,49 +1,66 @@
-/** The page of the map: choices, legend, and the station that is open. */
+/** The map page: its controls, its updates, and the station that is open. */
 
-import { showPartial } from "./ask.js";
-import { USUAL, address, reported } from "./begin.js";
+import { askPartial, showPartial } from "./ask.js";
+import { TODAY, USUAL, address } from "./begin.js";
+import { inNetwork, loadField, stationKey, withOverview } from "./field.js";
+import { hint, legend } from "./legend.js";
 import { StationMap } from "./map.js";
+import { Markers } from "./markers.js";
 import { formatView, parseView } from "./mercator.js";
 import { scale } from "./scale.js";
 import { updateScaleBar } from "./scale-bar.js";
 import { attachSearch } from "./search.js";
 import { TileLayer } from "./tiles.js";
 import { TownLayer } from "./towns.js";
-import { VARIABLES, count, h, interval, number, span, unit, utc, variable } from "./words.js";
+import { VARIABLES, count, h, span, utc, variable } from "./words.js";
 
-const AGAIN_MS = 60_000;
-const LEGEND_CHARACTERS = 32;
+/** @typedef {import("./field.js").Field} Field */
+/** @typedef {import("./field.js").State} State */
+
+const REFRESH_MS = 20_000;
+
+/** A map of more stations is refreshed a third as often. */
+const LARGE = 2000;
 const CLOSED = { compare: "", from: "", to: "", tab: "", coverage: "" };
-const $ = (id) => document.getElementById(id);
-const map = new StationMap($("map"));
 
+const $ = (/** @type {string} */ id) => /** @type {HTMLElement} */ (document.getElementById(id));
+const control = (/** @type {string} */ id) => /** @type {HTMLInputElement} */ ($(id));
+const map = new StationMap($("map"));
+map.overlays.push($("choice"), $("legend"), $("notice"), $("station"), ...$("map-tools").children);
+
+/** @type {State} */
 let state = address().shown;
+
+/** @type {Field | null} */
 let field = null;
-let keys = null;
-let asked = null;
-let timer = 0;
+
+/** @type {Record<string, boolean>} The variables of the chosen network, each with whether it is only derived. */
+let variables = {};
+let pending = new AbortController();
+let refreshTimer = 0;
+let viewTimer = 0;
 let fitted = false;
 let revealed = "";
-let viewTimer = 0;
 
-$("variable").append(...Object.entries(VARIABLES).map(([value, text]) => h("option", { value }, text)));
-const asset = async (name) => (await fetch(new URL(name, import.meta.url))).json();
+const asset = async (/** @type {string} */ name) => (await fetch(new URL(name, import.meta.url))).json();
 asset("./outlines.json").then(async (shapes) => {
   map.outlines(shapes);
   const places = await asset("./places.json");
   map.layers.unshift(new TownLayer(places));
   map.outlines(places);
 });
-const tiles = document.querySelector("meta[name=map-tiles]");
+const tiles = /** @type {HTMLMetaElement} */ (document.querySelector("meta[name=map-tiles]"));
 if (tiles.content) map.layers.push(new TileLayer(tiles.content, () => map.redraw()));
 if (tiles.content && tiles.dataset.attribution) $("credit").prepend(`${tiles.dataset.attribution}, `);
 
-/** Shows what the URL says. */
+/** @param {State} shown the parameters of the address */
 export function showMap(shown) {
   const before = state;
-  state = shown;
+  const today = TODAY.includes(shown.variable);
+  state = today ? { ...shown, time: "" } : shown;
   clearTimeout(viewTimer);
-  $("variable").value = state.variable;
+  control("clock").disabled = today;
+  listVariables();
   const view = parseView(state.view);
   if (view && (!field || state.view !== before.view)) {
     map.view = view;
@@ -51,43 +68,48 @@ export function showMap(shown) {
   }
   if (view) fitted = true;
   else if (!field || before.view || before.network !== state.network || (!state.time && (before.time || before.variable !== state.variable))) fitted = false;
-  if (!field || ["variable", "network", "time", "units"].some((name) => before[name] !== state[name])) load();
+  document.body.classList.toggle("open", Boolean(state.station));
+  if (!field || ["variable", "network", "time", "units"].some((name) => before[name] !== state[name])) load(false);
   else {
-    if (!fitted) draw();
-    mark();
+    fit(field);
+    mark(field);
   }
   open(false);
 }
 
 export function hideMap() {
-  clearTimeout(timer);
-  asked?.abort();
+  clearTimeout(refreshTimer);
+  pending.abort();
   field = null;
+  document.body.classList.remove("busy");
   $("station").replaceChildren();
 }
 
-/** "1/KSLC" → position in the columns; made when somebody asks, after the map is there. */
-function positions() {
-  return (keys ??= new Map((field?.station ?? []).map((id, i) => [`${field.networks[field.network[i]][0]}/${id}`, i])));
-}
-
-/** Says it in the URL, which shows it. */
+/**
+ * Changes parameters of the address, and with them the page.
+ * @param {State} changes
+ */
 export function go(changes) {
   if (viewTimer) saveView();
   location.hash = hash({ ...state, ...changes, ...(changes.station === "" && CLOSED) });
 }
 
-function hash({ units, ...rest }) {
-  const query = new URLSearchParams(Object.entries(rest).filter(([name, value]) => value && value !== USUAL[name]));
+/** @param {State} parameters */
+function hash(parameters) {
+  const omitted = /** @type {State} */ ({ ...USUAL, units: parameters.units });
+  const query = new URLSearchParams(Object.entries(parameters).filter(([name, value]) => value && value !== omitted[name]));
   return `#/map${query.size ? `?${query}`.replaceAll("%2C", ",") : ""}`;
 }
 
-/** Puts the view into the address without a history entry; delayed, because browsers limit the rate of that. */
+/**
+ * Puts the view into the address without a history entry; delayed, because browsers limit the rate of that.
+ * @param {string} view
+ */
 function viewChanged(view) {
   if (view === (state.view ?? "")) return;
   state = { ...state, view };
   clearTimeout(viewTimer);
-  viewTimer = setTimeout(saveView, 250);
+  viewTimer = window.setTimeout(saveView, 250);
 }
 
 function saveView() {
@@ -97,100 +119,126 @@ function saveView() {
   if (page === "map") history.replaceState(null, "", hash({ ...shown, view: state.view }));
 }
 
-async function load() {
-  clearTimeout(timer);
-  asked?.abort();
-  const mine = (asked = new AbortController());
-  document.body.classList.add("busy");
+/**
+ * Draws the values as soon as they arrive, then adds the states. A refresh waits for both, so that nothing flickers.
+ * @param {boolean} refreshing
+ */
+async function load(refreshing) {
+  clearTimeout(refreshTimer);
+  pending.abort();
+  const { signal } = (pending = new AbortController());
+  const wanted = state;
+  const today = TODAY.includes(wanted.variable);
+  document.body.classList.toggle("busy", !refreshing);
   try {
-    field = await reported(state, mine.signal);
-    notice("");
-    keys = null;
-    choices();
-    draw();
-    mark();
+    const values = await loadField(wanted, signal);
+    if (!refreshing && !today) draw(values);
+    const listed = askPartial("pages/variables", { network: wanted.network }, signal).then((response) => {
+      ({ variables } = response);
+      listVariables();
+    });
+    const joined = withOverview(values, wanted, signal).then((result) => result === field || draw(result), (failure) => {
+      if (!signal.aborted && !today) draw(values);
+      throw new Error(`${today ? "Today's figures" : "The states of the stations"} are unavailable: ${failure.message}`);
+    });
+    const failed = (await Promise.allSettled([joined, listed])).find((result) => result.status === "rejected");
+    if (failed) throw failed.reason;
   } catch (failure) {
-    if (failure.name === "AbortError") return;
-    notice(failure.message);
-  } finally {
-    if (mine === asked) document.body.classList.remove("busy");
+    if (!signal.aborted) notice(/** @type {Error} */ (failure).message);
   }
-  if (!state.time) timer = setTimeout(() => { load(); open(true); }, AGAIN_MS);
+  if (signal.aborted) return;
+  document.body.classList.remove("busy");
+  if (!wanted.time) refreshTimer = window.setTimeout(refresh, (field?.station.length ?? 0) > LARGE ? 3 * REFRESH_MS : REFRESH_MS);
 }
 
+/** A hidden tab is refreshed when it is shown again. */
+function refresh() {
+  if (document.hidden || $("map-page").hidden || state.time) return;
+  load(field !== null);
+  open(true);
+}
+
+/** @param {string} text */
 function notice(text) {
-  $("notice").textContent = text;
+  if ($("notice").textContent !== text) $("notice").textContent = text; // screen readers announce every change
   $("notice").hidden = !text;
 }
 
-function choices() {
-  $("time").value = field.time.slice(0, 16).replace("T", " ");
-  $("latest").disabled = !state.time;
-  const stations = new Map();
-  for (const n of field.network) stations.set(n, (stations.get(n) ?? 0) + 1);
-  const options = [...stations].sort((a, b) => b[1] - a[1]).map(([n, many]) => {
-    const [id, name] = field.networks[n];
-    return h("option", { value: id }, `${name || `Network ${id}`} (${count(many)})`);
+/**
+ * Leaves equal options alone: replacing them would close an open list.
+ * @type {(id: string, options: HTMLElement[], value: string) => void}
+ */
+function setOptions(id, options, value) {
+  if (options.map((option) => option.outerHTML).join("") !== $(id).innerHTML) $(id).replaceChildren(...options);
+  if (control(id).value !== value) control(id).value = value;
+}
+
+function listVariables() {
+  const ids = Object.keys(variables);
+  const main = Object.keys(VARIABLES).filter((id) => id in variables);
+  const rest = ids.filter((id) => !main.includes(id)).sort((a, b) => (variable(a) < variable(b) ? -1 : 1));
+  const today = TODAY.filter((name) => ids.some((id) => (name === "today_rain" ? /^(lwe_thickness_of_precipitation|precipitation_(since|gauge))/ : /^air_temperature/).test(id)));
+  const unlisted = [...ids, ...today].includes(state.variable) ? [] : [state.variable];
+  const groups = Object.entries({
+    Reported: [...unlisted, ...main, ...rest].filter((id) => !variables[id]),
+    Today: today,
+    Derived: [...main, ...rest].filter((id) => variables[id]),
   });
-  $("network").replaceChildren(h("option", { value: "" }, `All (${count(field.station.length)})`), ...options);
-  $("network").value = state.network;
+  const options = groups.filter(([, members]) => members.length).map(([label, members]) => h("optgroup", { label }, members.map((value) => h("option", { value }, variable(value)))));
+  setOptions("variable", options, state.variable);
 }
 
-function draw() {
-  const only = field.networks.findIndex(([id]) => id === state.network);
-  const shown = Uint8Array.from(field.network, (n) => !state.network || n === only);
-  const values = field.value.filter((_, i) => shown[i]);
-  const colours = scale(field.variable, values);
-  const knots = { "m/s": 1.943844, "km/h": 0.539957 }[field.unit] ?? 1;
-  const digits = ["[in_i]", "[in_i'Hg]", "km", "[mi_i]"].includes(field.unit) ? 1 : 0;
-  map.stations({ ...field, knots: (value) => value * knots, short: (value) => value.toFixed(digits).replace(/^-(0(\.0*)?)$/, "$1").replace("-", "−") }, shown, colours);
-  if (!fitted && field.station.length) {
-    fitted = true;
-    revealed = "";
-    map.fit();
-  }
-  legend(colours, values);
-}
-
-function legend(colours, values) {
-  const reporting = values.filter((value) => value !== null).length;
-  const title = [variable(field.variable), field.mixed ? "mixed periods or kinds" : interval(field.interval)].filter(Boolean).join(", ");
-  if (!values.length) {
-    $("legend").replaceChildren(h("strong", {}, "No stations yet"), h("p", {}, "Store observations with ", h("code", {}, "mesohub put FILE"), "; they appear here within a minute."));
-    return;
-  }
-  if (!colours) {
-    $("legend").replaceChildren(h("strong", {}, title), h("p", {}, `No station reported this in the ${span(field.within * 60)} before ${utc(Date.parse(field.time) / 1000)} UTC.`));
-    return;
-  }
-  const bar = h("canvas", { width: colours.colours.length, height: 1, ariaHidden: "true" });
-  const c = bar.getContext("2d");
-  colours.colours.forEach((colour, i) => {
-    c.fillStyle = colour;
-    c.fillRect(i, 0, 1, 1);
+/** @param {Field} shown */
+function updateControls(shown) {
+  if (!control("time").matches(":focus") || state.time) control("time").value = shown.time.slice(0, 16).replace("T", " ");
+  control("latest").disabled = !state.time;
+  const stations = shown.networks.map(() => 0);
+  for (const n of shown.network) stations[n]++;
+  const options = [...stations.keys()].sort((a, b) => stations[b] - stations[a]).map((n) => {
+    const [id, name] = shown.networks[n];
+    return h("option", { value: id }, `${name || (/^\d+$/.test(id) ? `Network ${id}` : id)} (${count(stations[n])})`);
   });
-  const labels = colours.ticks.map(number);
-  const stride = Math.ceil((labels.length * (Math.max(...labels.map((label) => label.length)) + 1.5)) / LEGEND_CHARACTERS);
-  const ticks = labels.map((label, i) => h("span", {}, i % stride ? null : h("span", {}, label)));
-  $("legend").replaceChildren(
-    h("figcaption", {}, h("strong", {}, title), ` ${unit(field.unit)}`),
-    bar,
-    h("div", { className: "ticks" }, ticks),
-    h("p", {}, `${count(reporting)} of ${count(values.length)} stations, ${utc(Date.parse(field.time) / 1000)} UTC`),
-  );
+  if (state.network && !shown.networks.some(([id]) => id === state.network)) options.push(h("option", { value: state.network }, `${state.network} (0)`));
+  setOptions("network", [h("option", { value: "" }, `All (${count(shown.station.length)})`), ...options], state.network);
 }
 
-/** Marks the open station, and moves it into sight once. */
-function mark() {
-  const index = state.station ? positions().get(state.station) ?? -1 : -1;
+/** @param {Field} loaded */
+function draw(loaded) {
+  field = loaded;
+  const shown = inNetwork(loaded, state.network);
+  const values = /** @type {number[]} */ (loaded.value.filter((value, i) => shown[i] && value !== null));
+  const colours = values.length ? scale(loaded.variable, loaded.unit, values) : null;
+  const newest = Date.parse(loaded.newest ?? "") / 1000;
+  notice(loaded.newest ? `Not current: the newest data are ${span(Date.now() / 1000 - newest)} old (${utc(newest)} UTC).` : "");
+  updateControls(loaded);
+  $("legend").replaceChildren(...legend(loaded, shown, colours, (station) => go({ station })));
+  map.stations(new Markers(loaded, shown, colours));
+  fit(loaded);
+  mark(loaded);
+}
+
+/** @param {Field} shown */
+function fit(shown) {
+  if (fitted || !shown.station.length) return;
+  fitted = true;
+  revealed = "";
+  map.fit();
+}
+
+/**
+ * Marks the open station, and moves it into sight once.
+ * @param {Field} shown
+ */
+function mark(shown) {
+  const index = state.station ? shown.station.findIndex((_, i) => stationKey(shown, i) === state.station) : -1;
   const covered = innerWidth <= 640 ? [0, $("map").clientHeight * 0.88] : [624, 0];
   map.choose(index, revealed === state.station ? null : covered);
   revealed = state.station;
   if (state.view) viewChanged(formatView(map.view));
 }
 
-async function open(refresh) {
-  document.body.classList.toggle("open", Boolean(state.station));
+/** @param {boolean} refreshing */
+async function open(refreshing) {
   const panel = $("station");
   if (!state.station) {
     panel.hidden = true;
@@ -201,35 +249,38 @@ async function open(refresh) {
   const { showStation } = await import("./station.js");
   if (!state.station || $("map-page").hidden) return;
   panel.hidden = false;
-  showStation(panel, state, go, refresh);
+  map.redraw();
+  showStation(panel, state, go, refreshing);
 }
 
-$("variable").addEventListener("change", (e) => go({ variable: e.target.value }));
-$("network").addEventListener("change", (e) => go({ network: e.target.value, view: "" }));
+$("variable").addEventListener("change", () => go({ variable: control("variable").value }));
+$("network").addEventListener("change", () => go({ network: control("network").value, view: "" }));
 $("latest").addEventListener("click", () => go({ time: "" }));
-$("time").addEventListener("input", (e) => e.target.setCustomValidity(""));
-$("time").addEventListener("change", (e) => {
-  const [, day, clock = "12:00"] = /^\s*(\d{4}-\d\d-\d\d)(?:[ T]+(\d\d:\d\d))?Z?\s*$/.exec(e.target.value) ?? [];
+$("time").addEventListener("input", () => control("time").setCustomValidity(""));
+$("time").addEventListener("change", () => {
+  const input = control("time");
+  const [, day, clock = "12:00"] = /^\s*(\d{4}-\d\d-\d\d)(?:[ T]+(\d\d:\d\d))?Z?\s*$/.exec(input.value) ?? [];
   const time = `${day}T${clock}Z`;
-  const good = Number.isFinite(Date.parse(time));
-  e.target.setCustomValidity(good ? "" : "A day and a time such as 2018-03-16 22:30, in UTC");
-  e.target.reportValidity();
-  if (good) go({ time });
+  const valid = Number.isFinite(Date.parse(time));
+  input.setCustomValidity(valid ? "" : "A day and a time such as 2018-03-16 22:30, in UTC");
+  input.reportValidity();
+  if (valid) go({ time });
 });
 for (const button of document.querySelectorAll("[data-minutes]")) {
   button.addEventListener("click", () => {
-    const time = Date.parse(state.time || field?.time || new Date().toISOString()) + button.dataset.minutes * 60_000;
+    const time = Date.parse(state.time || field?.time || new Date().toISOString()) + Number(button.getAttribute("data-minutes")) * 60_000;
     go({ time: `${new Date(time).toISOString().slice(0, 16)}Z` });
   });
 }
-$("choice").addEventListener("submit", (e) => e.preventDefault());
+$("choice").addEventListener("submit", (event) => event.preventDefault());
 
-attachSearch($("find"), ({ key }) => go({ station: key }));
+attachSearch(control("find"), ({ key }) => go({ station: key }));
 $("zoom-in").addEventListener("click", () => map.zoomBy(2));
 $("zoom-out").addEventListener("click", () => map.zoomBy(0.5));
 $("zoom-fit").addEventListener("click", () => map.fit());
-addEventListener("keydown", (e) => {
-  if (e.key === "Escape" && state.station && !document.querySelector("dialog[open]")) {
+document.addEventListener("visibilitychange", refresh);
+addEventListener("keydown", (event) => {
+  if (event.key === "Escape" && state.station && !$("map-page").hidden && !document.querySelector("dialog[open]")) {
     go({ station: "" });
     $("map").focus();
   }
@@ -238,14 +289,13 @@ addEventListener("keydown", (e) => {
 map.addEventListener("move", () => viewChanged(formatView(map.view)));
 map.addEventListener("fit", () => viewChanged(""));
 map.addEventListener("draw", () => updateScaleBar($("scale-bar"), map.view, state.units));
-map.addEventListener("pick", ({ detail: i }) => go({ station: `${field.networks[field.network[i]][0]}/${field.station[i]}` }));
-map.addEventListener("hover", ({ detail: { index: i, x, y } }) => {
-  const hint = $("hint");
-  hint.hidden = i < 0;
-  if (i < 0) return;
-  const told = field.value[i] === null ? "no value" : `${number(field.value[i])} ${unit(field.unit)}`;
-  const age = field.value[i] === null ? "" : `${field.minutes[i]} min before`;
-  hint.replaceChildren(h("strong", {}, field.station[i]), ` ${field.name?.[i] ?? ""} `, h("b", {}, told), ` ${age}`);
-  hint.style.left = `${Math.min(x + 14, innerWidth - 230)}px`;
-  hint.style.top = `${y + 14}px`;
+map.addEventListener("pick", (event) => field && go({ station: stationKey(field, /** @type {CustomEvent} */ (event).detail) }));
+map.addEventListener("hover", (event) => {
+  const { index, x, y } = /** @type {CustomEvent} */ (event).detail;
+  const box = $("hint");
+  box.hidden = index < 0;
+  if (index < 0 || !field) return;
+  box.replaceChildren(...hint(field, index));
+  box.style.left = `${Math.min(x + 14, innerWidth - 230)}px`;
+  box.style.top = `${y + 14}px`;
 });

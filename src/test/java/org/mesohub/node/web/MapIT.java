@@ -9,6 +9,9 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -28,6 +31,33 @@ class MapIT {
   private static final int HOURS = 11;
 
   private static final Pattern ADDRESS = Pattern.compile("http[^'\\s]+");
+
+  /**
+   * Temperatures whose colour depends on the data or the unit, or is too like that of 5 K more with
+   * normal vision, protanopia or deuteranopia (matrices of Machado and others, 2009).
+   */
+  private static final String TEMPERATURE_FAULTS =
+      """
+      ({ scale }) => {
+        const colour = (unit, value, data) => (s => s.colours[s.index(value)])(scale('air_temperature', unit, data));
+        const visions = [
+          [[1, 0, 0], [0, 1, 0], [0, 0, 1]],
+          [[0.152, 1.053, -0.205], [0.115, 0.786, 0.099], [-0.004, -0.048, 1.052]],
+          [[0.367, 0.861, -0.228], [0.280, 0.673, 0.047], [-0.012, 0.043, 0.969]],
+        ];
+        const seen = (celsius, vision) => {
+          const linear = colour('Cel', celsius, [0]).match(/\\d+/g).map((c) => (c / 255) ** 2.2);
+          return vision.map((row) => 255 * Math.max(0, row.reduce((sum, k, i) => sum + k * linear[i], 0)) ** (1 / 2.2));
+        };
+        const distance = (a, b) => Math.min(...visions.map((v) => Math.hypot(...seen(a, v).map((c, i) => c - seen(b, v)[i]))));
+        const faults = distance(-0.01, 0) < 200 ? ['no step at freezing'] : [];
+        for (let t = -15; t <= 30; t++) {
+          if (colour('Cel', t, [t]) !== colour('[degF]', 32 + 1.8 * t, [-20, 110])) faults.push(`${t} varies`);
+          if (distance(t, t + 5) < 40) faults.push(`${t}: ${distance(t, t + 5)}`);
+        }
+        return faults;
+      }
+      """;
 
   @RegisterExtension static final Chromium CHROMIUM = new Chromium();
   @TempDir static Path folder;
@@ -130,6 +160,118 @@ class MapIT {
       assertThat(pixels).isEqualTo("200 10 20 255,0 0 0 0,200 10 20 255,1 2 255 255");
       assertThat(browser.complaints()).isEmpty();
     }
+  }
+
+  /** Evaluates a function of a module's exports. */
+  private static String inModule(Browser browser, String module, String function) throws Exception {
+    return browser.value(
+        "import(document.querySelector('link[href$=\"/%s\"]').href).then(%s)"
+            .formatted(module, function));
+  }
+
+  @Test
+  void numbersAndColoursDoNotMislead() throws Exception {
+    try (Browser browser = open("")) {
+      browser.awaitText("#notice", "the newest data are", "2018-03-16 22:10 UTC");
+      browser.awaitText("#legend", "Freezing, 0°", "Highest 20 WBB", "Lowest 0 ALTA");
+      assertThat(
+              inModule(
+                  browser,
+                  "words.js",
+                  """
+                  ({ reading, number }) => [
+                    ...[-0.4, -0.04, 0, -0, 9.96, -2.25, 1013.25, 0.0001].map((value) => reading(value, 'Cel')),
+                    reading(0.2, 'mm', 0), reading(0.0001, 'mm'), reading(0.0039, '[in_i]'), number(0.0123), number(100),
+                  ].join(' ')
+                  """))
+          .isEqualTo("−0.4 −0.04 0 0 10 −2.3 1,013.3 0.0001 0.2 T 0.004 0.012 100");
+      assertThat(inModule(browser, "scale.js", TEMPERATURE_FAULTS)).isEmpty();
+    }
+  }
+
+  @Test
+  void aPhoneShowsTheExtremesSilentStationsAndNewData() throws Exception {
+    Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+    // It is noon at this longitude, so that no local midnight passes during the test.
+    double east = 15 * (11.5 - now.atOffset(ZoneOffset.UTC).getHour());
+    String header =
+        "network,station,time,latitude,longitude,air_temperature[Cel],relative_humidity[%],"
+            + "lwe_thickness_of_precipitation_amount[mm]/600s,Radon[Bq/m3]\n";
+    String row = "uni,%s,%s,%s,%s,%s,80,%s,0.003\n";
+    var rows = new StringBuilder(header);
+    rows.append(row.formatted("DEAD", now.minus(40, ChronoUnit.DAYS), 45, east, 30, 0));
+    rows.append(row.formatted("FAR", now, 44, east - 1, 2, "0.0001"));
+    for (int i = 0; i < 30; i++) { // a crowd with room for few numbers
+      double celsius = i == 14 ? -0.4 : i == 15 ? 4.6 : 2;
+      rows.append(
+          row.formatted("S" + i, now, 46 - i / 6 / 64.0, east + 1 - i % 6 / 64.0, celsius, 0));
+    }
+    try (var live = new NodeFixture(folder.resolve("live"));
+        Browser browser = CHROMIUM.newBrowser()) {
+      live.put(rows.toString().getBytes(StandardCharsets.UTF_8));
+      live.put(
+          "network,station,name,latitude,longitude\nuni,FAR,Großglöckner,44,%s\n"
+              .formatted(east - 1)
+              .getBytes(StandardCharsets.UTF_8));
+      browser.emulatePhone();
+      browser.open("http://127.0.0.1:" + live.port() + "/");
+      browser.awaitText("#legend", "31 of 32 stations", "1 silent");
+      assertThat(browser.value("document.querySelector('#notice').hidden")).isEqualTo("true");
+      assertThat(labels(browser)).contains("−0.4", "4.6").hasSizeLessThan(25);
+      assertThat(
+              browser.value(
+                  "(nav => nav.scrollWidth <= nav.clientWidth)(document.querySelector('nav'))"))
+          .isEqualTo("true");
+      browser.screenshot("map-phone");
+      browser.assertAccessible();
+
+      browser.click("#map"); // the silent station is in the middle
+      browser.until("location.hash.includes('station=uni%2FDEAD')");
+      browser.press("Escape");
+      browser.select("#variable", "lwe_thickness_of_precipitation_amount");
+      browser.awaitText("#legend", "Precipitation, 10 min mm", "Highest T Großglöckner");
+      browser.select("#variable", "dew_point_temperature");
+      browser.awaitText("#legend", "Lowest −3.4 S14", "All derived");
+      browser.select("#variable", "Radon");
+      browser.awaitText("#legend", "Radon Bq/m3", "No fixed scale");
+      browser.select("#variable", "today_max");
+      browser.awaitText("#legend", "Today's maximum °C", "Highest 4.6 S15");
+
+      live.put(
+          (header + row.formatted("DEAD", now, 45, east, 7, 0)).getBytes(StandardCharsets.UTF_8));
+      browser.eventually(
+          () -> {
+            browser.value("document.dispatchEvent(new Event('visibilitychange'))");
+            browser.value("new Promise(done => setTimeout(done, 500))");
+            return assertThat(browser.text("#legend")).contains("Highest 7 DEAD", "32 of 32");
+          });
+
+      browser.fill("#find", "grossglock");
+      browser.until(
+          "document.querySelector('#found option')?.text === 'Großglöckner (grossglock)'");
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  /** The texts of the map's next frame. */
+  private static List<String> labels(Browser browser) throws Exception {
+    String texts =
+        browser.value(
+            """
+            new Promise((done) => {
+              const map = document.querySelector('#map');
+              const texts = [];
+              const context = map.getContext('2d');
+              context.fillText = (text) => context.font.includes('italic') || texts.push(text);
+              map.dispatchEvent(new Event('blur'));
+              requestAnimationFrame(() => {
+                delete context.fillText;
+                map.dispatchEvent(new Event('blur'));
+                done(texts.join('|'));
+              });
+            })
+            """);
+    return List.of(texts.split("\\|", -1));
   }
 
   @Test

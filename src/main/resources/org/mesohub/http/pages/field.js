@@ -1,0 +1,100 @@
+/** The data of the map: a variable at every station, joined with the overview's states and figures of today. */
+
+import { ask } from "./ask.js";
+import { TODAY, reported } from "./begin.js";
+import { number, reading, unit } from "./words.js";
+
+/**
+ * @typedef {object} Field Columns with one entry for each station.
+ * @property {string} variable
+ * @property {string} unit UCUM code
+ * @property {Column[]} columns where the values come from
+ * @property {(number | null)[]} [column] positions in `columns`, if there are several
+ * @property {string} time
+ * @property {number} within greatest age of a value, in minutes
+ * @property {[string, string][]} networks id and name
+ * @property {number[]} network positions in `networks`
+ * @property {string[]} station
+ * @property {string[]} [name]
+ * @property {number[]} latitude
+ * @property {number[]} longitude
+ * @property {(number | null)[]} value
+ * @property {(number | null)[]} minutes age of the value at `time`
+ * @property {(number | null)[]} [from] wind direction
+ * @property {number[]} [derived] 1 where the value was derived
+ * @property {(Report | undefined)[]} [reports] rows of the overview; a station without one may be ok
+ * @property {string} [newest] time of the newest data, if they are old
+ */
+
+/** @typedef {{variable: string, level: string, interval: number}} Column The level is in metres, or empty if usual; the interval in seconds, or 0. */
+/** @typedef {{network: string, station: string, state: string, age: number | null} & Record<string, any>} Report */
+/** @typedef {Record<string, string>} State */
+
+/** The latest map is one of the past if its data are older. */
+const CURRENT_MS = 90 * 60_000;
+const DAY_MINUTES = "1440";
+
+/** Defined only in some weather, so an earlier value must not stand in. */
+const CONDITIONAL = ["heat_index_of_air_temperature", "wind_chill_of_air_temperature"];
+const WHOLE_UNITS = ["%", "W/m2", "[kn_i]", "deg", "[ft_i]"];
+const TENTH_UNITS = ["Cel", "[degF]", "m/s", "hPa", "mm", "cm", "km", "[mi_i]"];
+
+/** @type {(field: Field, i: number) => string} */
+export const stationKey = (field, i) => `${field.networks[field.network[i]][0]}/${field.station[i]}`;
+
+/** @type {(field: Field, i: number) => Column} Of a station that has a value. */
+export const columnOf = (field, i) => field.columns[field.column?.[i] ?? 0];
+
+/** @type {(field: Field, network: string) => Uint8Array} 1 for each station of a network, or for all. */
+export function inNetwork(field, network) {
+  const only = field.networks.findIndex(([id]) => id === network);
+  return new Uint8Array(field.network.map((n) => Number(!network || n === only)));
+}
+
+/** @type {(field: Field, i: number) => string} A station's value, as short as its unit allows. */
+export function label({ value, unit: code }, i) {
+  if (WHOLE_UNITS.includes(code)) return reading(value[i], code, 0);
+  return TENTH_UNITS.includes(code) || code.startsWith("[in_i") ? reading(value[i], code) : number(value[i]);
+}
+
+/** @type {(text: string, code: string) => string} */
+export const withUnit = (text, code) => (text === "T" ? "Trace" : `${text} ${unit(code)}`.trim());
+
+/** @type {(field: Field, network: string) => boolean} */
+const hasValues = (field, network) => inNetwork(field, network).some((shown, i) => shown && field.value[i] !== null);
+
+/**
+ * Loads a field without states. The latest map of a variable that is reported rarely, such as a daily maximum, looks back a day.
+ * @type {(state: State, signal: AbortSignal) => Promise<Field>}
+ */
+export async function loadField(state, signal) {
+  const today = TODAY.includes(state.variable);
+  /** @type {Field} */
+  let field = await reported(state, signal);
+  if (!state.time && !today && field.station.length && !hasValues(field, state.network) && !CONDITIONAL.includes(field.variable)) {
+    field = await reported({ ...state, within: DAY_MINUTES }, signal);
+  }
+  return !state.time && Date.now() - Date.parse(field.time) > CURRENT_MS ? { ...field, newest: field.time } : field;
+}
+
+/**
+ * Adds the overview's states, which apply only to a map of the present. A silent station shows no value.
+ * @type {(field: Field, state: State, signal: AbortSignal) => Promise<Field>}
+ */
+export async function withOverview(field, { variable, network, time, units }, signal) {
+  const today = TODAY.includes(variable);
+  if (!today && (time || field.newest || !field.station.length)) return field;
+  /** @type {{time: string, units: Record<string, string>, stations: Report[]}} */
+  const overview = await ask("overview.json", { network, units, var: "air_temperature", wait: "0", partial: "allow", state: today ? "" : "silent,late,suspect" }, signal);
+  const byKey = new Map(overview.stations.map((row) => [`${row.network}/${row.station}`, row]));
+  const reports = field.station.map((_, i) => byKey.get(stationKey(field, i)));
+  /** @type {(values: Field["value"]) => Field["value"]} */
+  const current = (values) => values.map((value, i) => (reports[i]?.state === "silent" ? null : value));
+  if (today) {
+    const value = current(reports.map((row) => row?.[variable] ?? null));
+    return { ...field, variable, unit: overview.units[variable] ?? "", time: overview.time, columns: [{ variable, level: "", interval: 0 }], column: undefined, newest: undefined, value, reports };
+  }
+  const joined = { ...field, value: current(field.value), reports };
+  // If every station has fallen silent, their last values say more than an empty map.
+  return hasValues(joined, network) || !hasValues(field, network) ? joined : { ...field, newest: field.time };
+}

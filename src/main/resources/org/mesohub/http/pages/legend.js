@@ -1,0 +1,114 @@
+/** The map's legend, and the hint about the station under the pointer. */
+
+import { TODAY } from "./begin.js";
+import { columnOf, label, stationKey, withUnit } from "./field.js";
+import { count, h, interval, number, reading, span, unit, utc, variable } from "./words.js";
+
+/** @typedef {import("./field.js").Field} Field */
+/** @typedef {import("./scale.js").Scale} Scale */
+
+const RAMP_PIXELS = 480;
+const TICK_CHARACTERS = 32;
+
+/** @type {(field: Field, columns: import("./field.js").Column[]) => string[]} What sets some columns apart from the plain variable. */
+function qualifiers(field, columns) {
+  const levels = new Set(columns.map(({ level }) => level && `${number(Math.abs(Number(level)))} m ${level.startsWith("-") ? "deep" : "high"}`));
+  const periods = new Set(columns.map((column) => (column.variable === field.variable ? interval(column.interval) : variable(column.variable))));
+  return [levels.size > 1 ? "mixed heights or depths" : [...levels][0], periods.size > 1 ? "mixed periods or kinds" : [...periods][0]].filter(Boolean);
+}
+
+/** @type {(scale: Scale) => HTMLElement[]} The part of a scale that its ticks span. */
+function ramp({ ticks, colours, index, freezing }) {
+  const [low, high] = [ticks[0], ticks[ticks.length - 1]];
+  const canvas = h("canvas", { width: RAMP_PIXELS, height: 1, ariaHidden: "true" });
+  const context = canvas.getContext("2d");
+  for (let x = 0; x < RAMP_PIXELS; x++) {
+    // The first pixels show the lowest tick itself: no rain has a colour of its own.
+    context.fillStyle = colours[index(x < 12 && freezing === null ? low : low + ((x + 0.5) / RAMP_PIXELS) * (high - low))];
+    context.fillRect(x, 0, 1, 1);
+  }
+  const bar = h("div", { className: "ramp" }, canvas);
+  if (freezing !== null) {
+    const percent = (100 * (freezing - low)) / (high - low);
+    const mark = h("div", { className: "freezing" }, h("span", {}, `Freezing, ${number(freezing)}°`));
+    mark.style.left = `${percent}%`;
+    mark.style.setProperty("--shift", `${percent < 15 ? -10 : percent > 85 ? -90 : -50}%`);
+    bar.append(mark);
+  }
+  const labels = ticks.map(number);
+  const stride = Math.ceil((labels.length * (Math.max(...labels.map((text) => text.length)) + 1.5)) / TICK_CHARACTERS);
+  return [bar, h("div", { className: "ticks" }, labels.map((text, i) => h("span", {}, i % stride ? null : h("span", {}, text))))];
+}
+
+/** @type {(field: Field, valued: number[], open: (key: string) => void) => HTMLElement | null} */
+function extremes(field, valued, open) {
+  const [highest, lowest] = [1, -1].map((sign) => valued.reduce((best, i) => (sign * (Number(field.value[i]) - Number(field.value[best])) > 0 ? i : best)));
+  /** @type {(text: string, i: number) => HTMLElement} */
+  const button = (text, i) => h("button", { type: "button", className: "extreme", onclick: () => open(stationKey(field, i)) },
+    `${text} `, h("b", {}, label(field, i)), " ", h("span", {}, field.name?.[i] || field.station[i]));
+  return highest === lowest || field.unit === "deg" ? null : h("div", { className: "extremes" }, button("Highest", highest), button("Lowest", lowest));
+}
+
+/** @type {(field: Field, missing: number[]) => HTMLElement | null} */
+function symbols(field, missing) {
+  const silent = missing.filter((i) => field.reports?.[i]?.state === "silent").length;
+  /** @type {(stations: number, text: string, shape: Element) => HTMLElement | null} */
+  const entry = (stations, text, shape) => (stations ? h("span", {}, h("svg", { width: 10, height: 10, "aria-hidden": "true" }, shape), `${count(stations)} ${text}`) : null);
+  return missing.length ? h("p", { className: "symbols" },
+    entry(silent, "silent", h("path", { class: "cross", d: "M1 1l8 8M9 1l-8 8" })),
+    entry(missing.length - silent, "without a value", h("circle", { cx: 5, cy: 6, r: 3 }))) : null;
+}
+
+/**
+ * @param {Field} field
+ * @param {Uint8Array} shown 1 for each station on the map
+ * @param {Scale | null} scale null if none of them has a value
+ * @param {(key: string) => void} open
+ * @returns {HTMLElement[]}
+ */
+export function legend(field, shown, scale, open) {
+  /** @type {number[][]} */
+  const [valued, missing] = [[], []];
+  shown.forEach((one, i) => one && (field.value[i] === null ? missing : valued).push(i));
+  if (!field.station.length) {
+    return [h("strong", {}, "No stations yet"), h("p", {}, h("a", { href: "#/upload" }, "Upload a file"), " or run ", h("code", {}, "mesohub put FILE"), ". Stations with a position appear here within a minute.")];
+  }
+  const today = TODAY.includes(field.variable);
+  const time = `${utc(Date.parse(field.time) / 1000)} UTC`;
+  const title = [variable(field.variable), ...qualifiers(field, [...new Set(valued.map((i) => columnOf(field, i)))])].join(", ");
+  const caption = h("figcaption", {}, h("strong", {}, title), ` ${unit(field.unit)}`);
+  if (!scale) {
+    const text = !missing.length ? "This network has no station with a position." : today ? "No station that is reporting has a value today." : `No station reported this in the ${span(field.within * 60)} before ${time}.`;
+    return [caption, h("p", {}, text), symbols(field, missing)].filter(Boolean);
+  }
+  const derived = valued.filter((i) => field.derived?.[i]).length;
+  const notes = [
+    today && "Since each station's local midnight.",
+    !today && field.within > 90 && `Last values of the preceding ${span(field.within * 60)}.`,
+    derived > 0 && `${derived === valued.length ? "All" : count(derived)} derived from other variables.`,
+    !scale.fixed && "No fixed scale: the colours span these values.",
+  ].filter(Boolean);
+  return [
+    caption,
+    ...ramp(scale),
+    extremes(field, valued, open),
+    h("p", {}, `${count(valued.length)} of ${count(valued.length + missing.length)} stations, `, h("time", {}, time)),
+    symbols(field, missing),
+    notes.length > 0 && h("p", {}, notes.join(" ")),
+  ].filter(Boolean);
+}
+
+/** @type {(field: Field, i: number) => (HTMLElement | string)[]} */
+export function hint(field, i) {
+  const report = field.reports?.[i];
+  const value = field.value[i];
+  const head = [h("strong", {}, field.station[i]), ` ${field.name?.[i] ?? ""} `];
+  if (report?.state === "silent") return [...head, h("b", {}, report.age === null ? "has never reported" : `silent for ${span(report.age)}`)];
+  const details = [
+    ...(value !== null && field.column ? qualifiers(field, [columnOf(field, i)]) : []),
+    value !== null && !TODAY.includes(field.variable) && `${field.minutes[i]} min before`,
+    field.derived?.[i] && "derived",
+    report?.state !== "ok" && report?.state,
+  ];
+  return [...head, h("b", {}, value === null ? "no value" : withUnit(reading(value, field.unit, 2), field.unit)), ` ${details.filter(Boolean).join(", ")}`];
+}
