@@ -27,6 +27,11 @@ final class Compact {
     return Double.NaN;
   }
 
+  /** Appends a coordinate to four decimals, which is 11 m; two would be 1 km. */
+  static void appendDegrees(ByteBuilder out, double degrees) {
+    out.append(BigDecimal.valueOf(Math.round(degrees * 10_000), 4).toPlainString());
+  }
+
   /** Appends a number in JSON; null for NaN. */
   static void append(ByteBuilder out, double value) {
     double scaled = value * SCALE;

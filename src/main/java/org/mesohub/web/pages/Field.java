@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -209,8 +210,8 @@ public final class Field {
     if (dots.stream().anyMatch(dot -> !dot.name().isEmpty())) {
       texts(out, "name", dots.stream().map(Dot::name).toList());
     }
-    numbers(out, "latitude", dots, Dot::latitude);
-    numbers(out, "longitude", dots, Dot::longitude);
+    array(out, "latitude", dots, dot -> Compact.appendDegrees(out, dot.latitude()));
+    array(out, "longitude", dots, dot -> Compact.appendDegrees(out, dot.longitude()));
     numbers(out, "value", dots, dot -> dot.value() == null ? Double.NaN : dot.value().number());
     numbers(out, "minutes", dots, this::minutes);
     if (values.values().stream().anyMatch(Value::derived)) {
@@ -327,11 +328,15 @@ public final class Field {
 
   private static void numbers(
       ByteBuilder out, String name, List<Dot> dots, ToDoubleFunction<Dot> number) {
+    array(out, name, dots, dot -> Compact.append(out, number.applyAsDouble(dot)));
+  }
+
+  private static void array(ByteBuilder out, String name, List<Dot> dots, Consumer<Dot> append) {
     out.append(",\"" + name + "\":[");
     String separator = "";
     for (Dot dot : dots) {
       out.append(separator);
-      Compact.append(out, number.applyAsDouble(dot));
+      append.accept(dot);
       separator = ",";
     }
     out.append(']');

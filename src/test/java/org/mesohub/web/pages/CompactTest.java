@@ -32,6 +32,13 @@ class CompactTest {
   }
 
   @Test
+  void coordinatesKeepFourDecimals() {
+    var out = new ByteBuilder(32);
+    Compact.appendDegrees(out, -41.68334);
+    assertThat(new String(out.toBytes(), UTF_8)).isEqualTo("-41.6833");
+  }
+
+  @Test
   void convertedValuesRoundAsTheExactOnesDo() {
     Column knots = Column.decimal("wind_speed", 0, "[kn_i]");
     var builder = new BatchBuilder(200);
