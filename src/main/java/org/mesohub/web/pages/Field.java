@@ -270,12 +270,11 @@ public final class Field {
    */
   private static void columns(List<Dot> dots, ByteBuilder out) {
     Map<Column, Integer> positions = new LinkedHashMap<>();
-    ToDoubleFunction<Dot> position =
-        dot ->
-            dot.value() == null
-                ? Double.NaN
-                : positions.computeIfAbsent(dot.value().source(), absent -> positions.size());
-    dots.forEach(position::applyAsDouble);
+    for (Dot dot : dots) {
+      if (dot.value() != null) {
+        positions.putIfAbsent(dot.value().source(), positions.size());
+      }
+    }
     out.append(
         positions.keySet().stream()
             .map(
@@ -287,7 +286,12 @@ public final class Field {
                             one.intervalSeconds()))
             .collect(Collectors.joining(",", ",\"columns\":[", "]")));
     if (positions.size() > 1) {
-      numbers(out, "column", dots, position);
+      numbers(
+          out,
+          "column",
+          dots,
+          dot ->
+              dot.value() == null ? Double.NaN : positions.getOrDefault(dot.value().source(), 0));
     }
   }
 

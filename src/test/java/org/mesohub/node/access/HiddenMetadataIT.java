@@ -169,6 +169,7 @@ class HiddenMetadataIT {
         "/v2/stations/latest?stid=A,HIDDEN",
         "/v2/stations/timeseries?bbox=-120,30,-100,50&start=201802010000&end=201804010000",
         "/pages/stations?q=",
+        "/pages/variables",
         "/pages/holdings"
       })
   void routes_name_nothing_private(String path) {
