@@ -4,6 +4,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.statistics.time.Bound;
@@ -11,8 +12,8 @@ import org.mesohub.statistics.time.ZoneChoice;
 
 /**
  * Parses {@code zone}, {@code from} and {@code to} as statistics do, for requests that have one
- * zone for all stations. Both methods throw {@link InvalidQueryException}, whose message begins
- * with the name of the option.
+ * zone for all stations. The methods throw {@link InvalidQueryException}, whose message begins with
+ * the name of the option.
  */
 @Internal(shared = true)
 public final class RequestZone {
@@ -31,6 +32,19 @@ public final class RequestZone {
               .formatted(text));
     }
     return fixed.normalized();
+  }
+
+  /**
+   * As {@link #parse}, for a request of one station, which may also name its zone or solar time.
+   *
+   * @param listedZone empty if unknown
+   * @param longitude NaN if unknown
+   */
+  public static ZoneId ofStation(
+      String text, StationKey station, String listedZone, double longitude) {
+    return text.isEmpty()
+        ? ZoneOffset.UTC
+        : ZoneChoice.parse(text).of(station, listedZone, longitude).normalized();
   }
 
   /** One end of a range, in microseconds since 1970. A year, month or date means its start. */

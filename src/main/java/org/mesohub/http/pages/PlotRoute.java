@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,12 +20,14 @@ import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
+import org.mesohub.statistics.RequestZone;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.pages.Meteogram;
@@ -96,28 +99,25 @@ public final class PlotRoute {
   }
 
   private void serve(Exchange exchange, StationSelector named) {
-    SeriesRequest request =
-        SeriesRequest.parse(exchange.params(), exchange.nowMicros(), Set.of("width"), named);
     int width = width(exchange.params());
+    StationKey key = SeriesRequest.key(exchange.params(), named);
     Scope scope = exchange.scope();
-    var station =
-        new Selection(
-            TimeRange.ALL, request.query(false).selection().stations(), Set.of(), null, List.of());
+    var station = new Selection(TimeRange.ALL, List.of(named), Set.of(), null, List.of());
     StationCache cache = caches.stations(exchange);
     Future<StationCache.Known> known =
         cache
             .local()
             .compose(
                 own ->
-                    site(exchange, own.sites(), request).isPresent()
+                    site(exchange, own.sites(), station).isPresent()
                         ? Future.succeededFuture(own)
                         : cache.confirmed(exchange, scope, station));
     exchange.then(
         PageRoutes.sites(exchange, known),
         sites -> {
-          Optional<String> name =
-              site(exchange, sites, request)
-                  .map(site -> site.asAt(request.range().toMicros() - 1).name());
+          Optional<Site> site = site(exchange, sites, station);
+          SeriesRequest request = parse(exchange, named, site.orElse(Site.of(key)));
+          Optional<String> name = site.map(one -> one.asAt(request.range().toMicros() - 1).name());
           SeriesRows.Renderer png =
               (body, rows, encoder) ->
                   inSlot(
@@ -126,6 +126,13 @@ public final class PlotRoute {
                       () -> rows.get().compose(read -> draw(read, request, width, name)));
           SeriesRows.serve(exchange, "image/png", request, name.toString(), png);
         });
+  }
+
+  private static SeriesRequest parse(Exchange exchange, StationSelector named, Site site) {
+    Params params = exchange.params();
+    double longitude = site.hasPosition() ? Double.parseDouble(site.longitude()) : Double.NaN;
+    ZoneId zone = RequestZone.ofStation(params.get("zone"), site.key(), site.timeZone(), longitude);
+    return SeriesRequest.parse(params, exchange.nowMicros(), Set.of("width"), named, zone);
   }
 
   private static int width(Params params) {
@@ -176,8 +183,8 @@ public final class PlotRoute {
   }
 
   /** Finds the requested station, resolving aliases of its network. */
-  private static Optional<Site> site(Exchange exchange, List<Site> sites, SeriesRequest request) {
-    Selection canonical = exchange.local().canonical(request.query(false).selection());
+  private static Optional<Site> site(Exchange exchange, List<Site> sites, Selection station) {
+    Selection canonical = exchange.local().canonical(station);
     return sites.stream()
         .filter(
             site ->

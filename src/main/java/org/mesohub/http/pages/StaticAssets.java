@@ -36,8 +36,13 @@ public final class StaticAssets {
    */
   private static final String POLICY =
       "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:%s;"
-          + " connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none';"
-          + " frame-ancestors 'self'";
+          + " connect-src 'self'; manifest-src 'self'; base-uri 'none'; form-action 'none'";
+
+  /** Keeps other sites from framing any page but {@link #EMBEDDED}. */
+  private static final String NOT_FRAMED = "; frame-ancestors 'self'";
+
+  /** The read-only page of a station, which uses no token. */
+  private static final String EMBEDDED = "embed.html";
 
   /** The Cache-Control of a file whose URL names the current version. */
   private static final String IMMUTABLE = "public, max-age=31536000, immutable";
@@ -168,18 +173,18 @@ public final class StaticAssets {
               if (asset == null) {
                 rc.next();
               } else {
-                send(rc, asset, all.version().equals(version));
+                send(rc, asset, all.version().equals(version), name.equals(EMBEDDED));
               }
             });
   }
 
-  private void send(RoutingContext rc, Asset asset, boolean immutable) {
+  private void send(RoutingContext rc, Asset asset, boolean immutable, boolean mayBeFramed) {
     HttpServerResponse response =
         rc.response()
             .putHeader("etag", asset.tag())
             .putHeader("cache-control", immutable ? IMMUTABLE : "no-cache")
             .putHeader("vary", "accept, accept-encoding")
-            .putHeader("content-security-policy", policy)
+            .putHeader("content-security-policy", mayBeFramed ? policy : policy + NOT_FRAMED)
             .putHeader("x-content-type-options", "nosniff")
             .putHeader("referrer-policy", "no-referrer");
     if (asset.tag().equals(rc.request().getHeader("if-none-match"))) {

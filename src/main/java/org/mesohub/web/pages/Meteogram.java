@@ -14,18 +14,21 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.mesohub.observation.Column;
@@ -46,6 +49,7 @@ public final class Meteogram {
   private static final double ARROWS = 18;
   private static final double BETWEEN = 50;
   private static final double FOOT = 16;
+  private static final double KEY = 16;
 
   private static final Color INK = Panel.INK;
   private static final Color MUTED = new Color(0x586874);
@@ -93,7 +97,12 @@ public final class Meteogram {
   public byte[] png(int pixels, String name, String credit) {
     List<Plot> plots =
         Panel.ALL.stream().map(this::plot).filter(p -> !p.drawn().isEmpty()).toList();
-    double height = HEAD + Math.max(1, plots.size()) * (PLOT + BETWEEN) + FOOT;
+    List<Band> bands =
+        Arrays.stream(Band.values())
+            .filter(band -> plots.stream().anyMatch(plot -> !runs(band, plot).isEmpty()))
+            .toList();
+    double bottom = HEAD + Math.max(1, plots.size()) * (PLOT + BETWEEN);
+    double height = bottom + (bands.isEmpty() ? 0 : KEY) + FOOT;
     double scale = pixels / WIDTH;
     var image = new BufferedImage(pixels, (int) (height * scale), BufferedImage.TYPE_INT_RGB);
     Graphics2D to = image.createGraphics();
@@ -106,6 +115,7 @@ public final class Meteogram {
     for (int i = 0; i < plots.size(); i++) {
       draw(to, plots.get(i), HEAD + i * (PLOT + BETWEEN));
     }
+    key(to, bands, bottom - 10);
     if (plots.isEmpty()) {
       to.setColor(MUTED);
       Lettering.write(to, "No rows in this period", WIDTH / 2, HEAD + PLOT / 2, 15, false, 0.5);
@@ -115,6 +125,32 @@ public final class Meteogram {
         to, Lettering.fitted(credit, 9.5, RIGHT - 18), RIGHT, height - 10, 9.5, false, 1);
     to.dispose();
     return encoded(image);
+  }
+
+  private List<int[]> runs(Band band, Plot plot) {
+    Stream<Column> columns = plot.drawn().stream().map(Drawn::column);
+    if (plot.panel().style() == Panel.Style.WIND) {
+      columns = Stream.concat(columns, best("wind_from_direction").stream());
+    }
+    return columns.flatMap(column -> table.runs(band.word, column).stream()).toList();
+  }
+
+  private void bands(Graphics2D to, Plot plot, Axis x, double top) {
+    for (Band band : Band.values()) {
+      for (int[] run : runs(band, plot)) {
+        double left = x.at(seconds[run[0]]) - 2;
+        band.fill(to, new Rectangle2D.Double(left, top, x.at(seconds[run[1]]) + 2 - left, PLOT));
+      }
+    }
+  }
+
+  private static void key(Graphics2D to, List<Band> bands, double baseline) {
+    double at = LEFT;
+    for (Band band : bands) {
+      band.fill(to, new Rectangle2D.Double(at, baseline - 10, 22, 12));
+      to.setColor(MUTED);
+      at = Lettering.write(to, band.label, at + 27, baseline, 11, false, 0) + 18;
+    }
   }
 
   private static byte[] encoded(BufferedImage image) {
@@ -160,7 +196,10 @@ public final class Meteogram {
     String plain = name.replaceAll("\\s+", " ");
     String place = plain.isEmpty() ? "Network " + request.station().network() : plain;
 
-    String zone = request.zone().equals(ZoneOffset.UTC) ? "UTC" : request.zone().getId();
+    String zone =
+        request.zone() instanceof ZoneOffset offset
+            ? ZoneId.ofOffset("UTC", offset).getId()
+            : request.zone().getId();
     String time =
         clock(request.range().fromMicros())
             + " – "
@@ -189,12 +228,13 @@ public final class Meteogram {
     grid(to, x, y);
     titles(to, plot, top);
     to.setClip(new Rectangle2D.Double(LEFT, top - 2, RIGHT - LEFT, PLOT + 4));
+    bands(to, plot, x, top);
     for (Drawn drawn : plot.drawn()) {
       to.setColor(drawn.curve().colour());
       if (style == Panel.Style.BARS) {
         bars(to, drawn.values(), x, y);
       } else {
-        line(to, drawn.values(), x, y);
+        line(to, drawn, x, y);
       }
       corrected(to, drawn.column(), x, y);
       refused(to, drawn, x, y);
@@ -262,8 +302,11 @@ public final class Meteogram {
     };
   }
 
-  /** No line crosses a time in which the station said nothing. */
-  private void line(Graphics2D to, double[] values, Axis x, Axis y) {
+  /** No line crosses a gap in the reports, or values that are flagged as bad. */
+  private void line(Graphics2D to, Drawn drawn, Axis x, Axis y) {
+    double[] values = drawn.values();
+    var bad = new BitSet();
+    table.runs(Band.BAD.word, drawn.column()).forEach(run -> bad.set(run[0]));
     int[] rows = IntStream.range(0, values.length).filter(i -> !Double.isNaN(values[i])).toArray();
     double longest = silence(rows);
     var path = new Path2D.Double();
@@ -272,7 +315,7 @@ public final class Meteogram {
       double time = seconds[rows[i]];
       double px = x.at(time);
       double py = y.at(values[rows[i]]);
-      if (time - before > longest) {
+      if (time - before > longest || !bad.get(rows[i - 1], rows[i]).isEmpty()) {
         path.moveTo(px, py);
         if (i + 1 == rows.length || seconds[rows[i + 1]] - time > longest) {
           to.fill(new Ellipse2D.Double(px - 1.6, py - 1.6, 3.2, 3.2));

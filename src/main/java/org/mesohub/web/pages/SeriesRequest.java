@@ -68,13 +68,13 @@ public record SeriesRequest(
    * @param more names of further parameters
    */
   public static SeriesRequest parse(Params params, long nowMicros, Set<String> more) {
-    return parse(params, nowMicros, more, station(params));
+    return parse(params, nowMicros, more, station(params), RequestZone.parse(params.get("zone")));
   }
 
-  /** As the other {@code parse}, for a station whose network the caller has found. */
+  /** As the other {@code parse}, with the station and the zone that the caller has resolved. */
   @Internal(shared = true)
   public static SeriesRequest parse(
-      Params params, long nowMicros, Set<String> more, StationSelector station) {
+      Params params, long nowMicros, Set<String> more, StationSelector station, ZoneId zone) {
     REFUSED.forEach(
         (name, reason) -> {
           if (params.has(name)) {
@@ -85,13 +85,8 @@ public record SeriesRequest(
     var names = new HashSet<>(List.of(NAMES.split(" ", -1)));
     names.addAll(more);
     params.allow(names);
-    if (station.network().isEmpty() || station.station().isEmpty()) {
-      throw new InvalidQueryException(
-          "station: '%s' is not NETWORK/STATION such as 1/KSLC".formatted(params.get("station")));
-    }
-    ZoneId zone = RequestZone.parse(params.get("zone"));
     return new SeriesRequest(
-        new StationKey(station.network(), station.station()),
+        key(params, station),
         range(params, zone, nowMicros),
         FieldRequest.units(params),
         zone,
@@ -99,6 +94,16 @@ public record SeriesRequest(
         params.commit("as-of"),
         params.choice("qc", "mark", "remove").equals("mark") ? Quality.MARK : Quality.REMOVE,
         params.isSet("raw"));
+  }
+
+  /** Throws {@link InvalidQueryException} unless a selector names one station. */
+  @Internal(shared = true)
+  public static StationKey key(Params params, StationSelector station) {
+    if (station.network().isEmpty() || station.station().isEmpty()) {
+      throw new InvalidQueryException(
+          "station: '%s' is not NETWORK/STATION such as 1/KSLC".formatted(params.get("station")));
+    }
+    return new StationKey(station.network(), station.station());
   }
 
   /**

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -39,6 +40,9 @@ public final class SeriesTable {
   /** Rows that may be looked at: a year of four a minute. */
   private static final long ROWS_MAX = 2_200_000;
 
+  /** The cell of a value that is flagged as bad: no number, but a page shows what it was. */
+  private record Bad(Object value) {}
+
   private final UnitSystem units;
   private final TimeRange range;
   private final List<Doubts> doubts = new ArrayList<>();
@@ -47,6 +51,9 @@ public final class SeriesTable {
 
   /** How many values of each variable were left out. */
   private final Map<String, Integer> impossible = new TreeMap<>();
+
+  /** The times of all values of each column, whether they are held or not. */
+  private final Map<Column, LongSummaryStatistics> stored = new HashMap<>();
 
   private List<Column> targets = List.of();
   private @Nullable Channels channels;
@@ -87,11 +94,7 @@ public final class SeriesTable {
         List<@Nullable Object> values = cells.get(target);
         if (values != null) {
           Object value = cell(vectors.get(i), row);
-          boolean outOfRange = value != null && failed.has(ValueMark.RANGE, target);
-          values.add(outOfRange || failed.has(ValueMark.BAD, target) ? null : value);
-          if (outOfRange) {
-            impossible.merge(target.variable(), 1, Integer::sum);
-          }
+          values.add(value == null ? null : admit(value, target, batch.timeMicros()[row], failed));
         }
       }
     }
@@ -106,6 +109,19 @@ public final class SeriesTable {
     if (times.size() > HELD_MAX) {
       thin();
     }
+  }
+
+  /** Counts a value, and returns its cell. */
+  private @Nullable Object admit(Object value, Column column, long timeMicros, Doubts failed) {
+    stored.computeIfAbsent(column, absent -> new LongSummaryStatistics()).accept(timeMicros);
+    boolean outOfRange = failed.has(ValueMark.RANGE, column);
+    if (outOfRange) {
+      impossible.merge(column.variable(), 1, Integer::sum);
+    }
+    if (failed.has(ValueMark.BAD, column)) {
+      return new Bad(value);
+    }
+    return outOfRange ? null : value;
   }
 
   private void clearCalms(Column direction, int from) {
@@ -191,7 +207,7 @@ public final class SeriesTable {
     return times.get(row);
   }
 
-  /** The quantities that have any value. */
+  /** The quantities that have any value, even if it is flagged as bad. */
   public List<Column> columns() {
     return cells.entrySet().stream()
         .filter(entry -> entry.getValue().stream().anyMatch(value -> value != null))
@@ -209,7 +225,10 @@ public final class SeriesTable {
   /**
    * Appends {@code "spacing":seconds,"impossible":{"variable":values left out...},
    * "time":[seconds...],"columns":[{...,"values":[...],"refused":[rows...]}...]}. A column with
-   * such values also has the rows {@code bad}, {@code suspect} and {@code adjusted}.
+   * such values also has the rows {@code bad}, {@code suspect} and {@code adjusted}. {@code
+   * badValues} has the values of the rows {@code bad}, which are null in {@code values}. {@code
+   * stored} has the number of a column's values before any is left out, and their first and last
+   * time.
    */
   public void append(ByteBuilder out) {
     out.append("\"spacing\":" + spacingSeconds() + ",");
@@ -224,8 +243,15 @@ public final class SeriesTable {
     for (Column column : columns()) {
       out.append(separator);
       describe(column, out);
+      List<@Nullable Object> values = values(column);
+      out.append(",\"stored\":" + extent(stored.getOrDefault(column, new LongSummaryStatistics())));
+      out.append(",\"badValues\":");
+      array(
+          out,
+          marked(ValueMark.BAD, column),
+          row -> json(values.get(row) instanceof Bad bad ? bad.value() : null));
       out.append(",\"values\":");
-      array(out, values(column), SeriesTable::json);
+      array(out, values, value -> json(value instanceof Bad ? null : value));
       out.append(",\"refused\":");
       array(out, marked(ValueMark.SOURCE, column), String::valueOf);
       for (String word : OF_RULES) {
@@ -239,6 +265,33 @@ public final class SeriesTable {
       separator = ",\n";
     }
     out.append(']');
+  }
+
+  private static String extent(LongSummaryStatistics times) {
+    return "{\"count\":%d,\"first\":%d,\"last\":%d}"
+        .formatted(
+            times.getCount(),
+            Math.floorDiv(times.getMin(), 1_000_000),
+            Math.floorDiv(times.getMax(), 1_000_000));
+  }
+
+  /** The runs of a column's values that have a mark, each as its first and last row. */
+  List<int[]> runs(String word, Column column) {
+    var runs = new ArrayList<int[]>();
+    List<@Nullable Object> values = values(column);
+    boolean open = false;
+    for (int row = 0; row < values.size(); row++) {
+      if (values.get(row) != null) {
+        boolean marked = doubts.get(row).has(word, column);
+        if (marked && open) {
+          runs.get(runs.size() - 1)[1] = row;
+        } else if (marked) {
+          runs.add(new int[] {row, row});
+        }
+        open = marked;
+      }
+    }
+    return runs;
   }
 
   private List<Integer> marked(String word, Column column) {

@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.IntStream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
+import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.UnitSystem;
+import org.mesohub.query.Quality;
 import org.mesohub.web.Params;
 
 class MeteogramTest {
@@ -77,6 +81,64 @@ class MeteogramTest {
                 new ColumnVector.Decimals(speeds, 1, new byte[1], new long[] {speed}),
                 new ColumnVector.Decimals(directions, 1, new byte[1], new long[] {direction}))));
     return new Meteogram(request(), table, new Corrections(UnitSystem.METRIC)).png(600, "", "");
+  }
+
+  /** Four hourly temperatures, of which the middle two have a mark in a column of texts. */
+  private static SeriesTable marked(Column marks, String mark) {
+    Column column = Column.decimal("air_temperature", 0, "Cel");
+    var table = new SeriesTable(UnitSystem.METRIC, request().range());
+    table.begin(List.of(column, marks));
+    table.rows(
+        new ObservationBatch(
+            4,
+            List.of(new StationKey("1", "KSLC")),
+            new int[4],
+            new long[] {HOUR, 2 * HOUR, 3 * HOUR, 4 * HOUR},
+            List.of(
+                new ColumnVector.Decimals(column, 4, new byte[4], new long[] {5, 6, 7, 8}),
+                new ColumnVector.Texts(
+                    marks, 4, new byte[4], new int[] {0, 1, 1, 0}, new String[] {"", mark}))));
+    return table;
+  }
+
+  @Test
+  void badValuesAreListedApartAndStillCounted() {
+    var json = new ByteBuilder(256);
+    marked(Quality.FAILED_CHECKS, "air_temperature[Cel]:bad").append(json);
+    assertThat(json.toString())
+        .contains(
+            "\"stored\":{\"count\":4,\"first\":3600,\"last\":14400}",
+            "\"badValues\":[6,7],\"values\":[5,null,null,8]");
+  }
+
+  @Test
+  void eachKindOfMarkHasItsOwnBandOverItsValuesAndAKey() throws Exception {
+    BufferedImage plain = picture(marked(Quality.ADJUSTED, ""), 900);
+    var bands = new HashSet<List<Integer>>();
+    for (SeriesTable table :
+        List.of(
+            marked(Quality.FAILED_CHECKS, "air_temperature[Cel]:bad"),
+            marked(Quality.FAILED_CHECKS, "air_temperature[Cel]:suspect"),
+            marked(Quality.ADJUSTED, "air_temperature[Cel]"))) {
+      BufferedImage image = picture(table, 900);
+      assertThat(image.getHeight()).isGreaterThan(plain.getHeight());
+      assertThat(pixels(image, 260)).isNotEqualTo(pixels(plain, 260));
+      assertThat(pixels(image, 180)).isEqualTo(pixels(plain, 180));
+      bands.add(pixels(image, 260));
+    }
+    assertThat(bands).hasSize(3);
+  }
+
+  @Test
+  void noLineCrossesBadValues() throws Exception {
+    String bad = "air_temperature[Cel]:bad";
+    assertThat(highest(picture(marked(Quality.FAILED_CHECKS, ""), 1800), 360)).isPositive();
+    assertThat(highest(picture(marked(Quality.FAILED_CHECKS, bad), 1800), 360)).isEqualTo(-1);
+  }
+
+  /** The top of the first plot at some position, above its curve. */
+  private static List<Integer> pixels(BufferedImage image, int x) {
+    return IntStream.range(64, 80).mapToObj(y -> image.getRGB(x, y)).toList();
   }
 
   @Test
