@@ -5,6 +5,8 @@
 
 const ARROW = new Path2D("M0 -6V6M-2.8 2.6L0 6L2.8 2.6");
 const ARROW_SPACING = 16;
+const HATCH_SPACING = 7;
+export const DOT = new Path2D("M0.8 0A0.8 0.8 0 1 0 -0.8 0A0.8 0.8 0 1 0 0.8 0");
 export const RING = new Path2D("M3.5 0A3.5 3.5 0 1 0 -3.5 0A3.5 3.5 0 1 0 3.5 0");
 export const CROSS = new Path2D("M-4 -4L4 4M-4 4L4 -4");
 
@@ -41,6 +43,34 @@ export function drawArrows(plot, directions, colour) {
     previous = x;
     stamp(plot, ARROW, colour, x, plot.bbox.top - 8 * devicePixelRatio, degrees);
   }
+}
+
+/**
+ * Hatches a time span over the height of the plot.
+ * @type {(plot: Plot, span: import("./range.js").Range, colour: string, slope: number) => void}
+ */
+export function drawBand(plot, { from, to }, colour, slope) {
+  const { ctx, bbox } = plot;
+  const margin = 2 * devicePixelRatio;
+  const left = Math.max(bbox.left, plot.valToPos(from, "x", true)) - margin;
+  const width = Math.min(bbox.left + bbox.width, plot.valToPos(to, "x", true)) + margin - left;
+  ctx.save();
+  ctx.beginPath();
+  ctx.rect(left, bbox.top, width, bbox.height);
+  ctx.clip();
+  ctx.fillStyle = ctx.strokeStyle = colour;
+  ctx.globalAlpha = 0.08;
+  ctx.fill();
+  ctx.beginPath();
+  const reach = Math.abs(slope) * width;
+  for (let y = bbox.top - reach; y < bbox.top + bbox.height + reach; y += HATCH_SPACING * devicePixelRatio) {
+    ctx.moveTo(left, y);
+    ctx.lineTo(left + width, y - slope * width);
+  }
+  ctx.globalAlpha = 0.4;
+  ctx.lineWidth = devicePixelRatio;
+  ctx.stroke();
+  ctx.restore();
 }
 
 /**

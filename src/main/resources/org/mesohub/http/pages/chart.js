@@ -1,7 +1,10 @@
 /** Time-series charts on uPlot. */
 
 import uPlot from "./uplot.js";
-import { CROSS, RING, drawArrows, drawSpans, drawSymbols } from "./chart-marks.js";
+import { CROSS, DOT, RING, drawArrows, drawBand, drawSpans, drawSymbols } from "./chart-marks.js";
+import { attachDrag, highlight, selectionBand } from "./chart-select.js";
+import { MARKS, MARK_NAMES } from "./marks.js";
+import { wholeDays } from "./range.js";
 import { COVERAGE_MIN, dueUntil } from "./statistics.js";
 import { DAY, MONTHS, localDate, localTime } from "./time.js";
 import { percent, quantity } from "./widgets.js";
@@ -14,7 +17,8 @@ import { h, number, unit } from "./words.js";
  * @property {[number, number | null][]} points ascending in time; null breaks the line
  * @property {"line" | "bars" | "low" | "high" | "direction" | "coverage"} style "low" then "high" make a band
  * @property {import("./chart-marks.js").Point[]} [corrected]
- * @property {import("./chart-marks.js").Point[]} [flagged]
+ * @property {import("./chart-marks.js").Point[]} [flagged] by their source
+ * @property {import("./chart-marks.js").Point[]} [omitted] flagged as bad
  */
 /**
  * @typedef {object} Chart
@@ -25,9 +29,11 @@ import { h, number, unit } from "./words.js";
  * @property {number} [height]
  * @property {boolean} [fromZero]
  * @property {Period[][]} [series] the aggregates behind the traces; the axis marks where one is incomplete
+ * @property {import("./marks.js").Measurand[]} measurands what a selection can flag or adjust; the first is preselected
+ * @property {import("./marks.js").Span[]} spans flagged and adjusted values
  */
 /** @typedef {import("./statistics.js").Period} Period */
-/** @typedef {import("./station.js").Context} Context */
+/** @typedef {Pick<import("./station.js").Context, "stations" | "range" | "zone" | "select">} Context */
 /** @typedef {import("./range.js").Range} Range */
 
 const darkMode = matchMedia("(prefers-color-scheme: dark)");
@@ -60,9 +66,55 @@ customElements.define("time-chart", ChartElement);
 export function chart(spec, context) {
   const element = new ChartElement();
   const data = uPlot.join(spec.traces.map(({ points }) => [points.map(([time]) => time), points.map(([, value]) => value)]));
-  element.create = (width) => new uPlot(options(spec, context, width), data, element);
-  return h("section", { className: "plot" }, h("h2", {}, spec.title, h("small", {}, ` ${unit(spec.unit)}`, spec.remark && ` · ${spec.remark}`)), element);
+  const { range, select } = context;
+  const band = selectionBand();
+
+  /** @param {Range} dragged */
+  function onSelect(dragged) {
+    const selected = spec.series ? periodsIn(spec.series.flat(), dragged, context) : reportsIn(spec.traces, dragged);
+    select?.(section, { range: selected, aggregated: Boolean(spec.series), measurands: spec.measurands, highlight: (shown) => highlight(band, shown, range) });
+  }
+
+  element.create = (width) => {
+    const plot = new uPlot(options(spec, context, width), data, element);
+    if (select) attachDrag(plot.over, band, range, onSelect);
+    return plot;
+  };
+  const section = h("section", { className: "plot" },
+    h("h2", {}, spec.title, h("small", {}, ` ${unit(spec.unit)}`, spec.remark && ` · ${spec.remark}`)),
+    select && h("button", { type: "button", className: "select", ariaLabel: `Select a period of ${spec.title}`, onclick: () => onSelect(range) }, "Select"),
+    element,
+    markKey(spec.spans));
+  return section;
 }
+
+/**
+ * The first and last value in a dragged range; its whole minutes if it has none.
+ * @type {(traces: Trace[], dragged: Range) => Range}
+ */
+function reportsIn(traces, { from, to }) {
+  const times = traces.flatMap(({ points, omitted = [] }) => [...points, ...omitted])
+    .filter(([time, value]) => value !== null && from <= time && time <= to).map(([time]) => time).sort((a, b) => a - b);
+  return { from: times[0] ?? Math.ceil(from / 60) * 60, to: times.at(-1) ?? Math.floor(to / 60) * 60 };
+}
+
+/**
+ * The periods that are drawn in a dragged range; its whole days if it has none.
+ * @type {(periods: Period[], dragged: Range, context: Context) => Range}
+ */
+function periodsIn(periods, dragged, { range, zone }) {
+  const inside = periods.filter((period) => dragged.from <= middle(period, range) && middle(period, range) <= dragged.to).sort((a, b) => a.start - b.start);
+  return inside.length ? { from: Math.max(range.from, inside[0].start), to: Math.min(range.to, inside[inside.length - 1].end - 1) } : wholeDays(dragged, zone);
+}
+
+/** @type {(period: Period, range: Range) => number} */
+const middle = ({ start, end }, range) => (Math.max(start, range.from) + Math.min(end, range.to + 1)) / 2;
+
+/** @type {(spans: Chart["spans"]) => HTMLElement | false} */
+const markKey = (spans) => spans.length > 0 && h("ul", { className: "key marks" }, MARK_NAMES.map((mark) => {
+  const labels = [...new Set(spans.filter((span) => span.mark === mark).map(({ label }) => label))];
+  return labels.length > 0 && h("li", {}, h("i", { className: `hatch-${mark}` }), `${MARKS[mark].label}: ${labels.join("; ")}`);
+}));
 
 /**
  * A value of each period at its middle, with breaks where periods are missing.
@@ -75,7 +127,7 @@ export function periodPoints(series, value, range) {
   const points = [];
   series.forEach((period, i) => {
     if (i && series[i - 1].end < period.start) points.push([(series[i - 1].end + period.start) / 2, null]);
-    points.push([(Math.max(period.start, range.from) + Math.min(period.end, range.to + 1)) / 2, value(period) ?? null]);
+    points.push([middle(period, range), value(period) ?? null]);
   });
   return points;
 }
@@ -98,7 +150,7 @@ function options(spec, context, width) {
     height: spec.height ?? 125,
     padding: [traces.some(({ style }) => style === "direction") ? 16 : 6, 16, 0, 0],
     tzDate: (time) => uPlot.tzDate(new Date((time + zone.offset(time)) * 1000), "UTC"),
-    cursor: { sync: { key: "station", filters: { pub: (type) => type === "mousemove" } }, points: { size: 6 }, y: false, drag: { x: true, y: false, setScale: false, dist: 8 } },
+    cursor: { sync: { key: "station", filters: { pub: (type) => type === "mousemove" } }, points: { size: 6 }, y: false, drag: { x: false, y: false, setScale: false } },
     scales: { x: { range: [range.from, range.to] }, y: { range: (_, low, high) => valueRange(spec, low, high) } },
     axes: [
       { ...axis, size: 28, gap: 7, space: 50, values: (_, splits, _axis, _space, step) => splits.map((time) => tickLabel(time, step, zone)) },
@@ -109,7 +161,10 @@ function options(spec, context, width) {
       ...traces.map((trace) => /** @type {uPlot.Series} */ ({ ...traceStyle(trace), value: (plot, _, i, row) => valueLabel(trace, valueAt(plot, i, row), spec.unit) })),
     ],
     bands: traces.flatMap((trace, i) => (trace.style === "high" ? [{ series: /** @type {[number, number]} */ ([i + 1, i]), fill: () => `${colour(trace.colour)}38` }] : [])),
-    hooks: { draw: [(plot) => drawMarks(plot, spec, range)], setSelect: [(plot) => zoomToSelection(plot, context)] },
+    hooks: {
+      drawAxes: [(plot) => spec.spans.forEach((span) => drawBand(plot, span, colour(MARKS[span.mark].colour), MARKS[span.mark].slope))],
+      draw: [(plot) => drawMarks(plot, spec, range)],
+    },
   };
 }
 
@@ -149,7 +204,10 @@ function valueLabel({ style }, value, code) {
 
 /** @type {(spec: Chart, low: number | null, high: number) => [number, number]} */
 function valueRange(spec, low, high) {
-  if (low === null) return [0, 1];
+  if (low === null) {
+    const omitted = spec.traces.flatMap((trace) => (trace.style === "direction" ? [] : trace.omitted ?? [])).map(([, value]) => value).sort((a, b) => a - b);
+    return omitted.length ? valueRange(spec, omitted[0], omitted[omitted.length - 1]) : [0, 1];
+  }
   const margin = Math.max((high - low) * 0.08, spec.unit.startsWith("[in_i") ? 0.1 : 1);
   return [spec.fromZero ? Math.min(0, low) : low - margin, high + margin];
 }
@@ -164,8 +222,9 @@ function tickLabel(time, step, zone) {
 
 /** @type {(plot: uPlot, spec: Chart, range: Range) => void} */
 function drawMarks(plot, { traces, series = [] }, range) {
-  for (const { style, points, corrected = [], flagged = [] } of traces) {
+  for (const { style, points, corrected = [], flagged = [], omitted = [] } of traces) {
     if (style === "direction") drawArrows(plot, points, colour("--muted"));
+    else drawSymbols(plot, DOT, omitted, colour("--muted"));
     drawSymbols(plot, RING, corrected, colour("--bad"));
     drawSymbols(plot, CROSS, flagged, colour("--bad"));
   }
@@ -178,13 +237,4 @@ function incompleteSpans(series, range) {
   return [range.from, ...complete.map(({ end }) => end)]
     .map((start, i) => /** @type {[number, number]} */ ([start, complete[i]?.start ?? dueUntil(range)]))
     .filter(([start, end]) => start < end);
-}
-
-/** @type {(plot: uPlot, context: Context) => void} */
-function zoomToSelection(plot, { zone, go }) {
-  const { left, width } = plot.select;
-  if (!width) return;
-  const [from, to] = [left, left + width].map((x) => localDate(plot.posToVal(x, "x"), zone));
-  plot.setSelect({ left: 0, top: 0, width: 0, height: 0 }, false);
-  go({ from, to });
 }

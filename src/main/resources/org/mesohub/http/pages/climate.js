@@ -1,6 +1,7 @@
 /** Daily temperature extremes against the station's own normals and records. */
 
 import { chart, coverageTrace, periodPoints } from "./chart.js";
+import { periodSpans, seriesMeasurand } from "./marks.js";
 import { COVERAGE_MIN, coverageOf, mainSeries, statistics, sum } from "./statistics.js";
 import { seriesLabel } from "./table.js";
 import { emptyState, figures, note, percent, quantity } from "./widgets.js";
@@ -39,9 +40,10 @@ export async function climate(station, context) {
     ] : []),
     coverageTrace(days, context.range),
   ];
+  const thermometer = seriesMeasurand(station, { variable: variable.replace("daily_temperature", "air_temperature"), unit });
   return [
     figures([extreme("Highest", days, "max"), extreme("Lowest", days, "min"), departure(days, normalOf), ["Coverage", percent(coverageOf(days, context.range))]]),
-    chart({ title: `${seriesLabel(variable)}: daily extremes`, unit, height: 240, traces, series: [days] }, context),
+    chart({ title: `${seriesLabel(variable)}: daily extremes`, unit, height: 240, traces, series: [days], measurands: [thermometer], spans: periodSpans(days, thermometer, context) }, context),
     note(
       years.length
         ? `Normals (green) are unsmoothed means of ${[...new Set([Math.min(...years), Math.max(...years)])].join(" to ")} years of this record, not official 30-year normals. Records are grey.`
@@ -67,5 +69,5 @@ function departure(days, normalOf) {
   const values = days.filter(({ coverage }) => coverage >= COVERAGE_MIN).map((day) => middle(day.stat) - middle(normalOf(day))).filter(Number.isFinite);
   if (!values.length) return ["Departure", "–"];
   const mean = sum(values) / values.length;
-  return ["Departure", (mean >= 0.05 ? "+" : "") + quantity(mean, days[0].unit), `over ${values.length} days`];
+  return ["Departure", (mean > 0 ? "+" : "") + quantity(mean, days[0].unit), `over ${values.length} days`];
 }

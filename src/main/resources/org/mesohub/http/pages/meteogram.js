@@ -1,11 +1,12 @@
 /** The meteogram: reports over a short range, means with min–max bands over a long one. */
 
 import { chart, coverageTrace, periodPoints } from "./chart.js";
+import { measurand, periodSpans, rowSpans, seriesMeasurand } from "./marks.js";
 import { resolution } from "./range.js";
-import { PRECIPITATION, columnLabel, companion, mainColumn, numericRows, reports, sameSensor } from "./series.js";
-import { COVERAGE_MIN, bySeries, coverageOf, isPrecipitation, mainSeries, statistics } from "./statistics.js";
+import { PRECIPITATION, columnLabel, companion, gapSeconds, mainColumn, numericRows, reports, sameSensor } from "./series.js";
+import { COVERAGE_MIN, bySeries, coverageOf, isPrecipitation, mainSeries, statistics, sum } from "./statistics.js";
 import { qualityNotes, seriesLabel } from "./table.js";
-import { emptyState, note, percent } from "./widgets.js";
+import { emptyState, note, percent, quantity } from "./widgets.js";
 
 /** @typedef {import("./chart.js").Trace} Trace */
 /** @typedef {import("./series.js").Series} Series */
@@ -14,16 +15,20 @@ import { emptyState, note, percent } from "./widgets.js";
 /** @typedef {import("./station.js").Context} Context */
 /** @typedef {{title: string, ids: string[], colours: string[], height?: number, fromZero?: boolean, bars?: boolean}} Panel */
 
+/** A running total, which is drawn as a line. */
+const GAUGE_TOTAL = "precipitation_gauge_total";
+
 /** @type {Panel[]} Each shows as many of its variables as it has colours. */
 const PANELS = [
   { title: "Temperature", height: 170, colours: ["--warm", "--cool"], ids: ["air_temperature", "dew_point_temperature"] },
   { title: "Reported extremes", colours: ["--warm", "--cool"], ids: ["air_temperature_maximum", "air_temperature_minimum"] },
   { title: "Wind", height: 160, fromZero: true, colours: ["--wind", "--gust"], ids: ["wind_speed", "wind_speed_of_gust"] },
   { title: "Pressure", colours: ["--ink"], ids: ["air_pressure_at_mean_sea_level", "altimeter_setting", "surface_air_pressure"] },
-  { title: "Precipitation", fromZero: true, bars: true, colours: ["--cool"], ids: ["precipitation", PRECIPITATION, "precipitation_since_local_midnight", "precipitation_since_0000_utc"] },
+  { title: "Precipitation", fromZero: true, bars: true, colours: ["--cool"], ids: ["precipitation", PRECIPITATION, "precipitation_since_local_midnight", "precipitation_since_0000_utc", GAUGE_TOTAL] },
   { title: "Relative humidity", colours: ["--cool"], ids: ["relative_humidity"] },
   { title: "Solar radiation", fromZero: true, colours: ["--sun"], ids: ["surface_downwelling_shortwave_flux_in_air", "surface_direct_downwelling_shortwave_flux_in_air", "surface_diffuse_downwelling_shortwave_flux_in_air"] },
 ];
+const DRAG = "Drag across a chart to zoom, or to flag or adjust its values.";
 const NOTHING = "Nothing to plot in this range. Try All, or look at Table and Availability.";
 
 /**
@@ -46,7 +51,7 @@ export function meteogram(context) {
  * What a panel draws. Two stations are compared in one variable, if possible one that both have.
  * @template T
  * @param {Panel} panel
- * @param {Context} context
+ * @param {Pick<Context, "stations">} context
  * @param {(station: number, id: string) => T | undefined} find
  */
 function select({ ids, colours }, { stations }, find) {
@@ -57,23 +62,52 @@ function select({ ids, colours }, { stations }, find) {
   return found.sort((a, b) => b.length - a.length).slice(0, stations.length > 1 ? 1 : colours.length).flat();
 }
 
-/** @type {(context: Context) => Promise<HTMLElement[]>} */
-async function reported(context) {
-  const all = await Promise.all(context.stations.map((station) => reports(station, context)));
-  const charts = PANELS.flatMap((panel) => {
+/**
+ * The charts of the reports of each station.
+ * @param {Series[]} all
+ * @param {import("./chart.js").Context} context
+ * @param {string} [total] the remark of the precipitation chart
+ */
+export function reportCharts(all, context, total) {
+  return PANELS.flatMap((panel) => {
     const lines = select(panel, context, (station, id) => mainColumn(all[station], id));
     if (!lines.length) return [];
-    /** @type {Trace[]} */
-    const traces = lines.map(({ data, station, prefix, colour }) => ({
-      label: prefix + columnLabel(data), colour, style: panel.bars && !station ? "bars" : "line", points: reportPoints(all[station], data), ...marks(all[station], data),
+    const drawn = lines.map((line) => ({
+      ...line, label: columnLabel(line.data), style: /** @type {Trace["style"]} */ (panel.bars && !line.station && line.id !== GAUGE_TOTAL ? "bars" : "line"),
     }));
-    const [{ id, data, station, prefix }] = lines;
-    const direction = id.startsWith("wind_speed") && companion(all[station], data, "wind_from_direction");
-    if (direction) traces.push({ label: `${prefix}From`, colour: "--muted", style: "direction", points: reportPoints(all[station], direction) });
-    return [chart({ ...panel, unit: data.unit, traces }, context)];
+    const [first] = drawn;
+    const direction = first.id.startsWith("wind_speed") && companion(all[first.station], first.data, "wind_from_direction");
+    if (direction) drawn.push({ ...first, data: direction, label: "From", colour: "--muted", style: "direction" });
+    return [chart({
+      ...panel,
+      unit: first.data.unit,
+      remark: panel.bars ? total : "",
+      traces: drawn.map(({ data, station, prefix, label, colour, style }) => ({ label: prefix + label, colour, style, points: reportPoints(all[station], data), ...marks(all[station], data) })),
+      measurands: drawn.map(({ data, station }) => measurand(context.stations[station], data, data.unit)),
+      spans: drawn.flatMap(({ data, station, prefix }) => rowSpans(all[station], data, prefix + columnLabel(data))),
+    }, context)];
   });
+}
+
+/**
+ * The precipitation of the range by the rules of /stats, since reports may overlap or accumulate.
+ * @type {(context: Context) => Promise<string>}
+ */
+async function totalRemark(context) {
+  const { stations: [station], range } = context;
+  if (!station.variables.some(isPrecipitation)) return "";
+  const [total] = mainSeries(await statistics(station, context, { var: "precipitation", stat: "sum,count", every: "all" }), "precipitation");
+  if (total?.stat.sum === undefined) return "no total";
+  const coverage = coverageOf([total], range);
+  return `total ${quantity(total.stat.sum, total.unit)}${context.stations.length > 1 ? ` at ${station.id}` : ""}${coverage < 0.995 ? `, coverage ${percent(coverage)}` : ""}`;
+}
+
+/** @type {(context: Context) => Promise<HTMLElement[]>} */
+async function reported(context) {
+  const [total, ...all] = await Promise.all([totalRemark(context), ...context.stations.map((station) => reports(station, context))]);
+  const charts = reportCharts(all, context, total);
   return [
-    ...(charts.length ? [...absent(context, all.map(({ time }) => time)), ...charts] : [emptyState(NOTHING)]),
+    ...(charts.length ? [...absent(context, all.map(({ time }) => time)), ...charts, note(DRAG)] : [emptyState(NOTHING)]),
     ...all.flatMap((series, i) => qualityNotes(series, context.zone, all.length > 1 ? `${context.stations[i].id}: ` : "")),
   ];
 }
@@ -82,26 +116,28 @@ async function reported(context) {
 const absent = ({ stations }, rows) => stations.filter((_, i) => !rows[i].length).map(({ key }) => note(`${key} has no data in this range.`));
 
 /**
- * The line breaks at gaps of three times the usual interval, and of more than an hour.
+ * The line breaks at gaps, and at values that are flagged as bad.
  * @type {(series: Series, column: Column) => Trace["points"]}
  */
-function reportPoints({ time, spacing }, column) {
-  const rows = numericRows(column);
-  const steps = rows.slice(1).map((row, i) => time[row] - time[rows[i]]);
-  const gap = Math.max(3700, spacing, 3 * (steps.toSorted((a, b) => a - b)[steps.length >> 1] ?? 0));
+function reportPoints(series, column) {
+  const { time } = series;
+  const gap = gapSeconds(series, column);
+  const rows = [...numericRows(column), ...column.bad ?? []].sort((a, b) => a - b);
   /** @type {Trace["points"]} */
   const points = [];
   rows.forEach((row, i) => {
-    points.push([time[row], Number(column.values[row])]);
-    if (steps[i] > gap) points.push([time[row] + steps[i] / 2, null]);
+    points.push([time[row], /** @type {number | null} */ (column.values[row])]);
+    const step = time[rows[i + 1]] - time[row];
+    if (step > gap) points.push([time[row] + step / 2, null]);
   });
   return points;
 }
 
-/** @type {(series: Series, column: Column) => Pick<Trace, "corrected" | "flagged">} */
+/** @type {(series: Series, column: Column) => Pick<Trace, "corrected" | "flagged" | "omitted">} */
 const marks = ({ time, corrections }, column) => ({
   corrected: corrections.filter((one) => one.variable === column.variable && sameSensor(one, column) && typeof one.was === "number").map((one) => [one.time, Number(one.was)]),
   flagged: column.refused.filter((row) => column.values[row] !== null).map((row) => [time[row], Number(column.values[row])]),
+  omitted: column.bad?.flatMap((row, i) => (column.badValues[i] === null ? [] : [[time[row], Number(column.badValues[i])]])),
 });
 
 /** @type {(context: Context, every: string) => Promise<HTMLElement[]>} */
@@ -122,15 +158,20 @@ async function aggregated(context, every) {
       return [trace(label, "line", "mean"), trace("min", "low", "min"), trace("max", "high", "max")];
     });
     const main = lines.filter(({ id }) => id === lines[0].id);
-    const remark = `coverage ${main.map(({ prefix, data }) => percent(coverageOf(data, range)) + (prefix && ` at ${prefix.trim()}`)).join(", ")}`;
+    const total = panel.bars ? `total ${main.map(({ data }) => quantity(sum(data.map(({ stat }) => stat.sum ?? 0)), data[0].unit)).join(", ")}, ` : "";
+    const remark = `${total}coverage ${main.map(({ prefix, data }) => percent(coverageOf(data, range)) + (prefix && ` at ${prefix.trim()}`)).join(", ")}`;
     const coverages = main.map(({ prefix, data }) => ({ ...coverageTrace(data, range), label: `${prefix}Coverage` }));
-    return [chart({ ...panel, remark, unit: main[0].data[0].unit, traces: [...traces, ...coverages], series: main.map(({ data }) => data) }, context)];
+    const measurands = lines.map(({ data, station }) => seriesMeasurand(stations[station], data[0]));
+    const spans = lines.flatMap(({ data }, i) => periodSpans(data, measurands[i], context));
+    const [{ station, level, sensor }] = measurands;
+    if (lines[0].id === "wind_speed" && station.variables.includes("wind_from_direction")) measurands.push(measurand(station, { variable: "wind_from_direction", level: level ?? "", sensor: sensor ?? 0 }, "deg"));
+    return [chart({ ...panel, remark, measurands, spans, unit: main[0].data[0].unit, traces: [...traces, ...coverages], series: main.map(({ data }) => data) }, context)];
   });
   if (!charts.length) return [emptyState(NOTHING)];
   return [
     note(`Mean and min–max band of each ${every}. Orange on the axis: under ${percent(COVERAGE_MIN)} coverage.`),
     ...absent(context, all),
     ...charts,
-    note("Drag across a chart to zoom. Values that failed a quality check are omitted.", all.flatMap((periods) => [...bySeries(periods)]).length > plotted && "Table has further series."),
+    note(DRAG, "Values that failed a quality check or are flagged bad are omitted.", !context.edits && "Without a token, flags are marked only in ranges of up to 31 days.", all.flatMap((periods) => [...bySeries(periods)]).length > plotted && "Table has further series."),
   ];
 }

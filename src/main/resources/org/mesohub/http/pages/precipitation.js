@@ -1,6 +1,7 @@
 /** Precipitation totals and their accumulation. */
 
 import { chart, coverageTrace, periodPoints } from "./chart.js";
+import { periodSpans, seriesMeasurand } from "./marks.js";
 import { daysIn } from "./range.js";
 import { COVERAGE_MIN, coverageOf, mainSeries, statistics } from "./statistics.js";
 import { emptyState, figures, note, percent, quantity } from "./widgets.js";
@@ -23,7 +24,8 @@ export async function precipitation(station, context) {
   const bases = new Set(series.flatMap(({ basis }) => basis?.split(" ") ?? []));
   let total = 0;
   const accumulated = periodPoints(series, ({ stat }) => (total += stat.sum), range);
-  const common = { unit, fromZero: true, series: [series] };
+  const gauge = seriesMeasurand(station, series[0]);
+  const common = { unit, fromZero: true, series: [series], measurands: [gauge], spans: periodSpans(series, gauge, context) };
   return [
     figures([
       ["Total", !total && traceOnly ? "Trace" : quantity(total, unit), coverage < 1 ? "incomplete" : ""],

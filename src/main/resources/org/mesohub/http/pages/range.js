@@ -1,6 +1,6 @@
 /** The time range of the station panel, and its resolution. */
 
-import { DAY, HOUR, addDays, isDate, localDate, parseTime, startOfDay } from "./time.js";
+import { DAY, HOUR, addDays, isDate, localDate, parseLocal, parseTime, startOfDay } from "./time.js";
 
 /** @typedef {{from: number, to: number}} Range Seconds since 1970; both ends are included. */
 /** @typedef {import("./time.js").Zone} Zone */
@@ -38,14 +38,16 @@ export function periodOfRecord(stations) {
 }
 
 /**
- * The dates of the address, or its hours before the map's time or else before the station's last report.
+ * The dates or times of the address, or its hours before the map's time or else before the station's last report.
  * @type {(state: Record<string, string>, stations: import("./search.js").Station[], zone: Zone) => Range}
  */
 export function requestedRange({ from, to, hours, time }, stations, zone) {
-  if (isDate(from) && isDate(to)) {
-    const [first, last] = [from, to].sort();
-    return { from: startOfDay(first, zone), to: startOfDay(addDays(last, 1), zone) - 1 };
-  }
+  const [first, last] = isDate(from) && isDate(to) ? [from, to].sort() : [from, to];
+  const range = {
+    from: isDate(first) ? startOfDay(first, zone) : parseLocal(first, zone),
+    to: isDate(last) ? startOfDay(addDays(last, 1), zone) - 1 : parseLocal(last, zone),
+  };
+  if (range.from < range.to) return range;
   if (hours === "all") return periodOfRecord(stations);
   const end = parseTime(time) || latestReport(stations[0]);
   return { from: end - (Number(hours) > 0 ? Number(hours) : 24) * HOUR, to: end };

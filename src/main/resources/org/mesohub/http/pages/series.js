@@ -1,11 +1,24 @@
 /** A client of /pages/series: the reports of one station. */
 
-import { askPartial } from "./ask.js";
-import { DAY, HOUR, iso } from "./time.js";
+import { ask, askPartial } from "./ask.js";
+import { DAY, iso } from "./time.js";
 import { interval, variable } from "./words.js";
 
 /** @typedef {{variable: string, interval: number, level: string, sensor: number}} Quantity */
-/** @typedef {Quantity & {unit: string, values: (number | string | null)[], refused: number[]}} Column */
+/** @typedef {{count: number, first: number, last: number}} Extent All values of a column, also those that are omitted. */
+/** @typedef {Quantity & Extent} Stored */
+/**
+ * @typedef {object} Cells `refused`, `bad`, `suspect` and `adjusted` list rows.
+ * @property {string} unit
+ * @property {(number | string | null)[]} values
+ * @property {Extent} stored
+ * @property {number[]} refused flagged by their source
+ * @property {number[]} [bad] these are null in `values`
+ * @property {(number | string | null)[]} badValues those of the rows `bad`
+ * @property {number[]} [suspect]
+ * @property {number[]} [adjusted]
+ */
+/** @typedef {Quantity & Cells} Column */
 /** @typedef {Quantity & {time: number, was: number | string | null, now: number | string | null, since: number, source: string}} Correction */
 /**
  * @typedef {object} Series
@@ -18,12 +31,45 @@ import { interval, variable } from "./words.js";
 
 export const PRECIPITATION = "lwe_thickness_of_precipitation_amount";
 
-/** @type {(station: import("./search.js").Station, context: import("./station.js").Context) => Promise<Series>} */
+const REQUEST_SECONDS_MAX = 365 * DAY;
+
+/** @typedef {import("./search.js").Station} Station */
+/** @typedef {import("./range.js").Range} Range */
+/** @typedef {import("./station.js").Context} Context */
+
+/** @type {(station: Station, range: Range, units: string) => Record<string, string>} */
+export const seriesParams = ({ key }, { from, to }, units) => ({ station: key, from: iso(from), to: iso(to + 1), units });
+
+/** @type {(station: Station, context: Context) => Promise<Series>} */
 export async function reports(station, { range, units, signal, peers }) {
-  const series = await askPartial("pages/series", { station: station.key, to: iso(range.to), hours: String((range.to - range.from) / HOUR), units }, signal);
+  const series = await askPartial("pages/series", seriesParams(station, range, units), signal);
   peers.push(...series.peers);
   return series;
 }
+
+/**
+ * Counts the numbers of each column in a range of any length. Fails rather than lack a cluster.
+ * @type {(station: Station, range: Range, context: Context) => Promise<Stored[]>}
+ */
+export async function storedValues(station, range, { units, signal }) {
+  /** @type {Map<string, Stored>} */
+  const found = new Map();
+  const end = Math.min(range.to, Math.max(station.last ?? 0, Math.ceil(Date.now() / 1000) + DAY));
+  for (let from = Math.max(range.from, (station.first ?? -Infinity) - DAY); from <= end; from += REQUEST_SECONDS_MAX) {
+    const part = { from, to: Math.min(end, from + REQUEST_SECONDS_MAX - 1) };
+    /** @type {Series} */
+    const { columns } = await ask("pages/series", { ...seriesParams(station, part, units), partial: "deny" }, signal);
+    for (const { variable: id, interval: seconds, level, sensor, stored } of columns.filter(numberCount)) {
+      const key = [id, seconds, level, sensor].join();
+      const before = found.get(key);
+      found.set(key, { variable: id, interval: seconds, level, sensor, count: (before?.count ?? 0) + stored.count, first: before?.first ?? stored.first, last: stored.last });
+    }
+  }
+  return [...found.values()];
+}
+
+/** @type {(column: Column) => number} */
+const numberCount = ({ values, badValues }) => [...values, ...badValues].filter((value) => typeof value === "number").length;
 
 /** @type {(a: Quantity, b: Quantity) => boolean} */
 export const sameSensor = (a, b) => a.interval === b.interval && a.level === b.level && a.sensor === b.sensor;
@@ -39,13 +85,22 @@ export const companion = (series, column, id) => series.columns.find((other) => 
  * @type {(series: Series, id: string) => Column | undefined}
  */
 export function mainColumn({ columns }, id) {
-  const size = (/** @type {Column} */ column) => numericRows(column).length;
   const daily = (/** @type {Column} */ column) => Number(column.interval >= DAY && id !== PRECIPITATION);
-  return columns.filter((column) => column.variable === id && size(column)).sort((a, b) => daily(a) - daily(b) || size(b) - size(a) || a.interval - b.interval)[0];
+  return columns.filter((column) => column.variable === id && numberCount(column)).sort((a, b) => daily(a) - daily(b) || numberCount(b) - numberCount(a) || a.interval - b.interval)[0];
 }
 
 /** @type {(column: Column) => number[]} */
 export const numericRows = ({ values }) => [...values.keys()].filter((row) => typeof values[row] === "number");
+
+/**
+ * The longest time between two values that is no gap: three times the usual interval, and more than an hour.
+ * @type {(series: Series, column: Column) => number}
+ */
+export function gapSeconds({ time, spacing }, column) {
+  const rows = numericRows(column);
+  const steps = rows.slice(1).map((row, i) => time[row] - time[rows[i]]).sort((a, b) => a - b);
+  return Math.max(3700, spacing, 3 * (steps[steps.length >> 1] ?? 0));
+}
 
 /** @type {(column: Quantity) => string} */
 export const columnLabel = (column) => [variable(column.variable), interval(column.interval), column.level && `${column.level} m`, column.sensor && `sensor ${column.sensor + 1}`].filter(Boolean).join(", ");

@@ -36,8 +36,10 @@ export function stationControls(views, go) {
       from.disabled = to.disabled = wholeRecord;
       if (![from, to].some((input) => input === document.activeElement)) [from.value, to.value] = [localDate(range.from, zone), localDate(range.to, zone)];
       const local = stationZone(stations[0]);
-      zones.replaceChildren(...optionList({ ...(local !== UTC && { "": local.label }), UTC: "UTC" }));
-      zones.value = zone === UTC ? "UTC" : "";
+      const options = optionList({ ...(local !== UTC && { "": local.label }), ...(state.zone && { [state.zone]: zone.label }), UTC: "UTC" });
+      // A refresh must not close the open list.
+      if (options.map(({ textContent }) => textContent).join("") !== zones.textContent) zones.replaceChildren(...options);
+      zones.value = state.zone || (zone === UTC ? "UTC" : "");
       search.hidden = stations.length > 1;
       compared.hidden = !search.hidden;
       compared.replaceChildren(...stations.slice(1).map(({ key }) => chip(key, () => go({ compare: "" }))));

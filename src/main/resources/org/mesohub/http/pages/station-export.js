@@ -1,25 +1,25 @@
 /** The meteogram's data for other programs. */
 
-import { url } from "./ask.js";
 import { statisticsUrl, tableUrl } from "./download-url.js";
 import { aggregation } from "./meteogram.js";
 import { resolution } from "./range.js";
 import { codeBlock, downloadLink, snippets } from "./snippets.js";
+import { imageUrl } from "./station-share.js";
 import { displayUnits, selection } from "./statistics.js";
-import { HOUR, iso, localDate } from "./time.js";
+import { iso, localDate } from "./time.js";
 import { press, toggleGroup } from "./widgets.js";
 import { h } from "./words.js";
 
 /** @type {(context: import("./station.js").Context) => HTMLElement} */
 export function exportSection(context) {
-  const { stations, range, units, zone } = context;
+  const { state, stations, range, units, zone } = context;
   const [station] = stations;
   const every = resolution(range);
   const csv = every
     ? statisticsUrl("csv", { ...selection(station, context), ...aggregation(station, every) })
     : tableUrl("csv", [station], [], [`time>=${iso(range.from)}`, `time<=${iso(range.to)}`, ".qc=remove", `.units=${displayUnits(units)}`]);
   const texts = snippets(csv, "csv", !every);
-  if (!every) texts.Image = String(url("plot.png", { station: station.key, to: iso(range.to), hours: (range.to - range.from) / HOUR, units }));
+  if (!every) texts.Image = imageUrl(context, !state.from && !state.time);
 
   const code = h("div", {}, codeBlock(texts.curl));
   const choice = toggleGroup("Program", Object.keys(texts).map((name) => [name, name]), "curl", (name) => {

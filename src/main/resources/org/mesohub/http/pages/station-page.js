@@ -1,3 +1,130 @@
-/** SKELETON */
+/** The page of a station: the parts of the map's panel, with its history and the links to share. */
 
-export function show() {}
+import { historyOf } from "./edits.js";
+import { stationView } from "./station.js";
+import { historyLists } from "./station-history.js";
+import { needsToken, shareOffers } from "./station-share.js";
+import { stationAddress } from "./station-summary.js";
+import { errorMessage, replaceContent } from "./widgets.js";
+import { h } from "./words.js";
+
+/** @typedef {import("./station.js").Context} Context */
+
+const REFRESH_MS = 10_000;
+
+/** @type {Record<string, string>} */
+let state = {};
+/** @type {ReturnType<typeof layOut> | undefined} */
+let page;
+
+/** @type {import("./station.js").Navigate} */
+function go(changes) {
+  location.hash = stationAddress("station", { ...state, ...changes, ...(changes.hours && { time: "" }) }); // the page has no control for the map's time
+}
+
+/** @type {(id: string, title: string, ...children: HTMLElement[]) => HTMLElement} */
+const card = (id, title, ...children) => h("section", { id, className: "card", hidden: true }, h("h2", {}, title), children);
+
+/** Lists a station's history, and leaves it alone while nothing changes or a withdrawal is being entered. */
+function historyCard() {
+  const zoneName = h("small");
+  const lists = h("div", { className: "columns" });
+  const element = card("history", "History", lists);
+  element.firstElementChild?.append(zoneName);
+  let rendered = "";
+  return {
+    element,
+
+    /** @param {Context} context */
+    async update(context) {
+      try {
+        const history = await historyOf(context.stations[0], context.signal);
+        const version = JSON.stringify([history, context.edits, context.zone.id]);
+        if (version === rendered || lists.querySelector("form:not([hidden])")) return;
+        rendered = version;
+        zoneName.textContent = ` ${context.zone.label}`;
+        replaceContent(lists, historyLists(history, context));
+      } catch (failure) {
+        if (context.signal.aborted) return;
+        rendered = "";
+        lists.replaceChildren(errorMessage(failure));
+      }
+    },
+  };
+}
+
+function shareCard() {
+  const offers = h("div", { className: "columns" });
+  let live = true;
+  /** @type {Promise<boolean> | undefined} */
+  let restricted;
+  let rendered = "";
+
+  /** @param {Context} context */
+  async function update(context) {
+    restricted ??= needsToken(context.stations[0].key).catch(() => {
+      restricted = undefined;
+      return false;
+    });
+    const onLive = (/** @type {boolean} */ chosen) => {
+      live = chosen;
+      update(context);
+    };
+    const elements = shareOffers(context, { restricted: await restricted, live, onLive });
+    const version = JSON.stringify([elements.map(({ textContent }) => textContent), context.range]);
+    if (version !== rendered) replaceContent(offers, elements);
+    rendered = version;
+  }
+  return { element: card("share", "Share", offers), update };
+}
+
+/**
+ * @param {HTMLElement} element
+ * @param {string} key
+ */
+function layOut(element, key) {
+  const heading = h("h1", {}, key);
+  const subtitle = h("p", { className: "fine" });
+  const onMap = h("a", { hidden: true }, "Show on the map");
+  const cards = [historyCard(), shareCard()];
+  const view = stationView("station-page", go, (context) => {
+    const [station] = context?.stations ?? [];
+    document.title = heading.textContent = station ? station.name || station.id : "Station not found";
+    subtitle.textContent = station ? [station.key, station.networkName].filter(Boolean).join(", ") : "";
+    onMap.hidden = station?.latitude == null;
+    if (station) onMap.href = stationAddress("map", { ...state, station: station.key });
+    for (const { element: section, update } of cards) {
+      section.hidden = !context;
+      if (context) update(context);
+    }
+  });
+  view.body.classList.add("card");
+  element.replaceChildren(h("header", {}, heading, subtitle, onMap), view.body, ...cards.map((one) => one.element));
+  element.scrollTop = 0;
+  const refresh = () => document.hidden || view.show(state, true);
+  const timer = setInterval(refresh, REFRESH_MS);
+  document.addEventListener("visibilitychange", refresh);
+  return {
+    key,
+    view,
+    close() {
+      clearInterval(timer);
+      document.removeEventListener("visibilitychange", refresh);
+      view.stop();
+      element.replaceChildren();
+    },
+  };
+}
+
+/** @type {(element: HTMLElement, shown: Record<string, string>) => void} */
+export function show(element, shown) {
+  state = shown;
+  if (page?.key !== state.station) hide();
+  page ??= layOut(element, state.station);
+  page.view.show(state, false);
+}
+
+export function hide() {
+  page?.close();
+  page = undefined;
+}

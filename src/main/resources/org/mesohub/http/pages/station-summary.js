@@ -1,14 +1,21 @@
-/** The head of the station panel: metadata and latest values. */
+/** The head of a station: its metadata, state and latest values. */
 
-import { latestReport } from "./range.js";
+import { MARK_NAMES } from "./marks.js";
 import { COMPASS, SECTOR_DEGREES } from "./rose.js";
 import { sitedAt } from "./search.js";
-import { PRECIPITATION, columnLabel, companion, mainColumn, numericRows, reports } from "./series.js";
-import { DAY, UTC, localDate, localTime, stationZone } from "./time.js";
+import { PRECIPITATION, columnLabel, companion, gapSeconds, mainColumn, numericRows } from "./series.js";
+import { UTC, localDate, localTime, parseTime, stationZone } from "./time.js";
 import { figures, note, quantity } from "./widgets.js";
 import { count, h, span } from "./words.js";
 
+/** @typedef {import("./search.js").Station} Station */
+/** @typedef {import("./time.js").Zone} Zone */
+/** @typedef {Record<string, any> & {state: string, units: Record<string, string>}} Health A row of /overview.json, with its units. */
+
 const METRES_PER_FOOT = 0.3048;
+
+/** The parameters of an address that decide what is shown of a station. */
+export const PARAMETERS = ["station", "compare", "tab", "hours", "from", "to", "time", "zone", "coverage"];
 
 /** Of each group, the first variable that the station reports. */
 const LATEST = [
@@ -16,7 +23,46 @@ const LATEST = [
   ["air_pressure_at_mean_sea_level", "altimeter_setting", "surface_air_pressure"], [PRECIPITATION, "precipitation_since_local_midnight", "precipitation_since_0000_utc"],
 ];
 
-/** @type {(station: import("./search.js").Station, context: import("./station.js").Context) => HTMLElement} */
+/** @type {(page: "map" | "station", state: Record<string, string>) => string} */
+export function stationAddress(page, state) {
+  const given = PARAMETERS.filter((name) => state[name] && !(name === "hours" && state.hours === "24"));
+  return `#/${page}?${new URLSearchParams(given.map((name) => [name, state[name]]))}`.replaceAll("%2F", "/").replaceAll("%3A", ":");
+}
+
+/**
+ * The station's row of the overview; null if it has none, as a retired station, or if the overview fails.
+ * @type {(station: Station, units: string, get: import("./station-find.js").Get) => Promise<Health | null>}
+ */
+export async function healthOf({ key }, units, get) {
+  const overview = await get("overview.json", { station: key, units, wait: "0" }).catch(() => null);
+  return overview?.stations.length ? { ...overview.stations[0], units: overview.units } : null;
+}
+
+/** @param {number} time */
+function ageText(time) {
+  const age = Date.now() / 1000 - time;
+  if (age < -60) return "dated in the future";
+  return age < 60 ? "just now" : `${span(age - (age % 60))} ago`;
+}
+
+/** @type {(station: Station, health: Health | null, zone: Zone) => HTMLElement} */
+export function statusLine(station, health, zone) {
+  const last = health?.time ? parseTime(health.time) : station.last;
+  return h("p", { className: "status" },
+    health && h("strong", { className: "health", "data-state": health.state }, health.state),
+    last === null ? " No report is known." : ` Last report ${ageText(last)}, at ${localTime(last, zone)} ${zone.label}.`,
+    health?.interval ? ` It usually reports every ${span(health.interval)}.` : null);
+}
+
+/** @type {(health: Health | null, zone: Zone) => HTMLElement | ""} */
+export function findings(health, zone) {
+  /** @type {string[]} */
+  const texts = health?.findings ?? [];
+  const local = (/** @type {string} */ text) => text.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => localTime(parseTime(time), zone));
+  return texts.length ? h("ul", { className: "findings", ariaLabel: "Open findings" }, texts.map((text) => h("li", {}, local(text)))) : "";
+}
+
+/** @type {(station: Station, context: import("./station.js").Context) => HTMLElement} */
 export function metadata(station, { range, units, zone }) {
   const { latitude, longitude, elevation, first, last } = sitedAt(station, range.to);
   // The first row brings a position, but is no move.
@@ -35,25 +81,35 @@ export function metadata(station, { range, units, zone }) {
 }
 
 /**
- * The last value of each main variable in the last day of the record, whatever range is shown.
- * @type {import("./station.js").StationView}
+ * The last value of each main variable, and today's figures. A value is old if its station is late or silent, or if a gap follows it.
+ * @type {(series: import("./series.js").Series, health: Health | null, zone: Zone) => HTMLElement}
  */
-export async function latestValues(station, context) {
-  const to = latestReport(station);
-  const series = await reports(station, { ...context, range: { from: to - DAY, to } });
+export function latestValues(series, health, zone) {
+  const overdue = ["late", "silent"].includes(health?.state ?? "");
   const values = LATEST.flatMap((ids) => ids.flatMap((id) => mainColumn(series, id) ?? []).slice(0, 1)).map((column) => {
-    const [row] = numericRows(column).slice(-1);
-    const age = Date.now() / 1000 - series.time[row];
-    return [columnLabel(column), describe(series, column, row), (age < 60 ? "just now" : `${span(age - (age % 60))} ago`) + (column.refused.includes(row) ? ", suspect" : "")];
+    const row = numericRows(column).at(-1);
+    if (row === undefined) return [columnLabel(column), "–", "flagged bad", "old"];
+    const time = series.time[row];
+    const old = overdue || Date.now() / 1000 - time > Math.max(gapSeconds(series, column), 3 * column.interval, 3 * (health?.interval ?? 0));
+    const marks = new Set([...MARK_NAMES.filter((mark) => column[mark]?.includes(row)), column.refused.includes(row) && "suspect", column.bad?.some((later) => later > row) && "newer ones flagged bad"]);
+    return [columnLabel(column), describe(series, column, row), [`${old ? "old: " : ""}${ageText(time)}`, ...marks].filter(Boolean).join(", "), old ? "old" : ""];
   });
-  return [values.length ? figures(values) : note("No current values.")];
+  return values.length ? figures([...values, ...(health ? todaysFigures(health, zone) : [])]) : note("No current values.");
+}
+
+/** @type {(health: Health, zone: Zone) => string[][]} */
+function todaysFigures({ today_min: low, today_max: high, today_rain: rain, zone: id, state, units }, zone) {
+  const since = `${state === "silent" ? "incomplete, " : ""}since 00:00${id === zone.id ? "" : ` ${id}`}`;
+  return [
+    low !== null && ["Today's low, high", `${quantity(low, units.today_min)}, ${quantity(high, units.today_max)}`, since, "today-extremes"],
+    rain !== null && ["Rain today", quantity(rain, units.today_rain), since, "today-rain"],
+  ].filter((figure) => figure !== false);
 }
 
 /** @type {(series: import("./series.js").Series, column: import("./series.js").Column, row: number) => string} */
 function describe(series, column, row) {
   const value = Number(column.values[row]);
   const text = quantity(value, column.unit);
-  if (column.variable === PRECIPITATION && value > 0 && text.startsWith("0 ")) return "Trace";
   if (column.variable !== "wind_speed") return text;
   if (value === 0) return "Calm";
   const direction = companion(series, column, "wind_from_direction")?.values[row];

@@ -1,21 +1,24 @@
-/** The station panel: turns the address into a context, and shows one view of it. */
+/** The body of the station panel and of the station page: turns the address into a context, and shows one view of it. */
 
-import { showPartial } from "./ask.js";
+import { askPartial, showPartial } from "./ask.js";
 import { availability } from "./availability.js";
 import { climate } from "./climate.js";
+import { listEdits } from "./edits.js";
 import { aggregation, meteogram } from "./meteogram.js";
+import { PeriodEditor } from "./period-form.js";
 import { precipitation } from "./precipitation.js";
-import { periodOfRecord, requestedRange, resolution, wholeDays } from "./range.js";
+import { latestReport, periodOfRecord, requestedRange, resolution, wholeDays } from "./range.js";
 import { windRose } from "./rose.js";
-import { lookUp, sitedAt } from "./search.js";
+import { sitedAt } from "./search.js";
 import { reports } from "./series.js";
 import { stationControls } from "./station-controls.js";
 import { exportSection } from "./station-export.js";
-import { latestValues, metadata } from "./station-summary.js";
+import { NotFound, findStation, notFound } from "./station-find.js";
+import { PARAMETERS, findings, healthOf, latestValues, metadata, stationAddress, statusLine } from "./station-summary.js";
 import { statistics } from "./statistics.js";
 import { periodTable, reportTable } from "./table.js";
-import { UTC, stationZone } from "./time.js";
-import { errorMessage } from "./widgets.js";
+import { DAY, chosenZone, stationZone } from "./time.js";
+import { errorMessage, replaceContent } from "./widgets.js";
 import { h } from "./words.js";
 
 /** @typedef {import("./search.js").Station} Station */
@@ -30,6 +33,9 @@ import { h } from "./words.js";
  * @property {{cluster: string, state: string}[]} peers requests add the outcomes of other clusters
  * @property {AbortSignal} signal
  * @property {Navigate} go
+ * @property {import("./edits.js").Edit[] | null} edits of the stations; null if the reader may not list them
+ * @property {() => void} reload shows the effect of an edit
+ * @property {(chart: HTMLElement, selection: import("./period-form.js").Selection) => void} [select] charts are read-only without it
  */
 /** @typedef {(station: Station, context: Context) => Promise<HTMLElement[]>} StationView */
 /**
@@ -45,7 +51,7 @@ import { h } from "./words.js";
 /** @type {StationView} */
 async function table(station, context) {
   const every = resolution(context.range);
-  return every ? periodTable(await statistics(station, context, aggregation(station, every)), every) : reportTable(await reports(station, context), context.zone);
+  return every ? periodTable(await statistics(station, context, aggregation(station, every)), every, station, context) : reportTable(await reports(station, context), context.zone);
 }
 
 /** @type {(view: StationView) => View["render"]} */
@@ -61,27 +67,6 @@ const VIEWS = [
   { id: "wind", label: "Wind rose", render: perStation(windRose) },
   { id: "availability", label: "Availability", render: perStation(availability), wholeRecord: true },
 ];
-const PARAMETERS = ["station", "compare", "tab", "hours", "from", "to", "time", "zone", "units", "coverage"];
-
-/** @type {ReturnType<typeof layOut> | undefined} */
-let parts;
-let pending = new AbortController();
-
-/**
- * @param {HTMLElement} panel
- * @param {string} key
- * @param {Navigate} go
- */
-function layOut(panel, key, go) {
-  const subtitle = h("p");
-  const summary = h("div", { className: "summary" });
-  const controls = stationControls(VIEWS.map(({ id, label }) => [id, label]), go);
-  const content = h("div", { className: "content" });
-  const body = h("div", { className: "body" }, summary, controls.elements, content);
-  const close = h("button", { className: "close", type: "button", ariaLabel: "Close", onclick: () => go({ station: "" }) }, "×");
-  panel.replaceChildren(h("header", {}, h("h1", {}, key.slice(key.indexOf("/") + 1)), subtitle, close), body);
-  return { key, subtitle, summary, controls, content, body, requested: "", rendered: "" };
-}
 
 /** @type {(view: View, state: Record<string, string>, stations: Station[], zone: Context["zone"]) => Context["range"]} */
 function rangeOf({ wholeRecord, daysMin }, state, stations, zone) {
@@ -93,54 +78,157 @@ function rangeOf({ wholeRecord, daysMin }, state, stations, zone) {
 }
 
 /**
- * @param {HTMLElement} panel
- * @param {Record<string, string>} state
+ * @param {"station" | "station-page"} id of the element that holds the body
  * @param {Navigate} go
- * @param {boolean} refresh whether to look for new reports although the address is the same
+ * @param {(context: Context | null) => void} onUpdate receives null if there is no such station
  */
-export async function showStation(panel, state, go, refresh) {
-  if (parts?.key !== state.station || !parts.body.isConnected) parts = layOut(panel, state.station, go);
-  const shown = parts;
-  const requested = JSON.stringify(PARAMETERS.map((name) => state[name]));
-  if (requested === shown.requested && (!refresh || shown.body.ariaBusy)) return;
-  if (requested !== shown.requested) shown.body.ariaBusy = "true";
-  shown.requested = requested;
-  pending.abort();
-  const { signal } = (pending = new AbortController());
-  try {
-    await update(shown, state, go, signal);
-  } catch (failure) {
-    if (signal.aborted) return;
-    shown.rendered = "";
-    shown.content.replaceChildren(errorMessage(failure));
+export function stationView(id, go, onUpdate) {
+  const summary = h("div", { className: "summary" });
+  const site = h("div", { className: "site" });
+  const controls = stationControls(VIEWS.map((view) => [view.id, view.label]), go);
+  const content = h("div", { className: "content" });
+  const editor = new PeriodEditor();
+  const body = h("div", { className: "body station-view" }, summary, site, controls.elements, content, editor.status);
+  /** @type {Record<string, string>} */
+  let state = {};
+  let [requested, rendered, loading] = ["", "", false];
+  let pending = new AbortController();
+  /** @type {((health: import("./station-summary.js").Health | null) => void) | undefined} */
+  let showSummary;
+
+  /** @type {(signal: AbortSignal) => Promise<{context: Context, view: View}>} */
+  async function resolve(signal) {
+    const view = VIEWS.find((one) => one.id === state.tab) ?? VIEWS[0];
+    /** @type {(stations: Station[]) => Context} */
+    const contextOf = (stations) => {
+      const zone = chosenZone(state.zone, sitedAt(stations[0], rangeOf(view, state, stations, stationZone(stations[0])).to));
+      return { state, stations, zone, range: rangeOf(view, state, stations, zone), units: state.units, peers: [], signal, go, edits: [], reload: load };
+    };
+    const hasReports = async (/** @type {Station} */ station) => {
+      const context = contextOf([station]);
+      const found = await reports(station, { ...context, range: { from: Math.max(context.range.from, context.range.to - 31 * DAY), to: context.range.to } });
+      showPartial(id, context.peers);
+      return found.time.length > 0;
+    };
+    const keys = new Set(state.compare ? [state.station, state.compare] : [state.station]);
+    const context = contextOf(await Promise.all([...keys].map((key) => findStation(key, signal, hasReports))));
+    context.select = (chart, selection) => editor.open(chart, selection, context);
+    return { context, view };
   }
-  shown.body.ariaBusy = null;
+
+  /** @param {AbortSignal} signal */
+  async function update(signal) {
+    const { context, view } = await resolve(signal);
+    const { stations, zone, units } = context;
+    const [station] = stations;
+    const last = latestReport(station);
+    const [latest, health, edits] = await Promise.all([
+      reports(station, { ...context, range: { from: last - DAY, to: last } }).catch((failure) => ({ failure, columns: [] })),
+      healthOf(station, units, (path, params) => askPartial(path, params, signal)),
+      listEdits(stations, signal).catch(() => null),
+    ]);
+    signal.throwIfAborted();
+    context.edits = edits;
+    body.classList.remove("unknown");
+    controls.update(context, view);
+    showSummary = (row) => summary.replaceChildren(
+      statusLine(station, row, zone), findings(row, zone), "failure" in latest ? errorMessage(latest.failure) : latestValues(latest, row, zone));
+    showSummary(health);
+    site.replaceChildren(metadata(station, context));
+    onUpdate(context);
+
+    // A refresh leaves the content alone, with its scroll positions, unless the data changed and no period is being selected.
+    const version = JSON.stringify([requested, context.range, stations, edits, latest.columns]);
+    const isInUse = () => !body.ariaBusy && content.querySelector(".selection:not([hidden]), form");
+    if (version === rendered || isInUse()) return;
+    const elements = await view.render(context);
+    signal.throwIfAborted();
+    if (isInUse()) return;
+    content.style.minHeight = `${content.offsetHeight}px`; // charts get their height later
+    const { scrollTop } = body;
+    replaceContent(content, [...elements, view.exports ? exportSection(context) : ""]);
+    requestAnimationFrame(() => {
+      content.style.minHeight = "";
+      body.scrollTop = scrollTop;
+    });
+    showPartial(id, context.peers);
+    rendered = context.peers.every((peer) => peer.state === "OK") ? version : "";
+  }
+
+  /** @param {unknown} failure */
+  function fail(failure) {
+    rendered = "";
+    if (failure instanceof NotFound) {
+      const page = id === "station" ? "map" : "station";
+      body.classList.add("unknown");
+      replaceContent(content, [notFound(failure, (key) => stationAddress(page, { ...state, station: key, compare: "" }))]);
+      onUpdate(null);
+      return;
+    }
+    showSummary?.(null); // the values age, and the state is no longer known
+    if (body.ariaBusy || !content.querySelector("form")) content.replaceChildren(errorMessage(failure));
+  }
+
+  async function load() {
+    pending.abort();
+    const { signal } = (pending = new AbortController());
+    loading = true;
+    try {
+      await update(signal);
+    } catch (failure) {
+      if (signal.aborted) return;
+      fail(failure);
+    }
+    loading = false;
+    body.ariaBusy = null;
+  }
+
+  return {
+    body,
+    stop: () => pending.abort(),
+
+    /**
+     * @param {Record<string, string>} shown
+     * @param {boolean} refresh whether to look for new reports although the address is the same
+     */
+    show(shown, refresh) {
+      const wanted = JSON.stringify([...PARAMETERS, "units"].map((name) => shown[name]));
+      if (wanted === requested && (!refresh || loading)) return;
+      if (wanted !== requested) {
+        body.ariaBusy = "true";
+        editor.close();
+      }
+      [state, requested] = [shown, wanted];
+      load();
+    },
+  };
 }
 
-/** @type {(shown: ReturnType<typeof layOut>, state: Record<string, string>, go: Navigate, signal: AbortSignal) => Promise<void>} */
-async function update(shown, state, go, signal) {
-  const stations = await Promise.all([...new Set([state.station, state.compare])].filter(Boolean).map((key) => lookUp(key, signal)));
-  const [station] = stations;
-  const view = VIEWS.find(({ id }) => id === state.tab) ?? VIEWS[0];
-  const zone = state.zone === "UTC" ? UTC : stationZone(sitedAt(station, rangeOf(view, state, stations, stationZone(station)).to));
-  /** @type {Context} */
-  const context = { state, stations, zone, range: rangeOf(view, state, stations, zone), units: state.units, peers: [], signal, go };
-  shown.subtitle.textContent = [station.name, station.networkName || `Network ${station.network}`].filter(Boolean).join(", ");
-  shown.controls.update(context, view);
+/** @type {{key: string, view: ReturnType<typeof stationView>, link: HTMLAnchorElement} | undefined} */
+let panel;
 
-  // A refresh without new reports leaves the content alone, with its scroll positions.
-  const version = JSON.stringify([shown.requested, context.range, stations]);
-  const [latest, content] = await Promise.all([
-    latestValues(station, context).catch((failure) => [errorMessage(failure)]),
-    version !== shown.rendered && view.render(context),
-  ]);
-  signal.throwIfAborted();
-  shown.summary.replaceChildren(metadata(station, context), ...latest);
-  if (content) {
-    const { scrollTop } = shown.body;
-    shown.content.replaceChildren(...content, view.exports ? exportSection(context) : "");
-    requestAnimationFrame(() => { shown.body.scrollTop = scrollTop; });
+/**
+ * Shows a station in the panel of the map.
+ * @param {HTMLElement} element
+ * @param {Record<string, string>} state
+ * @param {Navigate} go
+ * @param {boolean} refresh
+ */
+export function showStation(element, state, go, refresh) {
+  const key = state.station;
+  if (panel?.key !== key || !panel.view.body.isConnected) {
+    panel?.view.stop();
+    const subtitle = h("p");
+    const link = h("a", { className: "to-page" }, "Station page");
+    const view = stationView("station", go, (context) => {
+      const [station] = context?.stations ?? [];
+      subtitle.textContent = station ? [station.name, station.networkName || `Network ${station.network}`].filter(Boolean).join(", ") : "";
+      link.hidden = !context;
+    });
+    const close = h("button", { className: "close", type: "button", ariaLabel: "Close", onclick: () => go({ station: "" }) }, "×");
+    element.replaceChildren(h("header", {}, h("h1", {}, key.slice(key.indexOf("/") + 1)), subtitle, link, close), view.body);
+    panel = { key, view, link };
   }
-  showPartial("station", context.peers);
-  shown.rendered = context.peers.every((peer) => peer.state === "OK") ? version : "";
+  panel.link.href = stationAddress("station", state);
+  panel.view.show(state, refresh);
 }

@@ -1,18 +1,19 @@
 /** A station's values as tables, newest first. */
 
+import { MARK_NAMES, periodSpans, seriesMeasurand } from "./marks.js";
 import { columnLabel } from "./series.js";
 import { bySeries, isSeriesOf, sum } from "./statistics.js";
 import { localTime } from "./time.js";
 import { emptyState, note, percent } from "./widgets.js";
-import { VARIABLES, count, h, number, unit, variable } from "./words.js";
+import { VARIABLES, count, h, number, reading, unit, variable } from "./words.js";
 
 /** @typedef {import("./series.js").Series} Series */
 /** @typedef {import("./time.js").Zone} Zone */
 
 const PAGE_ROWS = 100;
 
-/** @type {(value: number | string | null | undefined) => string} */
-const cell = (value) => (typeof value === "string" ? value : number(value));
+/** @type {(value: number | string | null | undefined, code?: string) => string} */
+const cell = (value, code = "") => (typeof value === "string" ? value : reading(value, code) === "T" ? "T" : number(value));
 
 /**
  * "Temperature, 1h" for `air_temperature_1h`.
@@ -27,7 +28,7 @@ export function seriesLabel(name) {
  * @template T
  * @param {string[][]} headings name and detail
  * @param {T[]} rows oldest first
- * @param {(row: T) => string[]} cells
+ * @param {(row: T) => (string | (string | HTMLElement)[])[]} cells
  * @returns {HTMLElement}
  */
 function pagedTable(headings, rows, cells) {
@@ -45,32 +46,54 @@ function pagedTable(headings, rows, cells) {
   return h("div", {}, h("div", { className: "values", tabIndex: 0 }, h("table", {}, head, body)), more);
 }
 
+/** @type {(words: string[]) => HTMLElement[]} */
+const markWords = (words) => words.map((word) => h("em", { className: "mark" }, ` ${word}`));
+
+/**
+ * The cells of a column by row. A value that is flagged as bad is struck out.
+ * @type {(column: import("./series.js").Column) => (row: number) => (string | HTMLElement)[]}
+ */
+function reportCells(column) {
+  const bad = new Map(column.bad?.map((row, i) => [row, column.badValues[i]]));
+  return (row) => [
+    bad.has(row) ? h("s", {}, cell(bad.get(row), column.unit)) : cell(column.values[row], column.unit) + (column.refused.includes(row) ? " ×" : ""),
+    ...markWords(MARK_NAMES.filter((mark) => column[mark]?.includes(row))),
+  ];
+}
+
 /** @type {(series: Series, zone: Zone) => HTMLElement[]} */
 export function reportTable(series, zone) {
   const { time, columns } = series;
+  const cells = columns.map(reportCells);
   return [
     pagedTable(
       [["Time", zone.label], ...columns.map((column) => [columnLabel(column), unit(column.unit)])],
       [...time.keys()],
-      (row) => [localTime(time[row], zone), ...columns.map(({ values, refused }) => cell(values[row]) + (refused.includes(row) ? " ×" : ""))],
+      (row) => [localTime(time[row], zone), ...cells.map((of) => of(row))],
     ),
     ...qualityNotes(series, zone, ""),
   ];
 }
 
-/** @type {(periods: import("./statistics.js").Period[], every: string) => HTMLElement[]} */
-export function periodTable(periods, every) {
+/** @type {(periods: import("./statistics.js").Period[], every: string, station: import("./search.js").Station, context: import("./station.js").Context) => HTMLElement[]} */
+export function periodTable(periods, every, station, context) {
+  const bounds = new Map(periods.map((period) => [period.period, period]));
   const columns = [...bySeries(periods)].flatMap(([name, series]) => {
     const byLabel = new Map(series.map((period) => [period.period, period]));
+    const spans = periodSpans(series, seriesMeasurand(station, series[0]), context);
+    const marks = (/** @type {string} */ label) => {
+      const { start = 0, end = 0 } = bounds.get(label) ?? {};
+      return markWords(MARK_NAMES.filter((mark) => spans.some((span) => span.mark === mark && span.from < end && span.to >= start)).map((mark) => `${mark} values`));
+    };
     return [
       ...(name === "precipitation" ? ["sum"] : ["min", "mean", "max"]).map((stat) => ({
         heading: [seriesLabel(name), `${stat}, ${unit(series[0].unit)}`],
         text: (/** @type {string} */ label) => cell(byLabel.get(label)?.stat[stat]),
       })),
-      { heading: [seriesLabel(name), "coverage"], text: (/** @type {string} */ label) => percent(byLabel.get(label)?.coverage ?? 0) },
+      { heading: [seriesLabel(name), "coverage"], text: (/** @type {string} */ label) => [percent(byLabel.get(label)?.coverage ?? 0), ...marks(label)] },
     ];
   });
-  const labels = [...new Set(periods.map(({ period }) => period))].sort();
+  const labels = [...bounds.keys()].sort();
   return [
     pagedTable([["Period", every], ...columns.map(({ heading }) => heading)], labels, (label) => [label, ...columns.map(({ text }) => text(label))]),
     note(`A ${every} without data has no row. Ranges of up to 31 days list every report and variable.`),
@@ -88,6 +111,7 @@ export function qualityNotes({ columns, impossible, corrections, spacing }, zone
   const remarks = note(
     spacing && `${prefix}The reports are thinned, keeping their extremes; a shorter range has all.`,
     flagged && `${prefix}Crosses are values that their source flagged as suspect: ${count(flagged)} in this period.`,
+    columns.some(({ bad }) => bad) && `${prefix}Values that are flagged bad are left out of all statistics; they are grey dots in charts, and struck out in the table.`,
     omitted && `${prefix}${count(omitted)} ${omitted === 1 ? "value that failed a quality check is" : "values that failed a quality check are"} omitted: ${names}.`,
   );
   if (!corrections.length) return [remarks];

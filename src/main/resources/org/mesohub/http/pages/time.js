@@ -32,12 +32,53 @@ export const addDays = (date, days) => iso(parseTime(date) + days * DAY).slice(0
 /** @type {(text?: string) => boolean} */
 export const isDate = (text = "") => /^[12]\d{3}-\d\d-\d\d$/.test(text) && Number.isFinite(parseTime(text));
 
-/** @type {(date: string, zone: Zone) => number} */
-export function startOfDay(date, zone) {
-  const wall = parseTime(date);
+/**
+ * The instant of a local time such as `2018-03-16T22:30`, or of one with an offset; NaN for any other text. A repeated time is the
+ * first of the two, and a skipped one lies after the clock change.
+ * @type {(text: string, zone: Zone) => number}
+ */
+export function parseLocal(text, zone) {
+  const [, time, offset] = /^([12]\d{3}-\d\d-\d\dT\d\d:\d\d(?::\d\d)?)(Z|[-+ ]\d\d:\d\d)?$/.exec(text) ?? [];
+  const wall = parseTime(time + (offset?.replace(" ", "+") ?? "Z")); // a plus sign in a URL arrives as a space
+  if (offset || Number.isNaN(wall)) return wall;
   // Around a clock change, the offset of the day before or that of the day after applies.
   const [early, late] = [wall - zone.offset(wall - DAY), wall - zone.offset(wall + DAY)].sort((a, b) => a - b);
-  return localDate(early, zone) === date ? early : late;
+  return early + zone.offset(early) === wall ? early : late;
+}
+
+/** @type {(date: string, zone: Zone) => number} */
+export const startOfDay = (date, zone) => parseLocal(`${date}T00:00`, zone);
+
+/**
+ * The value of a datetime-local input.
+ * @type {(instant: number, zone: Zone, seconds: boolean) => string}
+ */
+export const fieldTime = (instant, zone, seconds) => iso(instant + zone.offset(instant)).slice(0, seconds ? 19 : 16);
+
+/**
+ * A period whose ends are included and may be infinite. A time near a clock change has its offset.
+ * @type {(range: import("./range.js").Range, zone: Zone) => string}
+ */
+export function periodText({ from, to }, zone) {
+  const text = (/** @type {number} */ time) => localTime(time, zone) + (zone.offset(time - HOUR) === zone.offset(time + HOUR) ? "" : ` (${offsetLabel(zone.offset(time))})`);
+  if (!Number.isFinite(from)) return Number.isFinite(to) ? `Until ${text(to)}` : "All times";
+  return Number.isFinite(to) ? `${text(from)} to ${text(to)}` : `From ${text(from)} on`;
+}
+
+/** @param {number} seconds */
+const offsetLabel = (seconds) => `UTC${seconds < 0 ? "−" : "+"}${iso(Math.abs(seconds)).slice(11, 16)}`;
+
+/**
+ * The zone that an address names, else that of the station.
+ * @param {string | undefined} id a name, or an offset such as `-07:00`
+ * @param {{zone: string, longitude: number | null}} station
+ * @returns {Zone}
+ */
+export function chosenZone(id, station) {
+  if (!id) return stationZone(station);
+  const zone = id === "UTC" ? UTC : namedZone(id.replace(/^ /, "+"));
+  if (!zone) throw new Error(`zone: '${id}' is not a time zone; use a name such as America/Denver, an offset such as -07:00, or UTC.`);
+  return zone;
 }
 
 /**
@@ -61,7 +102,7 @@ function namedZone(id) {
     const format = new Intl.DateTimeFormat("en", { timeZone: id, timeZoneName: "longOffset" });
     return {
       id,
-      label: id,
+      label: id.replace(/^[-+]/, (sign) => (sign === "-" ? "UTC−" : "UTC+")),
       offset(instant) {
         const [, sign, hours = 0, minutes = 0, seconds = 0] = /GMT([+−-])(\d+):(\d+)(?::(\d+))?/.exec(format.format(instant * 1000)) ?? [];
         return (sign === "+" ? 1 : -1) * (Number(hours) * HOUR + Number(minutes) * 60 + Number(seconds));

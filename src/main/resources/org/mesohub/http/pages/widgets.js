@@ -1,6 +1,6 @@
 /** Small elements that several views share. */
 
-import { h, number, unit } from "./words.js";
+import { h, reading, unit } from "./words.js";
 
 /** @type {(...sentences: (string | false | 0)[]) => HTMLElement} */
 export const note = (...sentences) => h("p", { className: "fine note" }, sentences.filter(Boolean).join(" "));
@@ -12,12 +12,13 @@ export const emptyState = (text) => h("p", { className: "empty" }, text);
 export const errorMessage = (failure) => h("p", { className: "bad", role: "alert" }, failure instanceof Error ? failure.message : String(failure));
 
 /**
- * A value with its unit, to a tenth except in inches.
+ * A value with its unit, to a tenth except in inches; "Trace" for a trace.
  * @type {(value: number | null | undefined, code: string) => string}
  */
 export function quantity(value, code) {
   if (value == null) return "–";
-  return `${number(code.startsWith("[in_i") ? value : Math.round(value * 10) / 10)}${code === "deg" ? "" : " "}${unit(code)}`;
+  const text = reading(value, code);
+  return text === "T" ? "Trace" : `${text}${code === "deg" ? "" : " "}${unit(code)}`;
 }
 
 /**
@@ -27,11 +28,11 @@ export function quantity(value, code) {
 export const percent = (share) => (share > 0 && share < 0.005 ? "<1%" : `${Math.min(Math.round(100 * share), share < 0.99999 ? 99 : 100)}%`);
 
 /**
- * Key figures, each as label, value and detail.
+ * Key figures, each as label, value, detail and class.
  * @type {(items: string[][]) => HTMLElement}
  */
-export const figures = (items) => h("dl", { className: "figures" }, items.map(([label, value, detail]) =>
-  h("div", {}, h("dt", {}, label), h("dd", {}, h("b", {}, value), detail && h("small", {}, detail)))));
+export const figures = (items) => h("dl", { className: "figures" }, items.map(([label, value, detail, className]) =>
+  h("div", { className }, h("dt", {}, label), h("dd", {}, h("b", {}, value), detail && h("small", {}, detail)))));
 
 /**
  * Buttons of which one is pressed.
@@ -65,3 +66,19 @@ export const chip = (text, onRemove) => h("button", { type: "button", className:
  */
 export const colourKey = (entries) => h("ul", { className: "key" }, entries.map(([colour, text]) =>
   h("li", {}, h("svg", { viewBox: "0 0 1 1" }, h("rect", { width: 1, height: 1, fill: `var(${colour})` })), text)));
+
+/** @type {(label: string, control: HTMLElement) => HTMLElement} */
+export const field = (label, control) => h("label", {}, h("span", {}, label), control);
+
+/**
+ * Replaces the children of an element, and keeps the keyboard focus and the open `details` at their positions.
+ * @type {(parent: HTMLElement, children: (Node | string)[]) => void}
+ */
+export function replaceContent(parent, children) {
+  const controls = () => /** @type {HTMLElement[]} */ ([...parent.querySelectorAll("a, button, select, summary, [tabindex]")]);
+  const focused = controls().findIndex((control) => control === document.activeElement);
+  const open = [...parent.querySelectorAll("details")].map((details) => details.open);
+  parent.replaceChildren(...children);
+  parent.querySelectorAll("details").forEach((details, i) => { details.open = open[i] ?? false; });
+  controls()[focused]?.focus({ preventScroll: true });
+}

@@ -131,6 +131,35 @@ class PagesIT {
   }
 
   @Test
+  void aMeteogramCanBeInTheZoneOfItsStation() throws Exception {
+    String path = "/plot.png?station=1/KSLC&from=2018-03-16T14:00&hours=3&width=300&zone=";
+    assertThat(get(path + "station,solar").body())
+        .isEqualTo(get(path + "-07:00").body())
+        .isNotEqualTo(get(path + "UTC").body());
+    assertThat(get(path + "station").body()).contains("station 1/KSLC has no time zone");
+  }
+
+  @Test
+  void aLiveMeteogramIsRevalidatedOnEachUse() throws Exception {
+    HttpResponse<String> live = get("/plot.png?station=1/KSLC&hours=24&width=300");
+    assertThat(live.statusCode()).isEqualTo(200);
+    assertThat(live.headers().firstValue("cache-control")).contains("private, no-cache");
+  }
+
+  @Test
+  void otherSitesMayFrameOnlyTheEmbeddedPage() throws Exception {
+    String header = "content-security-policy";
+    assertThat(get("/pages/embed.html").headers().firstValue(header).orElseThrow())
+        .startsWith("default-src 'none'")
+        .doesNotContain("frame-ancestors");
+    for (String path : List.of("/", "/pages/index.html", "/pages/icon.svg")) {
+      assertThat(get(path, "accept", "text/html").headers().firstValue(header).orElseThrow())
+          .as(path)
+          .endsWith("frame-ancestors 'self'");
+    }
+  }
+
+  @Test
   void aStationThatNobodyKnowsHasNoPicture() throws Exception {
     HttpResponse<String> answer = get("/plot.png?station=1/NOPE");
     assertThat(answer.statusCode()).isEqualTo(404);
@@ -275,8 +304,11 @@ class PagesIT {
   @Test
   @Tag("long")
   void theFileOfAStationIsAskedForByItsWholeIdAndWithTheTokenOfTheTab() throws Exception {
-    try (Browser browser = CHROMIUM.newBrowser()) {
-      browser.open("http://127.0.0.1:" + node.port() + "/#/map?station=" + encode("9/O'NEIL#2&3+"));
+    try (var own = new NodeFixture(folder.resolve("odd"));
+        Browser browser = CHROMIUM.newBrowser()) {
+      String row = "network,station,time,TMPF\n9,O'NEIL#2&3+,2018-03-16T21:50:00Z,50\n";
+      own.put(row.getBytes(StandardCharsets.UTF_8));
+      browser.open("http://127.0.0.1:" + own.port() + "/#/map?station=" + encode("9/O'NEIL#2&3+"));
       String link = "document.querySelector('#station .elsewhere a')";
       browser.until(link + " !== null");
       assertThat(browser.value(link + ".href")).contains("station=%22O%27NEIL%232%263%2b%22&");

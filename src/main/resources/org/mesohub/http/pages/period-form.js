@@ -1,0 +1,262 @@
+/** The form under a chart that zooms to a selected period, flags it or adjusts it. */
+
+import { MICROS } from "./edits.js";
+import { covers, formatTarget, isGauge } from "./marks.js";
+import { PRECIPITATION, columnLabel, storedValues } from "./series.js";
+import { sum } from "./statistics.js";
+import { DAY, HOUR, fieldTime, iso, parseLocal, periodText } from "./time.js";
+import { errorMessage, field, optionList, press, toggleGroup } from "./widgets.js";
+import { count, h, unit } from "./words.js";
+import { call } from "./write.js";
+
+/** @typedef {import("./range.js").Range} Range */
+/** @typedef {import("./marks.js").Measurand} Measurand */
+/** @typedef {import("./station.js").Context} Context */
+/** @typedef {import("./series.js").Stored} Stored */
+/**
+ * @typedef {object} Selection
+ * @property {Range} range
+ * @property {boolean} aggregated whether the range is that of whole periods rather than of reports
+ * @property {Measurand[]} measurands
+ * @property {(range: Range | null) => void} highlight
+ */
+
+const ZOOM_SECONDS_MIN = 600;
+const ANNOUNCED_MS = 8000;
+const GRADES = { BAD: "Bad: leave out of charts and totals", SUSPECT: "Suspect: mark, but use", GOOD: "Good: override checks and earlier flags" };
+
+/** @type {(of: Measurand) => Record<string, string>} */
+function operations({ variable, unit: code }) {
+  if (variable.endsWith("_direction")) return { rotate: "Rotation, ° clockwise" };
+  const gain = code === "[degF]" ? "Gain, applied in °C" : "Gain (factor)";
+  return isGauge(variable) ? { gain } : { offset: `Offset in ${unit(code)}, added`, gain };
+}
+
+/** @type {(of: Measurand, range: Range, context: Context) => Promise<Stored[]>} */
+const covered = async (of, range, context) => (await storedValues(of.station, range, context)).filter((column) => covers(of, column));
+
+/**
+ * The column that a chart is drawn from: the one with the most values.
+ * @type {(columns: Stored[], of: Measurand) => Stored | undefined}
+ */
+const mainOf = (columns, of) => columns.filter(({ variable }) => variable === of.variable).sort((a, b) => b.count - a.count)[0] ?? columns[0];
+
+/**
+ * How much later than whole periods the rows lie that /stats assigns to them. A value over an interval belongs to the period in which
+ * it ends, or in which its middle lies if the interval exceeds an hour; a table of bare dates keeps them in any zone.
+ * @type {(column: Stored, zone: Context["zone"]) => number}
+ */
+function rowShift({ variable, interval, count: values, first, last }, zone) {
+  if (interval) return interval > HOUR ? interval / 2 : 1;
+  const isDaily = values <= Math.round((last - first) / DAY) + 1;
+  if (isDaily && first % DAY === 0 && last % DAY === 0) return zone.offset(first) - DAY / 2;
+  if (isDaily && [first, last].every((time) => (time + zone.offset(time)) % DAY === 0)) return 0;
+  return isGauge(variable) ? 1 : 0;
+}
+
+/**
+ * The first and last report of whole periods, since rules go by the times of rows.
+ * @type {(of: Measurand, periods: Range, context: Context) => Promise<Range>}
+ */
+async function reportsOf(of, periods, context) {
+  // A period's own rows may lie up to a day outside it.
+  const around = mainOf(await covered(of, { from: periods.from - DAY, to: periods.to + DAY }, context), of);
+  const shift = around ? rowShift(around, context.zone) : 0;
+  const main = mainOf(await covered(of, { from: periods.from + shift, to: periods.to + shift }, context), of);
+  return main ? { from: main.first, to: main.last } : periods;
+}
+
+/** @type {(columns: Stored[]) => string} */
+function countText(columns) {
+  const total = sum(columns.map((column) => column.count));
+  const parts = columns.length > 1 ? ` (${columns.map((column) => `${columnLabel(column)}: ${count(column.count)}`).join("; ")})` : "";
+  const counter = columns.some(({ variable }) => isGauge(variable) && variable !== PRECIPITATION);
+  return `${count(total)} ${total === 1 ? "value" : "values"}${parts}.${counter ? " A counter that is flagged bad also loses the step to its next reading." : ""}`;
+}
+
+/**
+ * @param {Selection} selection
+ * @param {Context} context
+ * @param {(saved: string) => void} onClose receives what was stored; empty for nothing
+ * @returns {HTMLFormElement}
+ */
+function periodForm(selection, context, onClose) {
+  const { measurands } = selection;
+  const { zone } = context;
+  let { range, aggregated } = selection;
+  let action = "";
+  let warned = false;
+  let pending = new AbortController();
+  /** @type {Stored[]} */
+  let columns = [];
+
+  /** @type {HTMLInputElement[]} */
+  const [from, to] = /** @type {const} */ (["from", "to"]).map((name) => h("input", { name, type: "datetime-local", required: true, onchange: () => onTime(name) }));
+  const names = measurands.map(({ station, label }) => (context.stations.length > 1 ? `${station.id} ${label}` : label));
+  const variable = h("select", { name: "variable", onchange: () => recount() }, optionList(Object.fromEntries(names.entries())));
+  const extent = h("p", { className: "extent", role: "status" });
+  const grade = h("select", { name: "grade" }, optionList(GRADES));
+  const everything = h("input", { name: "all", type: "checkbox", onchange: () => recount() });
+  const operation = h("select", { name: "operation" });
+  const amount = h("input", { name: "amount", type: "number", step: "any", required: true });
+  const reason = h("input", { name: "reason", required: true, pattern: ".*\\S.*", maxLength: 1024, autocomplete: "off" });
+  const save = h("button", { className: "save" });
+  const problems = h("div", { className: "problems" });
+  const rule = h("div", { className: "inputs", hidden: true });
+  const actions = toggleGroup("Action", [["zoom", "Zoom in"], ["flag", "Flag…"], ["adjust", "Adjust…"], ["cancel", "Cancel"]], "", choose);
+  const form = h("form", { className: "period", ariaLabel: "Selected period", tabIndex: -1, onsubmit: submit, oninput: forgetWarnings, onkeydown },
+    h("div", { className: "inputs" }, field("From", from), field("To, included", to), field("Variable", variable)), extent, actions, rule, problems);
+
+  const chosen = () => measurands[variable.value];
+  /** @returns {Measurand} */
+  const target = () => (action === "flag" && everything.checked ? { ...chosen(), variable: "all", level: null, sensor: null, label: "All variables" } : chosen());
+
+  function showTimes() {
+    const seconds = [range.from, range.to].some((time) => time % 60);
+    for (const [input, time] of /** @type {const} */ ([[from, range.from], [to, range.to]])) Object.assign(input, { step: seconds ? 1 : 60, value: fieldTime(time, zone, seconds) });
+  }
+
+  /** @param {"from" | "to"} name only this end is read, since the other may be in the repeated hour of a clock change */
+  function onTime(name) {
+    range = { ...range, [name]: parseLocal({ from, to }[name].value, zone) };
+    aggregated = false;
+    selection.highlight(range.from <= range.to ? range : null);
+    recount();
+  }
+
+  async function recount() {
+    pending.abort();
+    const { signal } = (pending = new AbortController());
+    const { value } = operation;
+    operation.replaceChildren(...optionList(operations(chosen())));
+    if (value in operations(chosen())) operation.value = value;
+    save.disabled = true;
+    extent.textContent = range.from <= range.to ? "Counting values…" : "Enter two times, the earlier one first.";
+    if (!(range.from <= range.to)) return;
+    try {
+      const own = { ...context, signal, peers: [] };
+      if (aggregated) {
+        range = await reportsOf(chosen(), selection.range, own);
+        showTimes();
+      }
+      columns = await covered(target(), range, own);
+      extent.textContent = `${periodText(range, zone)}, ${zone.label}: ${countText(columns)}`;
+      save.disabled = false;
+    } catch (failure) {
+      if (!signal.aborted) extent.replaceChildren(errorMessage(failure));
+    }
+  }
+
+  /** @param {string} value */
+  function choose(value) {
+    if (value === "cancel") return close("");
+    if (value === "zoom") return zoom();
+    action = value;
+    press(actions, value);
+    forgetWarnings();
+    rule.hidden = false;
+    const inputs = value === "flag" ? [field("Flag as", grade), h("label", { className: "check" }, everything, "All variables")] : [field("Adjustment", operation), field("Amount", amount)];
+    rule.replaceChildren(...inputs, field("Reason", reason), save);
+    (value === "flag" ? reason : amount).focus();
+    if (everything.checked) recount();
+  }
+
+  function zoom() {
+    const shown = aggregated ? selection.range : range;
+    if (!(shown.from <= shown.to)) return;
+    const margin = Math.max(0, ZOOM_SECONDS_MIN - (shown.to - shown.from)) / 2;
+    close("");
+    context.go({ from: iso(shown.from - margin), to: iso(shown.to + margin) });
+  }
+
+  function forgetWarnings() {
+    warned = false;
+    save.textContent = action === "flag" ? "Save flag" : "Save adjustment";
+    problems.replaceChildren();
+  }
+
+  function change() {
+    const of = target();
+    if (action === "flag") return { flag: { variable: formatTarget(of), grade: grade.value } };
+    // An adjustment is about one instrument.
+    const { level, sensor } = (of.sensor === null && mainOf(columns, of)) || of;
+    return { adjust: { variable: formatTarget({ ...of, level, sensor }), [operation.value]: amount.value, unit: operation.value === "offset" ? of.unit : "" } };
+  }
+
+  /** @param {Event} event */
+  async function submit(event) {
+    event.preventDefault();
+    if (!action || save.disabled || form.ariaBusy) return;
+    const { station, label } = target();
+    const edits = [{ network: station.network, station: station.id, fromUs: String(range.from * MICROS), toUs: String((range.to + 1) * MICROS), reason: reason.value.trim(), ...change() }];
+    const done = `${label} ${action === "flag" ? `flagged ${grade.value.toLowerCase()}` : "adjusted"}: ${periodText(range, zone)}.`;
+    form.ariaBusy = "true";
+    try {
+      const { warnings = [] } = warned ? {} : await call("StationService/Edit", { edits, dryRun: true });
+      warned = warnings.length > 0;
+      if (warned) {
+        problems.replaceChildren(...warnings.map(errorMessage));
+        save.textContent = "Save anyway";
+      } else {
+        const { commit } = await call("StationService/Edit", { edits });
+        close(commit ? done : "Nothing was changed: this rule is in force already.");
+      }
+    } catch (failure) {
+      problems.replaceChildren(errorMessage(failure));
+    }
+    form.ariaBusy = null;
+  }
+
+  /** @param {KeyboardEvent} event */
+  function onkeydown(event) {
+    if (event.key !== "Escape") return;
+    event.stopPropagation(); // the map would close the panel
+    close("");
+  }
+
+  /** @param {string} saved */
+  function close(saved) {
+    pending.abort();
+    onClose(saved);
+  }
+
+  showTimes();
+  recount();
+  return form;
+}
+
+/** The form of a selected period; there is one at a time, under its chart. */
+export class PeriodEditor {
+  /** @type {{form: HTMLElement, selection: Selection} | undefined} */
+  #open;
+  #timer = 0;
+
+  /** Announces what was stored. */
+  status = h("p", { className: "saved", role: "status" });
+
+  /** @type {(chart: HTMLElement, selection: Selection, context: Context) => void} */
+  open(chart, selection, context) {
+    this.close();
+    const form = periodForm(selection, context, (saved) => {
+      this.close();
+      chart.querySelector("button")?.focus({ preventScroll: true });
+      this.status.textContent = saved;
+      if (!saved) return;
+      this.#timer = window.setTimeout(() => { this.status.textContent = ""; }, ANNOUNCED_MS);
+      context.reload();
+    });
+    this.#open = { form, selection };
+    selection.highlight(selection.range);
+    chart.append(form);
+    form.focus({ preventScroll: true });
+    form.scrollIntoView({ block: "nearest" });
+  }
+
+  close() {
+    clearTimeout(this.#timer);
+    this.#open?.form.remove();
+    this.#open?.selection.highlight(null);
+    this.#open = undefined;
+    this.status.textContent = "";
+  }
+}

@@ -1,0 +1,129 @@
+package org.mesohub.node.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.NodeFixture;
+
+/** The page of a station in a browser: selections, marks, history and sharing. */
+@Tag("long")
+class StationPageIT {
+  private static final String PAGE = "#station-page";
+  private static final String RAIN = PAGE + " .plot:has([aria-label$=Precipitation])";
+
+  @RegisterExtension static final Chromium CHROMIUM = new Chromium();
+  @TempDir static Path folder;
+  private static NodeFixture node;
+
+  /** From 1 June 2021 in Denver, 40 days of 10 °C and of 1 mm in each hour. */
+  @BeforeAll
+  static void fill() {
+    node = new NodeFixture(folder.resolve("data"));
+    var rows =
+        new StringBuilder(
+            "network,station,time,air_temperature[Cel],"
+                + "lwe_thickness_of_precipitation_amount[mm]/3600s\n");
+    for (int hour = 1; hour <= 40 * 24; hour++) {
+      Instant time = Instant.parse("2021-06-01T06:00:00Z").plusSeconds(3_600L * hour);
+      rows.append("uni,ROOF,").append(time).append(",10,1\n");
+    }
+    node.put(rows.toString().getBytes(UTF_8));
+    node.put(
+        """
+        network,station,name,from,latitude,longitude,time_zone
+        uni,ROOF,Physics roof,2020-01-01,40.75,-111.85,America/Denver
+        uni,ROOF,Physics roof,2021-01-01,40.76,-111.85,America/Denver
+        """
+            .getBytes(UTF_8));
+  }
+
+  @AfterAll
+  static void close() {
+    node.close();
+  }
+
+  private static String url(String path) {
+    return "http://127.0.0.1:" + node.port() + path;
+  }
+
+  private static void save(Browser browser, String reason) throws Exception {
+    browser.fill(".period [name=reason]", reason);
+    browser.click(".period .save");
+    browser.awaitText("#history", reason);
+  }
+
+  @Test
+  void flaggingDaysOfRainTakesExactlyTheirTotalUntilItIsWithdrawn() throws Exception {
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.emulatePhone();
+      browser.open(url("/#/station?station=ROOF&from=2021-06-01&to=2021-07-10"));
+      browser.awaitText(RAIN, "total 960 mm");
+      assertThat(browser.value("document.title")).isEqualTo("Physics roof");
+      browser.awaitText("#history", "Moved", "Latitude: 40.76 (was 40.75)");
+      browser.awaitText(PAGE + " .old", "10 °C", "old:");
+      String top = "document.querySelector('#station-page %s').getBoundingClientRect().top";
+      browser.until(top.formatted(".plot") + " < " + top.formatted(".tabs"));
+
+      browser.drag(RAIN + " .u-over", 0.25, 0.5);
+      browser.awaitText(
+          ".extent", "2021-06-11 01:00 to 2021-06-21 00:00, America/Denver: 240 values");
+      browser.click(".period [value=flag]");
+      browser.assertAccessible();
+      save(browser, "spider");
+      browser.awaitText(RAIN, "total 720 mm", "Flagged bad");
+
+      browser.click("#history .withdraw");
+      browser.type("it was rain");
+      browser.press("Enter");
+      browser.awaitText(RAIN, "total 960 mm");
+      browser.awaitText("#history .withdrawn", "Withdrawn", "it was rain");
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void anOffsetIsADifferenceInTheDisplayedUnit() throws Exception {
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.open(url("/#/station?station=uni/ROOF&from=2021-07-01T06:00&to=2021-07-01T08:00"));
+      browser.select("#units", "english");
+      browser.awaitText(PAGE + " .plot h2", "°F");
+      browser.click(PAGE + " .plot .select");
+      browser.awaitText(".extent", "2021-07-01 06:00 to 2021-07-01 08:00", "3 values");
+      browser.click(".period [value=adjust]");
+      browser.type("1.8");
+      save(browser, "calibration");
+      browser.awaitText(PAGE + " .marks", "Adjusted: Temperature");
+      browser.select("#units", "metric");
+      browser.awaitText(PAGE + " .plot h2", "°C");
+      browser.click(PAGE + " .tabs [value=table]");
+      browser.awaitText(PAGE + " .values", "2021-07-01 08:00 11 adjusted");
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void anUnknownStationOffersOthersAndSharedLinksAreLive() throws Exception {
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.open(url("/#/station?station=uni/ROOV"));
+      browser.awaitText(PAGE, "Station uni/ROOV is unknown");
+      browser.click(".not-found li a");
+      browser.awaitText("#share", "plot.png?station=uni%2FROOF&hours=24&zone=America%2FDenver");
+      browser.click("#share [value=fixed]");
+      browser.awaitText("#share", "from=2021-07-10T06%3A00%3A00Z");
+
+      browser.open(url("/pages/embed.html?station=uni/ROOF"));
+      browser.awaitText(
+          "main", "Physics roof", "2021-07-11 00:00 America/Denver", "old:", "No reports to plot");
+      browser.assertAccessible();
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+}
