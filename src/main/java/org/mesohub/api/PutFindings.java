@@ -1,6 +1,8 @@
 package org.mesohub.api;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /**
  * Diagnostics of a put's input, besides rejected rows.
@@ -8,10 +10,20 @@ import java.util.List;
  * @param rejectedCells unreadable cells in otherwise valid rows
  * @param notes how the input was interpreted, such as the variable and unit of each column
  * @param warnings assumptions and alterations that the sender should check
+ * @param preview null unless the put asked for one
  */
-public record PutFindings(long rejectedCells, List<String> notes, List<String> warnings) {
+public record PutFindings(
+    long rejectedCells,
+    List<String> notes,
+    List<String> warnings,
+    @Internal(shared = true) @Nullable PutPreview preview) {
   public static final PutFindings NONE = new PutFindings(0, List.of(), List.of());
 
+  public PutFindings(long rejectedCells, List<String> notes, List<String> warnings) {
+    this(rejectedCells, notes, warnings, null);
+  }
+
+  @Internal
   public PutFindings {
     notes = List.copyOf(notes);
     warnings = List.copyOf(warnings);

@@ -25,6 +25,7 @@ import org.mesohub.format.ReadSettings;
  * @param scope the networks that the put may change
  * @param caller the {@link Caller#name} whose quotas the put counts towards; empty for the
  *     principal's
+ * @param preview whether a dry run returns a {@link PutPreview}, also of input that it cannot read
  */
 public record PutOptions(
     @Nullable Token token,
@@ -37,7 +38,8 @@ public record PutOptions(
     Hints hints,
     boolean passedOn,
     NetworkScope scope,
-    String caller) {
+    String caller,
+    @Internal(shared = true) boolean preview) {
   @Internal
   public PutOptions {}
 
@@ -82,7 +84,8 @@ public record PutOptions(
         hints,
         passedOn,
         scope,
-        "");
+        "",
+        false);
   }
 
   /** For any network. */
@@ -160,7 +163,8 @@ public record PutOptions(
         .hints(hints)
         .passedOn(passedOn)
         .scope(scope)
-        .caller(caller);
+        .caller(caller)
+        .preview(preview);
   }
 
   /**
@@ -187,6 +191,7 @@ public record PutOptions(
     private boolean passedOn;
     private NetworkScope scope = ALL;
     private String caller = "";
+    private boolean preview;
 
     private Builder(String principal) {
       this.principal = principal;
@@ -248,6 +253,12 @@ public record PutOptions(
       return this;
     }
 
+    @Internal(shared = true)
+    public Builder preview(boolean preview) {
+      this.preview = preview;
+      return this;
+    }
+
     public PutOptions build() {
       return new PutOptions(
           token,
@@ -260,7 +271,8 @@ public record PutOptions(
           hints,
           passedOn,
           scope,
-          caller);
+          caller,
+          preview);
     }
   }
 }

@@ -2,6 +2,7 @@ package org.mesohub.api;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.store.RejectStore.Rejected;
 
@@ -44,6 +45,28 @@ public record PutOutcome(
     PutFindings findings) {
   /** An inclusive range of days. */
   public record Span(Day first, Day last) {}
+
+  /** Returns a copy whose findings have a preview. */
+  @Internal(shared = true)
+  public PutOutcome withPreview(PutPreview preview) {
+    return new PutOutcome(
+        stored,
+        unchanged,
+        corrected,
+        rejected,
+        future,
+        commit,
+        putId,
+        format,
+        replayed,
+        stations,
+        days,
+        firstRejects,
+        span,
+        takenBy,
+        withoutPosition,
+        new PutFindings(findings.rejectedCells(), findings.notes(), findings.warnings(), preview));
+  }
 
   /** Without findings. */
   public PutOutcome(

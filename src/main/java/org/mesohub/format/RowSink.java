@@ -1,6 +1,7 @@
 package org.mesohub.format;
 
 import java.util.List;
+import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
@@ -19,6 +20,14 @@ public interface RowSink {
 
   /** How the input was understood, such as the meaning of a column. May be repeated. */
   default void note(String text) {}
+
+  /** How a table's columns were understood. The supplier is valid only during the call. */
+  @Internal(shared = true)
+  default void table(Supplier<InputTable> table) {}
+
+  /** The names of all sheets of a workbook, before any of them is read. */
+  @Internal(shared = true)
+  default void sheets(List<String> names) {}
 
   /** An assumption or alteration that the sender should check. May be repeated. */
   default void warn(String text) {}

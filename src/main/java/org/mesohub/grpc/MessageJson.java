@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Messages as JSON for scripts: unlike protobuf's own mapping, 64-bit numbers are numbers and every
- * field is there.
+ * field is there, except an unset message that is declared {@code optional}.
  */
 public final class MessageJson {
   private MessageJson() {}
@@ -23,11 +23,15 @@ public final class MessageJson {
         var items = new JsonArray();
         ((List<?>) value).forEach(item -> items.add(element(item)));
         json.add(field.getJsonName(), items);
-      } else {
+      } else if (!isOptionalMessage(field) || message.hasField(field)) {
         json.add(field.getJsonName(), element(value));
       }
     }
     return json;
+  }
+
+  private static boolean isOptionalMessage(FieldDescriptor field) {
+    return field.getType() == FieldDescriptor.Type.MESSAGE && field.toProto().getProto3Optional();
   }
 
   private static JsonElement element(Object value) {

@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
+import org.mesohub.format.ReadOption;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.Table;
 
@@ -91,7 +93,8 @@ final class ArchiveStations {
   }
 
   static FormatException noStation(String title, String cause) {
-    return new FormatException(
-        "this %s table %s; nothing was stored: pass --station ID".formatted(title, cause), 0);
+    return FormatException.asking(
+        "this %s table %s; nothing was stored: pass --station ID".formatted(title, cause),
+        Question.of(ReadOption.STATION, "this " + title + " table " + cause));
   }
 }

@@ -9,11 +9,12 @@ import org.mesohub.format.table.Table;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 
-/** Collects how the columns of a table were understood, and reports it as notes. */
+/** Collects how the columns of a table were understood, and reports it as notes and as a table. */
 public final class ColumnReport {
   private static final int NAMES_PER_NOTE = 12;
 
   private final Table table;
+  final ColumnUses uses;
   private final List<String> notes = new ArrayList<>();
   private final List<String> custom = new ArrayList<>();
   private final List<String> attributes = new ArrayList<>();
@@ -21,10 +22,16 @@ public final class ColumnReport {
 
   public ColumnReport(Table table) {
     this.table = table;
+    this.uses = new ColumnUses(table);
   }
 
   /** Columns that identify the row, such as "the time". */
   public void role(String role, int... indexes) {
+    uses.role(role.replaceFirst("^the ", ""), indexes);
+    note(role, indexes);
+  }
+
+  private void note(String role, int... indexes) {
     List<String> names = new ArrayList<>();
     for (int index : indexes) {
       names.add("'" + table.name(index) + "'");
@@ -35,8 +42,9 @@ public final class ColumnReport {
   }
 
   public void column(int index, Column column) {
+    uses.of(index).target = column;
     if (VariableDictionary.variable(column.variable()).isPresent()) {
-      role(ColumnNames.describe(column), index);
+      note(ColumnNames.describe(column), index);
     } else {
       custom.add(ColumnNames.describe(column));
     }
@@ -47,10 +55,20 @@ public final class ColumnReport {
   }
 
   public void skipped(int index) {
+    uses.of(index);
     skipped.add(table.name(index).isEmpty() ? "$" + (index + 1) : table.name(index));
   }
 
   public void send() {
+    sendTable();
+    sendNotes();
+  }
+
+  void sendTable() {
+    table.context().sink().table(uses::build);
+  }
+
+  void sendNotes() {
     RowSink sink = table.context().sink();
     notes.forEach(sink::note);
     list("stored under their own names: ", custom);

@@ -2,6 +2,8 @@ package org.mesohub.format.layout;
 
 import java.util.List;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
+import org.mesohub.format.ReadOption;
 import org.mesohub.format.table.Table;
 
 /** The mapping that is offered for a table without a heading. */
@@ -14,9 +16,10 @@ final class HeadlessDraft {
   static FormatException refusal(Table table) {
     var draft = new MappingDraft(table);
     draft.question(QUESTION);
-    draft.known("header : none");
+    draft.setting("header : none");
     String station = table.context().settings().station();
     if (station.isEmpty()) {
+      draft.ask(Question.of(ReadOption.STATION, "no column is known to name the station"));
       draft.open(QUESTION, "The id of the station, or: station = $1", "station : ?");
     } else {
       draft.known("station : " + station);
@@ -25,19 +28,20 @@ final class HeadlessDraft {
     int first = 0;
     if (time.isEmpty() && isMixedArray(table)) {
       draft.known("# A Campbell mixed array: id of the array, year, day of the year, time.");
-      draft.known("where $1 : " + table.values(0).get(0));
+      draft.setting("where $1 : " + table.values(0).get(0));
       time = List.of(1, 2, 3);
       first = 1;
     }
     if (time.isEmpty()) {
       draft.open(QUESTION, "The column of the time, or several: $1 + $2", "time = ?");
     } else {
-      draft.known("time = " + draft.references(time));
+      draft.role("time", time.stream().mapToInt(Integer::intValue).toArray());
     }
     if (first > 0) {
-      draft.known("timeFormat : yyyy D HHmm");
+      draft.setting("timeFormat : yyyy D HHmm");
     }
     if (table.context().settings().zone() == null) {
+      draft.ask(Question.of(ReadOption.ZONE, "the time zone is not known"));
       draft.open(QUESTION, "The time zone: UTC, -07:00, America/Denver.", "zone : ?");
     } else {
       draft.known("zone : " + table.context().settings().zone());

@@ -11,6 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
+import org.mesohub.format.ReadOption;
 import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.heading.KeyHeadings;
 import org.mesohub.format.read.BatchFiller;
@@ -91,10 +93,10 @@ final class IemLayout implements TableLayout {
     int valid = valid(table);
     var time = new TimeField(table, TimeField.Known.zone(zone(table, valid)), valid);
     if (time.needsZone()) {
-      throw new FormatException(
+      throw FormatException.asking(
           "this IEM download does not state its time zone (the tz parameter of the download):"
               + " pass --zone=UTC or --zone=America/Chicago; nothing was stored",
-          0);
+          Question.of(ReadOption.ZONE, "this IEM download does not state its time zone"));
     }
     boolean oneMinute =
         table.indexOf("station_name") >= 0 || !table.heading(valid).unit().isEmpty();

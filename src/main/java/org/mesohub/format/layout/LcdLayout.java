@@ -10,6 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
+import org.mesohub.format.ReadOption;
 import org.mesohub.format.noaa.Decoder;
 import org.mesohub.format.noaa.LcdColumns;
 import org.mesohub.format.noaa.LcdVersion;
@@ -60,9 +62,9 @@ final class LcdLayout extends ArchiveLayout {
             .inStandardTime()
             .atEndOfDay(isDailySummary(table));
     if (time.needsZone()) {
-      throw new FormatException(
+      throw FormatException.asking(
           "LCD times are the station's local standard time; nothing was stored: pass its zone, as --zone America/Chicago or --zone -06:00",
-          0);
+          Question.of(ReadOption.ZONE, "LCD times are the station's local standard time"));
     }
     table
         .context()

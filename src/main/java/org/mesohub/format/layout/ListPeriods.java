@@ -24,6 +24,7 @@ import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.TableRow;
+import org.mesohub.format.table.TimeField;
 import org.mesohub.format.time.ClockTime;
 import org.mesohub.format.time.CommonTimeSyntax;
 import org.mesohub.format.time.DateOrder;
@@ -114,14 +115,14 @@ final class ListPeriods {
     if (sample.needsOrder() && orders.size() != 1) {
       table.sample().requireLonger();
       if (sample.ordersDiffer() || orders.isEmpty()) {
-        throw new FormatException(
+        throw FormatException.asking(
             "the dates, such as '%s', do not show one order of day and month; nothing was stored: pass %s"
                 .formatted(
                     sample.example(),
                     sample.patterns().values().stream()
                         .map(pattern -> "--time-format " + pattern)
                         .collect(Collectors.joining(" or "))),
-            0);
+            TimeField.orderQuestion(sample, orders));
       }
     }
     DateOrder order = orders.size() == 1 ? orders.iterator().next() : null;

@@ -25,6 +25,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.MappedVariables;
+import org.mesohub.format.Question;
+import org.mesohub.format.ReadOption;
 import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.UnitNames;
@@ -251,7 +253,7 @@ final class MappedPlanner {
   }
 
   /** The columns with this heading or position, or else those that match its patterns. */
-  private static List<Integer> findAll(Table table, String reference) {
+  static List<Integer> findAll(Table table, String reference) {
     int exact = findExact(table, reference);
     if (exact >= 0 && POSITION.matcher(reference).matches()) {
       return List.of(exact);
@@ -267,7 +269,7 @@ final class MappedPlanner {
     return List.copyOf(found);
   }
 
-  private static int findExact(Table table, String reference) {
+  static int findExact(Table table, String reference) {
     int named = table.indexOf(reference);
     Matcher position = POSITION.matcher(reference);
     if (named < 0 && position.matches()) {
@@ -344,13 +346,13 @@ final class MappedPlanner {
         && indexes(Role.STATION).length == 0
         && context.settings().station().isEmpty()
         && !titles.containsKey("station")) {
-      throw new FormatException(
+      throw FormatException.asking(
           profile.isEmpty()
               ? "the mapping names no station: 'station = COLUMN', or 'station : ID' or --station for all rows"
               : "this "
                   + profile
                   + " file does not name its station; nothing was stored: pass --station ID",
-          0);
+          Question.of(ReadOption.STATION, "the file does not name its station"));
     }
     if (mapping.isStationList()) {
       flags.checkUsed();
@@ -409,7 +411,12 @@ final class MappedPlanner {
       IntStream.range(0, table.width())
           .filter(i -> !used.contains(i) && !isIgnored(i))
           .forEach(report::skipped);
-      report.send();
+      report.sendNotes();
+    }
+    report.uses.role("time", times);
+    if (!mapping.isLong() && !mapping.isWide()) {
+      IntStream.range(0, table.width()).filter(i -> !used.contains(i)).forEach(report.uses::of);
+      report.sendTable();
     }
     // Between blanks an empty cell is invisible, so a short row may be shifted.
     return (table.sample().separator() == ' ' ? plan : plan.lastUsedIndex(lastUsed)).open();

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.campbell.TableInterval;
 import org.mesohub.format.mapping.Timing;
@@ -80,9 +81,10 @@ final class MappedTimes {
     if (timing.marksStart()) {
       int seconds = seconds();
       if (seconds == 0) {
-        throw new FormatException(
+        throw FormatException.asking(
             "the times mark the start of an interval whose length the table does not show; nothing was stored: pass --table-interval",
-            0);
+            Question.of(
+                ReadOption.INTERVAL, "the times mark the start of an interval of unknown length"));
       }
       field.shift(seconds);
     }

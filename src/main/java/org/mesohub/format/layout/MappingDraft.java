@@ -1,42 +1,48 @@
 package org.mesohub.format.layout;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
+import org.mesohub.format.ReadOption;
 import org.mesohub.format.table.Table;
 
 /** The mapping that is offered for an unclear table: what is known, and a ? for each question. */
 final class MappingDraft {
-  /** Names that a mapping would read as its own syntax. */
-  private static final Pattern RESERVED = Pattern.compile("[\\p{Cntrl}*]| \\+ |^\\?$");
+  /** The same decisions as data. */
+  final ColumnUses uses;
 
-  private final Table table;
   private final List<String> lines = new ArrayList<>();
   private final Set<String> questions = new LinkedHashSet<>();
+  private final Set<Question> asked = new LinkedHashSet<>();
   private boolean needsMapping;
 
   MappingDraft(Table table) {
-    this.table = table;
+    this.uses = new ColumnUses(table);
   }
 
   /** How a mapping names a column. */
   String reference(int index) {
-    String name = table.name(index);
-    boolean usable =
-        !name.isEmpty()
-            && table.hasWrittenNames()
-            && Collections.frequency(table.names(), name) == 1
-            && !RESERVED.matcher(name).find();
-    return usable ? name : "$" + (index + 1);
+    return uses.reference(index);
   }
 
-  String references(List<Integer> indexes) {
-    return indexes.stream().map(this::reference).collect(Collectors.joining(" + "));
+  /** The columns of a role, such as {@code time}. */
+  void role(String role, int... indexes) {
+    uses.role(role, indexes);
+    known(
+        role
+            + " = "
+            + IntStream.of(indexes).mapToObj(this::reference).collect(Collectors.joining(" + ")));
+  }
+
+  /** A line that every mapping of this table needs. */
+  void setting(String line) {
+    uses.setting(line);
+    known(line);
   }
 
   void known(String line) {
@@ -46,13 +52,19 @@ final class MappingDraft {
   /** A question that only the mapping can answer. */
   void open(String question, String hint, String line) {
     question(question);
-    openToOption(question, hint, line);
+    undecided(hint, line);
   }
 
   /** A reason why the table needs a mapping. */
   void question(String question) {
     needsMapping = true;
+    ask(Question.of(ReadOption.MAPPING, question));
     questions.add(question);
+  }
+
+  /** Adds a question for a form; the message has its own text for it. */
+  void ask(Question question) {
+    asked.add(question);
   }
 
   /** A question that an option answers too; its text names the option. */
@@ -72,12 +84,13 @@ final class MappingDraft {
   }
 
   FormatException refusal() {
-    return new FormatException(
+    return FormatException.asking(
         String.join("; ", questions)
             + "; nothing was stored. "
             + (needsMapping ? "Save" : "Or save")
             + " these lines as a file, replace each ?, and pass it as --mapping:\n\n"
             + String.join("\n", lines),
-        0);
+        List.copyOf(asked),
+        uses.build(String.join("\n", lines)));
   }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.heading.ColumnNames;
@@ -43,6 +44,7 @@ final class PlainColumns {
   private final MappingDraft draft;
   private final ColumnReport report;
   private final FlagFields flags;
+  private final Corrections corrections;
   private final boolean hasCodes;
 
   /** Whether the table has Mesohub's key columns. */
@@ -71,7 +73,13 @@ final class PlainColumns {
   /** The columns that are stored under their own names, because they have no unit. */
   private final Set<Integer> unitless = new HashSet<>();
 
-  PlainColumns(Table table, MappingDraft draft, ColumnReport report, FlagFields flags) {
+  PlainColumns(
+      Table table,
+      MappingDraft draft,
+      ColumnReport report,
+      FlagFields flags,
+      Corrections corrections) {
+    this.corrections = corrections;
     this.table = table;
     this.draft = draft;
     this.report = report;
@@ -104,6 +112,7 @@ final class PlainColumns {
     Map<Integer, ColumnGuess> guesses = new TreeMap<>();
     Set<String> names = new HashSet<>();
     List<Integer> inexact = new ArrayList<>();
+    List<Integer> corrected = new ArrayList<>();
     var sensors = new SensorNumbers();
     // By name, so that the sensor numbers do not depend on the order of the columns.
     for (int index :
@@ -112,6 +121,11 @@ final class PlainColumns {
             .sorted(Comparator.comparing(table::name))
             .toList()) {
       if (used.contains(index)) {
+        continue;
+      }
+      if (corrections.target(index) != null || corrections.isIgnored(index)) {
+        guesses.put(index, guess(index, headings.heading(index)));
+        corrected.add(index);
         continue;
       }
       if (isSkipped(index)) {
@@ -129,10 +143,12 @@ final class PlainColumns {
         inexact.add(index);
       }
     }
+    // Before the corrections, or answering some questions would withdraw the others.
     keepUnitlessApart(guesses);
+    corrected.forEach(index -> correct(index, guesses));
     // A synonym does not take the first sensor from a heading of the vocabulary.
     inexact.sort(Comparator.comparing(synonyms::contains));
-    for (int index : inexact) {
+    for (int index : Stream.concat(corrected.stream(), inexact.stream()).toList()) {
       guesses.computeIfPresent(index, (any, guess) -> guess.with(sensors.distinct(guess.column())));
     }
     assignFlags(guesses, inexact);
@@ -149,6 +165,18 @@ final class PlainColumns {
           "no heading names a known variable, so all columns were stored under their own names: use --mapping to name their variables");
     }
     return guesses;
+  }
+
+  private void correct(int index, Map<Integer, ColumnGuess> guesses) {
+    unitless.remove(index);
+    formerColumns.remove(index);
+    Column target = corrections.target(index);
+    if (target == null) {
+      guesses.remove(index);
+      report.skipped(index);
+    } else {
+      guesses.put(index, inPeriod(new ColumnGuess(target, Basis.NAME)));
+    }
   }
 
   private static boolean hasMeaning(ColumnGuess guess) {
@@ -250,7 +278,8 @@ final class PlainColumns {
 
   boolean isSkipped(int index) {
     String name = table.name(index);
-    return name.isEmpty()
+    return corrections.isIgnored(index)
+        || name.isEmpty()
         || name.equals("#")
         || name.startsWith("Unnamed: ")
         || (hasOwnKeys && OwnNames.NOT_STORED.contains(name.replace("[]!text", "")))
@@ -297,7 +326,18 @@ final class PlainColumns {
   ColumnGuess guess(Heading name) {
     ColumnGuess alone = ColumnGuess.of(name, false, ColumnNames.isDistinctCode(name.text()));
     ColumnGuess guess = headings.inContext(name, alone);
-    return inPeriod(guess.lacksUnit() && alone.basis() == Basis.NONE ? alone : guess);
+    ColumnGuess detected =
+        inPeriod(guess.lacksUnit() && alone.basis() == Basis.NONE ? alone : guess);
+    // A row's own unit goes before the mapping's.
+    return name.unit().isEmpty() || detected.lacksUnit()
+        ? corrected(name.text(), detected)
+        : detected;
+  }
+
+  /** The mapping's meaning of a variable of a long or wide table, or else the detected one. */
+  ColumnGuess corrected(String reference, ColumnGuess detected) {
+    Column target = corrections.target(reference);
+    return target == null ? detected : inPeriod(new ColumnGuess(target, Basis.NAME));
   }
 
   private ColumnGuess inPeriod(ColumnGuess guess) {
@@ -382,17 +422,25 @@ final class PlainColumns {
     Column column = guess.column();
     int seconds = column.intervalSeconds();
     String undecided = "?[?]" + (seconds == 0 ? "" : "/" + seconds + "s") + " = " + reference;
+    ColumnUses.Use use = draft.uses.of(index);
+    use.target = column;
+    if (unitless.contains(index)) {
+      use.doubt = "it has no unit, so it is not stored as a known variable";
+    }
     if (doubt != null) {
+      use.doubt = doubt;
       warnings.add(ColumnDoubts.warning(table.name(index), column, doubt));
       draft.undecided(
           "Perhaps " + ColumnNames.describe(column) + ", but " + doubt + ".", undecided);
     } else if (guess.lacksUnit() && PlainHeadings.isAnyPressure(table.heading(index), column)) {
+      use.doubt = "it may be the pressure at the station or at sea level";
       draft.open(
           "'" + table.name(index) + "' has no unit",
           "surface_air_pressure or air_pressure_at_mean_sea_level, in Pa, hPa, kPa or inHg.",
           undecided);
     } else if (guess.basis() == Basis.NONE && !unitless.contains(index) && isText(index, column)) {
-      draft.known(ColumnNames.describe(ownColumn(column, ValueKind.TEXT)) + " = " + reference);
+      use.target = ownColumn(column, ValueKind.TEXT);
+      draft.known(ColumnNames.describe(use.target) + " = " + reference);
     } else {
       draftColumn(guess, reference, table.name(index));
     }

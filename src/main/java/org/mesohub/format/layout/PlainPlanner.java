@@ -13,11 +13,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.Question;
+import org.mesohub.format.ReadOption;
 import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.heading.KeyHeadings;
 import org.mesohub.format.layout.ColumnGuess.Basis;
-import org.mesohub.format.mapping.FlagCodes;
+import org.mesohub.format.mapping.ColumnMapping;
+import org.mesohub.format.mapping.ColumnMapping.Role;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Field;
@@ -53,6 +56,8 @@ final class PlainPlanner {
   private final MappingDraft draft;
   private final ColumnReport report;
   private final Set<Integer> used = new HashSet<>();
+  private final Corrections corrections;
+  private final int networkIndex;
   private final KeyField network;
   private final FlagFields flags;
   private final PlainColumns columns;
@@ -60,16 +65,19 @@ final class PlainPlanner {
   private int stationIndex = -1;
   private @Nullable Field summaryDate;
 
-  PlainPlanner(Table table, FlagCodes codes) {
+  PlainPlanner(Table table, ColumnMapping mapping) {
     BatchFiller.checkColumns(table.width() - 3);
     this.table = table;
     this.context = table.context();
     this.draft = new MappingDraft(table);
     this.report = new ColumnReport(table);
-    int named = table.indexOfKey(KeyHeadings.NETWORK);
-    this.network = named < 0 ? KeyField.network(context) : KeyField.network(context, named);
-    this.flags = new FlagFields(table, codes, network, name -> MappedPlanner.find(table, name));
-    this.columns = new PlainColumns(table, draft, report, flags);
+    this.corrections = new Corrections(table, mapping);
+    this.networkIndex = corrections.column(Role.NETWORK, table.indexOfKey(KeyHeadings.NETWORK));
+    this.network =
+        networkIndex < 0 ? KeyField.network(context) : KeyField.network(context, networkIndex);
+    this.flags =
+        new FlagFields(table, mapping.flags(), network, name -> MappedPlanner.find(table, name));
+    this.columns = new PlainColumns(table, draft, report, flags, corrections);
   }
 
   /** The table in a sample; null if it has neither a heading nor rows of values. */
@@ -120,7 +128,8 @@ final class PlainPlanner {
     if (!table.hasHeading()) {
       throw HeadlessDraft.refusal(table);
     }
-    TimeColumns times = TimeColumns.find(table);
+    draft.uses.setting(ColumnUses.DETECTED);
+    TimeColumns times = times();
     used.addAll(times.indexes());
     claimNetwork();
     Map<String, List<Integer>> stationColumns = stationColumns();
@@ -131,8 +140,11 @@ final class PlainPlanner {
             ? null
             : new TablePlan(columns.isOwn ? "csv" : "table", table, time).network(network);
     int variable =
-        table.indexOfKey(List.of("variable", "parameter", "element", "metric", "variablename"));
-    int value = table.indexOfKey(List.of("value"));
+        corrections.column(
+            Role.VARIABLE,
+            table.indexOfKey(
+                List.of("variable", "parameter", "element", "metric", "variablename")));
+    int value = corrections.column(Role.VALUE, table.indexOfKey(List.of("value")));
     if (time != null && !columns.isOwn) {
       cover(times, time, value < 0 ? -1 : variable);
     }
@@ -150,6 +162,7 @@ final class PlainPlanner {
         checkRepeats(time, station, variable);
       }
     } else {
+      corrections.requireColumns();
       Map<Integer, ColumnGuess> guesses = columns.guesses(used);
       if (time != null) {
         checkRepeats(time, station, -1);
@@ -161,7 +174,8 @@ final class PlainPlanner {
     }
     steps.forEach(Runnable::run);
     flags.checkUsed();
-    report.send();
+    report.sendNotes();
+    context.sink().table(draft.uses::build);
     return require(plan).open();
   }
 
@@ -198,11 +212,10 @@ final class PlainPlanner {
   }
 
   private void claimNetwork() {
-    int index = table.indexOfKey(KeyHeadings.NETWORK);
-    if (index >= 0) {
-      used.add(index);
-      draft.known("network = " + draft.reference(index));
-      role("the network", index);
+    if (networkIndex >= 0) {
+      used.add(networkIndex);
+      draft.role("network", networkIndex);
+      role("the network", networkIndex);
     }
   }
 
@@ -220,6 +233,9 @@ final class PlainPlanner {
       int climateId = table.indexOfKey(List.of("climateid", "climateidentifier"));
       stationIndex = climateId >= 0 ? climateId : stationIndex < 0 ? otherId() : stationIndex;
     }
+    int detected = stationIndex;
+    stationIndex = corrections.column(Role.STATION, detected);
+    isNamedById = corrections.has(Role.STATION) || (isNamedById && stationIndex == detected);
     if (!isNamedById && otherId() >= 0 && mergesStations(otherId())) {
       draft.open(
           "'%s' has several stations, which %s would merge"
@@ -235,7 +251,7 @@ final class PlainPlanner {
     }
     if (stationIndex >= 0) {
       used.add(stationIndex);
-      draft.known("station = " + draft.reference(stationIndex));
+      draft.role("station", stationIndex);
       role("the station", stationIndex);
       KeyField ids = KeyField.station(context, stationIndex);
       return columns.hasOwnKeys ? ids : ids.fromDataFrame();
@@ -243,6 +259,7 @@ final class PlainPlanner {
     if (isGiven) {
       draft.known("station : " + context.settings().station());
     } else {
+      draft.ask(Question.of(ReadOption.STATION, "no column names the station"));
       draft.openToOption(
           "no column names the station: pass --station ID",
           "The id of the station, or: station = COLUMN",
@@ -276,6 +293,16 @@ final class PlainPlanner {
         && new HashSet<>(values).size() == values.size();
   }
 
+  private TimeColumns times() {
+    TimeColumns detected = TimeColumns.find(table);
+    List<Integer> chosen =
+        IntStream.of(corrections.role(Role.TIME, detected.positions())).boxed().toList();
+    if (chosen.equals(detected.indexes())) {
+      return detected;
+    }
+    return new TimeColumns(corrections.has(Role.TIME) ? chosen : List.of(), "");
+  }
+
   private @Nullable TimeField time(TimeColumns times) {
     if (times.indexes().isEmpty()) {
       draft.open(
@@ -284,7 +311,7 @@ final class PlainPlanner {
           "time = ?");
       return null;
     }
-    draft.known("time = " + draft.references(times.indexes()));
+    draft.role("time", times.positions());
     role("the time", times.positions());
     TimeField time = times.field(table);
     StatedZones.check(table, times.positions());
@@ -295,6 +322,7 @@ final class PlainPlanner {
         context.settings().timeFormat().isEmpty()
             ? times.format()
             : context.settings().timeFormat();
+    time.questions().forEach(draft::ask);
     if (!time.formatQuestion().isEmpty()) {
       draft.openToOption(time.formatQuestion(), "The pattern of the times.", "timeFormat : ?");
     } else if (!format.isEmpty()) {
@@ -372,11 +400,13 @@ final class PlainPlanner {
     var sensors = new SensorNumbers();
     for (int index : indexes) {
       Heading heading = variablePart(index);
-      ColumnGuess guess = columns.guess(index, heading);
+      String reference = "*" + STATION_SEPARATOR + heading.text();
+      ColumnGuess guess = columns.corrected(reference, columns.guess(index, heading));
       guess = guess.with(sensors.distinct(guess.column()));
       guesses.put(index, guess);
       if (drafted.add(heading.text())) {
-        columns.draftColumn(guess, "*" + STATION_SEPARATOR + heading.text(), heading.text());
+        draft.uses.ofName(reference).target = guess.column();
+        columns.draftColumn(guess, reference, heading.text());
       }
     }
     return () ->
@@ -385,11 +415,11 @@ final class PlainPlanner {
   }
 
   private Runnable longStep(@Nullable TablePlan plan, KeyField station, int variable, int value) {
-    int unit = table.indexOfKey(List.of("unit", "units"));
-    draft.known("variable = " + draft.reference(variable));
-    draft.known("value = " + draft.reference(value));
+    int unit = corrections.column(Role.UNIT, table.indexOfKey(List.of("unit", "units")));
+    draft.role("variable", variable);
+    draft.role("value", value);
     if (unit >= 0) {
-      draft.known("unit = " + draft.reference(unit));
+      draft.role("unit", unit);
     }
     Set<String> drafted = new HashSet<>();
     Set<List<String>> seen = new HashSet<>();
@@ -397,6 +427,9 @@ final class PlainPlanner {
       String name = row.cell(variable);
       if (!name.isEmpty() && seen.add(List.of(name, row.cell(unit)))) {
         ColumnGuess guess = columns.guess(Heading.of(name, row.cell(unit)));
+        if (row.cell(unit).isEmpty() || guess.lacksUnit()) {
+          draft.uses.ofName(name).target = guess.column();
+        }
         if (guess.lacksUnit() && drafted.add(name)) {
           columns.draftColumn(guess, name, name);
         }
@@ -428,6 +461,7 @@ final class PlainPlanner {
   private ColumnGuess clearLongGuess(Heading name) {
     ColumnGuess guess = columns.guess(name);
     if (guess.lacksUnit()) {
+      draft.uses.ofName(name.text()).target = guess.column();
       columns.draftColumn(guess, name.text(), name.text());
       throw draft.refusal();
     }

@@ -1,6 +1,8 @@
 package org.mesohub.format.layout;
 
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.mapping.ColumnMapping;
 import org.mesohub.format.table.Field;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableSample;
@@ -15,9 +17,18 @@ public interface TableLayout {
   /**
    * Plans how the rows of a table from {@link #find} are read.
    *
-   * @throws org.mesohub.format.FormatException if the header is unusable or an option is missing
+   * @throws FormatException if the header is unusable or an option is missing
    */
   TableSection open(Table table);
+
+  /**
+   * As {@link #open(Table)}, with the corrections of a mapping that has {@code columns : detected}.
+   */
+  default TableSection open(Table table, ColumnMapping corrections) {
+    throw new FormatException(
+        "this format defines its columns, so 'columns : detected' cannot correct them; nothing was stored: name all columns in the mapping",
+        0);
+  }
 
   /**
    * The field for a column that a user's mapping assigns, if this format has its own way of writing

@@ -3,9 +3,11 @@ package org.mesohub.format.layout;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
+import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
@@ -13,7 +15,6 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.mapping.ColumnMapping;
 import org.mesohub.format.mapping.ColumnMapping.Role;
-import org.mesohub.format.mapping.FlagCodes;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.table.DelimitedReader;
 import org.mesohub.format.table.Table;
@@ -41,6 +42,9 @@ public final class TableLayouts {
           new NoaaStationListLayout(),
           new StationListLayout());
 
+  /** How the text of a profile's {@code ask} line offers another profile. */
+  private static final Pattern OFFER = Pattern.compile("--format ([\\w-]+) \\(([^)]+)\\)");
+
   private TableLayouts() {}
 
   /**
@@ -58,29 +62,41 @@ public final class TableLayouts {
         sample ->
             mapping.describesColumns()
                 ? new MappedPlanner("", mapping, sample, KNOWN).open()
-                : detect(sample, mapping.flags(), notATable));
+                : detect(sample, mapping, notATable));
   }
 
   /** The reader of a producer's file; throws if the profile has a question for the sender. */
   public static FormatReader reader(Profile profile, ReaderOptions options, RowSink sink) {
     ColumnMapping mapping = profile.mapping();
     if (!mapping.source().question().isEmpty()) {
-      throw new FormatException(mapping.source().question(), 0);
+      throw profileRefusal(mapping.source().question());
     }
     var context = new TableContext(options, settings(options.hints(), mapping, null), sink);
     return new DelimitedReader(
         context, sample -> new MappedPlanner(profile.name(), mapping, sample, List.of()).open());
   }
 
+  private static FormatException profileRefusal(String text) {
+    List<Question.Choice> profiles =
+        OFFER
+            .matcher(text)
+            .results()
+            .map(offer -> new Question.Choice(offer.group(1), offer.group(2)))
+            .toList();
+    return profiles.isEmpty()
+        ? new FormatException(text, 0)
+        : FormatException.asking(text, new Question("format", text.split(";", 2)[0], profiles));
+  }
+
   private static TableSection detect(
-      TableSample sample, FlagCodes flags, Function<String, FormatException> notATable) {
+      TableSample sample, ColumnMapping mapping, Function<String, FormatException> notATable) {
     for (TableLayout layout : KNOWN) {
       Table table = layout.find(sample);
       if (table != null) {
-        if (!flags.isEmpty()) {
+        if (!mapping.flags().isEmpty()) {
           throw FlagFields.unused("a format with its own rules");
         }
-        return layout.open(table);
+        return mapping.source().detectsColumns() ? layout.open(table, mapping) : layout.open(table);
       }
     }
     sample.context().checkEncoding();
@@ -88,7 +104,7 @@ public final class TableLayouts {
     if (table == null) {
       throw notATable.apply(sample.rows().get(0).text());
     }
-    return new PlainPlanner(table, flags).open();
+    return new PlainPlanner(table, mapping).open();
   }
 
   /** Options go before the mapping, so that one mapping can serve many stations. */

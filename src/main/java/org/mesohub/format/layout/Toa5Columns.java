@@ -74,13 +74,19 @@ final class Toa5Columns {
     return processing == null ? "" : processing.cell(index);
   }
 
-  List<Field> fields(int timeIndex) {
+  List<Field> fields(int timeIndex, Corrections corrections) {
+    corrections.requireColumns();
+    corrections.requireOnlyTime(timeIndex);
+    report.uses.setting(ColumnUses.DETECTED);
+    report.uses.role("time", timeIndex);
     List<Integer> indexes =
         IntStream.range(0, table.width())
             .filter(
                 i ->
                     i != timeIndex
-                        && !table.name(i).equalsIgnoreCase(RECORD)
+                        && !corrections.isIgnored(i)
+                        && (!table.name(i).equalsIgnoreCase(RECORD)
+                            || corrections.target(i) != null)
                         && !table.name(i).isEmpty())
             .boxed()
             .toList();
@@ -89,9 +95,14 @@ final class Toa5Columns {
     for (int index : indexes) {
       Column former = former(index);
       Optional<Column> usual = usual(index);
-      if (usual.isPresent()) {
+      Column corrected = corrections.target(index);
+      if (corrected != null) {
+        fields.add(field(index, corrected, null));
+      } else if (usual.isPresent()) {
         fields.add(field(index, atHeight(index, usual.get(), indexes), former));
       } else {
+        // The kind of an empty column is decided later, or never.
+        report.uses.of(index).target = own(index, ValueKind.DECIMAL, former);
         fields.add(
             Fields.inferred(table, index, kind -> field(index, own(index, kind, former), former)));
         unusual.add(index);

@@ -4,8 +4,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
+import org.mesohub.format.ReadOption;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.heading.KeyHeadings;
+import org.mesohub.format.mapping.ColumnMapping;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.KeyField;
@@ -56,6 +59,11 @@ final class Toa5Layout implements TableLayout {
 
   @Override
   public TableSection open(Table headed) {
+    return open(headed, ColumnMapping.parse(""));
+  }
+
+  @Override
+  public TableSection open(Table headed, ColumnMapping mapping) {
     int timeIndex = headed.indexOf(TIME);
     if (timeIndex < 0) {
       throw new FormatException(
@@ -68,15 +76,19 @@ final class Toa5Layout implements TableLayout {
     table = processing == null ? table : table.skipRow();
     var time = new TimeField(table, TimeField.Known.NOTHING, timeIndex);
     if (time.needsZone() && time.formatQuestion().isEmpty()) {
-      throw new FormatException(
+      throw FormatException.asking(
           "a TOA5 table uses its logger's clock and does not state the time zone: pass"
               + " --zone=-07:00 or --zone=UTC; nothing was stored",
-          0);
+          Question.of(
+              ReadOption.ZONE,
+              "the table uses its logger's clock, which often ignores daylight saving time"));
     }
     List<String> logger = logger(table);
     KeyField station = station(table, logger);
     var columns = new Toa5Columns(table, processing, item(logger, TABLE), time.sampledClockTimes());
-    return new TablePlan("toa5", table, time).rows(station, columns.fields(timeIndex)).open();
+    return new TablePlan("toa5", table, time)
+        .rows(station, columns.fields(timeIndex, new Corrections(table, mapping)))
+        .open();
   }
 
   private static boolean isHeaderRow(@Nullable TableRow row, int timeIndex) {
@@ -96,7 +108,9 @@ final class Toa5Layout implements TableLayout {
     RowSink sink = table.context().sink();
     String name = item(logger, STATION);
     if (name.isEmpty()) {
-      throw new FormatException("the TOA5 table names no station; pass --station", 0);
+      throw FormatException.asking(
+          "the TOA5 table names no station; pass --station",
+          Question.of(ReadOption.STATION, "the table names no station"));
     }
     boolean isDefault =
         DEFAULT_NAME.matcher(name).matches() || name.equalsIgnoreCase(item(logger, MODEL));

@@ -6,6 +6,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
+import org.mesohub.format.ReadOption;
 import org.mesohub.format.noaa.Decoder;
 import org.mesohub.format.noaa.UscrnProduct;
 import org.mesohub.format.table.Table;
@@ -89,9 +91,9 @@ final class UscrnLayout extends ArchiveLayout {
     int station = table.indexOf(STATION);
     TimeField time = time(table);
     if (time.needsZone()) {
-      throw new FormatException(
+      throw FormatException.asking(
           "this USCRN table has only local standard time; nothing was stored: pass the station's zone, as --zone America/Chicago or --zone -06:00",
-          0);
+          Question.of(ReadOption.ZONE, "this USCRN table has only local standard time"));
     }
     return new TablePlan("uscrn", table, time)
         .rows(

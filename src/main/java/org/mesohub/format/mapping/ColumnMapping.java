@@ -89,8 +89,9 @@ public record ColumnMapping(
     return new MappingParser().parse(text);
   }
 
+  /** Whether it replaces the detection of the columns. */
   public boolean describesColumns() {
-    return !roles.isEmpty() || !values.isEmpty();
+    return !source.detectsColumns() && (!roles.isEmpty() || !values.isEmpty());
   }
 
   /** Whether each row holds one variable's name and value. */

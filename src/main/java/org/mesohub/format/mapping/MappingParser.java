@@ -232,8 +232,11 @@ final class MappingParser {
       }
     }
     if (!mapping.describesColumns()) {
+      boolean corrects = mapping.source().detectsColumns();
       if (constants.isEmpty()
-          && !rules.needsColumns
+          && !(corrects ? rules.needsAllColumns : rules.needsColumns)
+          && rules.periodic.isEmpty()
+          && roles.keySet().stream().allMatch(role -> role.compareTo(Role.NAME) < 0)
           && listed.isEmpty()
           && columnMissing.isEmpty()
           && scales.isEmpty()
@@ -241,7 +244,10 @@ final class MappingParser {
           && mapping.settings().hasHeading()) {
         return;
       }
-      throw needsTimeAndVariable();
+      throw corrects
+          ? invalid(
+              "beside 'columns : detected' a mapping takes only the columns of keys and variables, 'ignore' and table-wide settings; remove the other lines, or name all columns")
+          : needsTimeAndVariable();
     }
     if (roles.containsKey(Role.VARIABLE) != mapping.isLong()) {
       throw invalid(

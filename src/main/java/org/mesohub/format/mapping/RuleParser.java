@@ -82,6 +82,9 @@ final class RuleParser {
   /** Whether some rule has no effect without a time and a variable. */
   boolean needsColumns;
 
+  /** Whether some rule has no effect beside {@code columns : detected}. */
+  boolean needsAllColumns;
+
   RuleParser(Function<String, FormatException> badLine) {
     this.badLine = badLine;
   }
@@ -104,7 +107,9 @@ final class RuleParser {
     } else {
       return false;
     }
-    needsColumns |= !name.matches("about|match|ask|skip|only|(skip)?members|widths");
+    boolean isTableWide = name.matches("about|match|ask|skip|only|(skip)?members|widths");
+    needsColumns |= !isTableWide;
+    needsAllColumns |= !isTableWide && !name.matches("columns|ignore");
     return true;
   }
 
@@ -118,7 +123,7 @@ final class RuleParser {
       case "widths" -> widths(value);
       case "stationdigits" -> stationDigits = numbers(value.replace('+', ' '));
       case "interval" -> interval(value, isConstant);
-      case "columns" -> choose(name, value, "optional", "required");
+      case "columns" -> choose(name, value, "optional", "required", "detected");
       case "stamp" -> choose(name, value, "start", "end");
       case "clock" -> choose(name, value, "standard", "local");
       default -> texts.put(name, value);
@@ -187,9 +192,10 @@ final class RuleParser {
     }
   }
 
-  private void choose(String name, String value, String one, String other) {
-    if (!value.equals(one) && !value.equals(other)) {
-      throw badLine.apply("has '%s' for %s; use %s or %s".formatted(value, name, one, other));
+  private void choose(String name, String value, String... choices) {
+    if (!List.of(choices).contains(value)) {
+      throw badLine.apply(
+          "has '%s' for %s; use %s".formatted(value, name, String.join(" or ", choices)));
     }
     texts.put(name, value);
   }
@@ -217,6 +223,7 @@ final class RuleParser {
         patterns("members"),
         patterns("skipmembers"),
         text("columns").equals("optional"),
+        text("columns").equals("detected"),
         patterns("keep"),
         patterns("ignore"),
         text("emptyafter"),

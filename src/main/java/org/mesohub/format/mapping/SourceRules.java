@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param members the patterns of the only archive members to read
  * @param skippedMembers the patterns of archive members that are no data
  * @param hasOptionalColumns whether the table may lack the columns of variables
+ * @param detectsColumns whether the mapping only corrects some columns of a detected table
  * @param kept the patterns of further columns that are stored under their own names
  * @param ignored the exceptions from those
  * @param emptyAfter the column after which a row without observations may end
@@ -34,6 +35,7 @@ public record SourceRules(
     List<String> members,
     List<String> skippedMembers,
     boolean hasOptionalColumns,
+    boolean detectsColumns,
     List<String> kept,
     List<String> ignored,
     String emptyAfter,

@@ -1,6 +1,8 @@
 package org.mesohub.format.read;
 
 import java.util.List;
+import java.util.function.Supplier;
+import org.mesohub.format.InputTable;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
@@ -35,6 +37,16 @@ public abstract class ForwardingSink implements RowSink {
   @Override
   public void note(String text) {
     sink.note(text);
+  }
+
+  @Override
+  public void table(Supplier<InputTable> table) {
+    sink.table(table);
+  }
+
+  @Override
+  public void sheets(List<String> names) {
+    sink.sheets(names);
   }
 
   @Override

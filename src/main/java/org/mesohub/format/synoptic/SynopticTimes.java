@@ -5,6 +5,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.LocalTimeResolver;
@@ -37,12 +38,12 @@ final class SynopticTimes {
     }
     int offset = offsetStart(time);
     if (zone == null && offset < 0) {
-      throw new FormatException(
+      throw FormatException.asking(
           "the time "
               + RejectReporter.quote(time)
               + " has no offset; nothing was stored: put the file with --zone UTC or the zone of"
               + " its stations, or request it without timeformat",
-          0);
+          Question.of(ReadOption.ZONE, "the times have no offset"));
     }
     if (zone != null && (offset < 0 || agrees(time.substring(0, offset), micros, zone))) {
       zoneApplied = true;

@@ -7,6 +7,7 @@ import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.format.read.RejectReporter;
@@ -23,6 +24,8 @@ final class TableZone {
   static final String NO_ZONE =
       "the table's timestamps have no time zone; nothing was stored: pass --zone UTC, -07:00 or"
           + " America/Denver, or add 'zone : UTC' to the mapping";
+
+  static final Question QUESTION = Question.of(ReadOption.ZONE, "the timestamps have no time zone");
 
   private static final long SECOND = 1_000_000L;
 
@@ -117,7 +120,7 @@ final class TableZone {
     if (resolver == null
         || zone == null
         || (assumed && time.offsetSeconds == ZoneNames.AMBIGUOUS)) {
-      throw new FormatException(NO_ZONE, 0);
+      throw FormatException.asking(NO_ZONE, QUESTION);
     }
     sawLocal = true;
     if (isStandardTime) {

@@ -5,12 +5,13 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.text.CsvFields;
@@ -28,6 +29,9 @@ public final class TimeField {
   private static final long LAST_MINUTE = Day.MICROS - 60_000_000L;
   private static final int DATE_SAMPLE = 50;
 
+  private static final Question.Choice EXCEL =
+      new Question.Choice("excel", "a spreadsheet's date numbers");
+
   private final Table table;
   private final TableContext context;
   private final int[] indexes;
@@ -42,7 +46,7 @@ public final class TimeField {
   private int formerOffsetSeconds;
   private @Nullable Predicate<TableRow> endsDay;
   private boolean sawShortYear;
-  private String formatQuestion = "";
+  private @Nullable Question formatQuestion;
   private String orderNote = "";
   final TableZone zone;
 
@@ -131,8 +135,7 @@ public final class TimeField {
   private @Nullable DateOrder order(TimeSample sample, @Nullable DateOrder usual) {
     if (sample.looksLikeExcel()) {
       formatQuestion =
-          "the times are plain numbers; if they are a spreadsheet's date numbers, pass"
-              + " --time-format excel (timeFormat in a mapping)";
+          Question.of(ReadOption.TIME_FORMAT, "the times are plain numbers", List.of(EXCEL));
     }
     if (!sample.needsOrder()) {
       return null;
@@ -161,20 +164,19 @@ public final class TimeField {
     return null;
   }
 
-  private static String orderQuestion(TimeSample sample, Set<DateOrder> orders) {
-    String choices =
+  /** Asks for the order of day and month, among the orders that fit the sample if there are any. */
+  public static Question orderQuestion(TimeSample sample, Set<DateOrder> orders) {
+    String reason =
+        orders.isEmpty()
+            ? "the dates, such as '%s', do not all have day and month in the same order"
+            : "the date '%s' is ambiguous, and no other row shows the order of day and month";
+    return Question.of(
+        ReadOption.TIME_FORMAT,
+        reason.formatted(sample.example()),
         sample.patterns().entrySet().stream()
             .filter(choice -> orders.isEmpty() || orders.contains(choice.getKey()))
-            .map(Map.Entry::getValue)
-            .map(pattern -> "--time-format " + pattern)
-            .collect(Collectors.joining(" or "));
-    return (orders.isEmpty()
-                ? "the dates, such as '%s', do not all have day and month in the same order"
-                : "the date '%s' is ambiguous, and no other row shows the order of day and month")
-            .formatted(sample.example())
-        + ": pass "
-        + choices
-        + " (timeFormat in a mapping)";
+            .map(choice -> new Question.Choice(choice.getValue(), choice.getKey().description()))
+            .toList());
   }
 
   /** Reads local times as UTC, with a warning, if nobody states their zone. */
@@ -213,7 +215,22 @@ public final class TimeField {
 
   /** What the sender must say about the form of the times; empty if nothing. */
   public String formatQuestion() {
-    return formatQuestion;
+    if (formatQuestion == null) {
+      return "";
+    }
+    return formatQuestion.reason()
+        + (formatQuestion.choices().contains(EXCEL) ? "; if they are " + EXCEL.label() + "," : ":")
+        + formatQuestion.choices().stream()
+            .map(choice -> "--time-format " + choice.value())
+            .collect(Collectors.joining(" or ", " pass ", " (timeFormat in a mapping)"));
+  }
+
+  /** What the sender must say about the form and the zone of the times. */
+  public List<Question> questions() {
+    return Stream.concat(
+            Stream.ofNullable(formatQuestion),
+            needsZone() ? Stream.of(TableZone.QUESTION) : Stream.empty())
+        .toList();
   }
 
   /** The text of a row's time. */
@@ -232,12 +249,14 @@ public final class TimeField {
 
   /** Throws {@link FormatException} if the times cannot be read without another option. */
   void requireAnswers() {
-    if (!formatQuestion.isEmpty()) {
-      throw new FormatException(
-          formatQuestion + (needsZone() ? ", and --zone" : "") + "; nothing was stored", 0);
+    if (formatQuestion != null) {
+      throw FormatException.asking(
+          formatQuestion() + (needsZone() ? ", and --zone" : "") + "; nothing was stored",
+          questions(),
+          null);
     }
     if (needsZone()) {
-      throw new FormatException(TableZone.NO_ZONE, 0);
+      throw FormatException.asking(TableZone.NO_ZONE, TableZone.QUESTION);
     }
   }
 

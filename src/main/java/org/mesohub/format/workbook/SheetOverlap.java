@@ -5,6 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.Question;
+import org.mesohub.format.ReadOption;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.ForwardingSink;
 import org.mesohub.format.workbook.Book.Sheet;
@@ -83,7 +85,7 @@ final class SheetOverlap {
         samples.remove(key);
         if (++other.conflicts >= CONFLICTS_MIN && 2 * other.conflicts > other.rows) {
           refusal =
-              new FormatException(
+              FormatException.asking(
                   "sheet %s would overwrite sheet %s: %s at %s has %s %s, then %s; nothing was stored: select one with --sheet, and give each station its own --station"
                       .formatted(
                           SheetNames.quoted(sheet),
@@ -93,7 +95,10 @@ final class SheetOverlap {
                           ColumnLabels.write(cell.getKey()),
                           before,
                           cell.getValue()),
-                  0);
+                  Question.of(
+                      ReadOption.SHEET,
+                      "sheet %s would overwrite sheet %s, so they must be stored one by one"
+                          .formatted(SheetNames.quoted(sheet), SheetNames.quoted(other.sheet))));
         }
         return;
       }

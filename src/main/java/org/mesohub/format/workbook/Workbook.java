@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReadOption;
@@ -38,7 +39,7 @@ public final class Workbook {
   private final CellTexts cells;
   private final SheetOverlap overlap = new SheetOverlap();
   private final List<Sheet> stationSheets = new ArrayList<>();
-  private final Map<Sheet, String> refusals = new LinkedHashMap<>();
+  private final Map<Sheet, FormatException> refusals = new LinkedHashMap<>();
   private boolean delivered;
 
   /** Null until a sheet lacks a station. */
@@ -65,6 +66,7 @@ public final class Workbook {
 
   private void read() {
     String wanted = layer.options().hints().settings().sheets();
+    layer.sink().sheets(book.sheets().stream().map(Sheet::name).toList());
     for (Sheet sheet : SheetNames.select(book.sheets(), wanted)) {
       read(sheet, !wanted.isEmpty());
       overlap.check();
@@ -79,8 +81,14 @@ public final class Workbook {
       String reason =
           refusals.isEmpty()
               ? "the workbook has no cells with values; check the file"
-              : String.join("\n", refusals.values().stream().limit(REFUSALS_SHOWN_MAX).toList());
-      throw new FormatException(hidden.isEmpty() ? reason : skipped + "\n" + reason, 0);
+              : refusals.values().stream()
+                  .limit(REFUSALS_SHOWN_MAX)
+                  .map(Throwable::getMessage)
+                  .collect(Collectors.joining("\n"));
+      String message = hidden.isEmpty() ? reason : skipped + "\n" + reason;
+      throw refusals.size() == 1
+          ? new FormatException(message, 0, refusals.values().iterator().next())
+          : new FormatException(message, 0);
     }
     if (!hidden.isEmpty()) {
       layer.sink().warn(skipped);
@@ -98,7 +106,9 @@ public final class Workbook {
                 .sink()
                 .warn(
                     "skipped %s; if it holds observations, put the file again with --sheet %s, which says how to store them"
-                        .formatted(refusal.split("[;\n]", 2)[0], SheetNames.quoted(sheet))));
+                        .formatted(
+                            String.valueOf(refusal.getMessage()).split("[;\n]", 2)[0],
+                            SheetNames.quoted(sheet))));
     if (cells.lacksResults()) {
       layer
           .sink()
@@ -130,7 +140,7 @@ public final class Workbook {
       if (required || hasObservations(sheet)) {
         throw refusal;
       }
-      refusals.put(sheet, String.valueOf(refusal.getMessage()));
+      refusals.put(sheet, refusal);
     }
   }
 

@@ -50,6 +50,7 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
           "table-interval",
           "sheet",
           "dry-run",
+          "preview",
           "strict",
           "replace");
 
@@ -102,7 +103,8 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
             .setTimeFormat(text(given, "time-format"))
             .setDecimal(text(given, "decimal"))
             .setIntervalS(interval(text(given, "table-interval")))
-            .setDryRun(flag(given, "dry-run"))
+            .setDryRun(flag(given, "dry-run") || flag(given, "preview"))
+            .setPreview(flag(given, "preview"))
             .setReplace(flag(given, "replace"));
     if (!keys.isEmpty()) {
       header.setToken(token(keys, principal, given, header.getReplace()));

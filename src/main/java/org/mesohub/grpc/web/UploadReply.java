@@ -41,7 +41,10 @@ final class UploadReply {
         .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
         .putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
     if (status == 401) {
-      response.headers().add("www-authenticate", "Basic realm=\"mesohub\"");
+      // A browser would cover the page's token dialog with its own.
+      if (!request.headers().contains(HttpHeaders.ORIGIN)) {
+        response.headers().add("www-authenticate", "Basic realm=\"mesohub\"");
+      }
       response.headers().add("www-authenticate", "Bearer");
     } else if (status == 429 || status == 503 || status == 504) {
       response.putHeader("retry-after", "1");

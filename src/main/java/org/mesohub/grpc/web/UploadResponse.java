@@ -74,6 +74,9 @@ final class UploadResponse extends TranscodedResponse {
 
   /** Why a put that was carried out counts as failed; null if it does not. */
   private @Nullable String error(PutResponse done) {
+    if (!done.getPreview().getRefusal().isEmpty()) {
+      return done.getPreview().getRefusal();
+    }
     long read = done.getStored() + done.getUnchanged() + done.getCorrected();
     if (read == 0 && body.isSingleLineForm()) {
       return "no row could be read; " + CURL_HINT;

@@ -231,7 +231,11 @@ public final class RequestCodec {
     bytes("header.source", header.getSource(), SOURCE_BYTES_MAX);
     bytes("header.licence", header.getLicence(), SOURCE_BYTES_MAX);
     bytes("header.default_network", header.getDefaultNetwork(), StationKey.ID_BYTES_MAX);
+    if (header.getPreview() && !header.getDryRun()) {
+      throw invalid("header.preview: needs dry_run");
+    }
     return PutOptions.builder(principal)
+        .preview(header.getPreview())
         .token(header.hasToken() ? token("header.token", header.getToken()) : null)
         .source(header.getSource())
         .licence(header.getLicence())

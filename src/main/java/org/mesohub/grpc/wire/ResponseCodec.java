@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PutOutcome;
+import org.mesohub.api.PutPreview;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.EditCodec;
@@ -45,7 +46,12 @@ public final class ResponseCodec {
 
   public static PutResponse put(PutOutcome outcome) {
     PutOutcome.Span span = outcome.span();
-    return PutResponse.newBuilder()
+    PutPreview preview = outcome.findings().preview();
+    PutResponse.Builder response = PutResponse.newBuilder();
+    if (preview != null) {
+      response.setPreview(PreviewCodec.of(preview));
+    }
+    return response
         .setFirstDay(span == null ? "" : span.first().toString())
         .setLastDay(span == null ? "" : span.last().toString())
         .setStored(outcome.stored())

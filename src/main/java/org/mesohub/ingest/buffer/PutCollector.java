@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.InputTable;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
@@ -90,6 +92,7 @@ public final class PutCollector implements RowSink {
   private int listLines;
   private @Nullable WholeReports reports;
   private boolean replacesSource;
+  private @Nullable PreviewCollector preview;
   private NetworkScope scope = NetworkScope.ALL;
   private List<ObservationBatch> batches = new ArrayList<>();
   private boolean staysInMemory;
@@ -137,6 +140,9 @@ public final class PutCollector implements RowSink {
         networks.canonical(
             read.stations().size() > read.rows() ? Batches.withOwnStations(read) : read);
     requireInScope(batch);
+    if (preview != null) {
+      preview.add(batch);
+    }
     reserveStations(Math.max(stations.size(), batch.stations().size()));
     noteColumns(batch);
     noteDays(batch);
@@ -273,6 +279,26 @@ public final class PutCollector implements RowSink {
     reports = rules;
   }
 
+  /** Starts collecting a preview; call it before any input. */
+  public PreviewCollector startPreview() {
+    preview = new PreviewCollector();
+    return preview;
+  }
+
+  @Override
+  public void table(Supplier<InputTable> table) {
+    if (preview != null) {
+      preview.table(table);
+    }
+  }
+
+  @Override
+  public void sheets(List<String> names) {
+    if (preview != null) {
+      preview.sheets(names);
+    }
+  }
+
   /** Marks the put as one that replaces what its source stored before. */
   public void replaceSource() {
     replacesSource = true;
@@ -318,6 +344,9 @@ public final class PutCollector implements RowSink {
     for (StationRecord record : read) {
       var key = new StationKey(networks.network(record.key().network()), record.key().station());
       requireInScope(key.network());
+      if (preview != null) {
+        preview.add(key, record);
+      }
       record.edits().forEach(edit -> described.add(edit.of(key)));
     }
   }

@@ -14,11 +14,13 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
 import org.mesohub.format.ContractText;
+import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.FormatReaders;
 import org.mesohub.format.KnownStations;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.profile.Profiles;
+import org.mesohub.ingest.buffer.PreviewCollector;
 import org.mesohub.ingest.buffer.PutCollector;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PutInfo;
@@ -69,6 +71,11 @@ public final class StreamingPutSession implements PutSession {
   private final LargePutLimiter.Place place;
   private final @Nullable MessageDigest digest;
   private final ReaderOptions readerOptions;
+  private final @Nullable PreviewCollector preview;
+
+  /** Why the input of a preview cannot be read; the rest of it is then skipped. */
+  private @Nullable FormatException refusal;
+
   private @Nullable KnownStations stations;
   private @Nullable FormatReader reader;
   private @Nullable ContractText contract;
@@ -102,6 +109,7 @@ public final class StreamingPutSession implements PutSession {
     this.place = shared.largePuts.place(caller, options.token());
     this.digest = options.token() == null ? null : BatchDigest.begin();
     this.readerOptions = readerOptions;
+    this.preview = options.preview() && options.dryRun() ? collector.startPreview() : null;
   }
 
   @Override
@@ -225,6 +233,21 @@ public final class StreamingPutSession implements PutSession {
 
   @Override
   public Future<PutOutcome> finish() {
+    PreviewCollector collected = preview;
+    if (collected == null) {
+      return commit();
+    }
+    return commit()
+        .recover(
+            failure ->
+                refusal == null
+                    ? Future.failedFuture(failure)
+                    : Future.succeededFuture(
+                        new PutOutcome(0, 0, 0, 0, 0, 0, putId, "", false, 0, 0, List.of())))
+        .map(outcome -> outcome.withPreview(collected.finish(refusal)));
+  }
+
+  private Future<PutOutcome> commit() {
     if (over) {
       return Future.failedFuture(ended());
     }
@@ -325,7 +348,10 @@ public final class StreamingPutSession implements PutSession {
   private Prepared prepare(List<Piece> rest) {
     read(rest);
     if (reader != null) {
-      guard.read(reader::finish);
+      parse(reader::finish);
+      if (refusal != null) {
+        throw refusal;
+      }
       format = reader.format();
       reader = null; // its tables are not counted while the put waits for its commit
       if (!options.format().isEmpty() && !Profiles.yields(options.format(), format)) {
@@ -378,7 +404,7 @@ public final class StreamingPutSession implements PutSession {
           reader = current;
         }
         FormatReader feeding = current;
-        guard.read(() -> feeding.feed(bytes.data(), bytes.from(), bytes.length()));
+        parse(() -> feeding.feed(bytes.data(), bytes.from(), bytes.length()));
         collector.reserveStations(stations == null ? 0 : stations.size());
       } else if (piece instanceof Piece.Message message) {
         digest(message.data(), 0, message.data().length);
@@ -401,6 +427,21 @@ public final class StreamingPutSession implements PutSession {
           collector.batch(rows);
         }
       }
+    }
+  }
+
+  /** Calls the file's reader. A preview reports unreadable input instead of failing. */
+  private void parse(Runnable call) {
+    if (refusal != null) {
+      return;
+    }
+    try {
+      guard.read(call);
+    } catch (ApiException e) {
+      if (preview == null || !(e.getCause() instanceof FormatException cause)) {
+        throw e;
+      }
+      refusal = cause;
     }
   }
 

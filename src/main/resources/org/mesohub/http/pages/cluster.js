@@ -16,7 +16,8 @@ export function hideCluster() {
 export async function showCluster(page) {
   if (visit) return;
   const mine = (visit = Symbol());
-  const parts = Object.fromEntries(["notice", "summary", "damage", "members", "peers", "days", "networks", "silent", "rejects"].map((name) => [name, h("section", { id: `part-${name}` })]));
+  const parts = Object.fromEntries(["notice", "summary", "damage", "members", "peers", "days", "networks", "stations", "rejects"].map((name) => [name, h("section", { id: `part-${name}` })]));
+  parts.stations.append(h("h2", {}, "Stations"), h("p", {}, "The ", h("a", { href: "#/stations" }, "Stations page"), " shows which stations are late, silent or suspect."));
   page.replaceChildren(...Object.values(parts));
   for (let round = 0; visit === mine; round++) {
     try {
@@ -44,14 +45,11 @@ async function holdings(parts) {
   if (box) box.scrollLeft = before ?? latest(box);
   const warning = all.warning ? [h("p", { className: "bad" }, all.warning)] : [];
   parts.networks.replaceChildren(...networks(all), ...warning);
-  // A station whose latest rows are lost would pass for silent.
-  parts.silent.replaceChildren(...(all.warning ? [h("h2", {}, "Stations not reporting"), h("p", {}, "Unknown while chunks are lost.")] : silent(all)));
   parts.rejects.replaceChildren(...rejects(all.rejects));
 }
 
 const fact = (value, text) => h("div", {}, h("dd", {}, value), h("dt", {}, text));
 const badge = (good, text) => h("span", { className: `badge ${good ? "good" : "bad"}` }, text);
-const link = (station) => h("a", { href: `#/map?${new URLSearchParams({ station })}` }, station);
 
 function table(headings, rows) {
   const cell = (value, i) => h("td", { className: headings[i].startsWith("#") ? "n" : "" }, value);
@@ -161,12 +159,6 @@ function networks({ networks: all, stations, time }) {
     span(network.slow),
   ]);
   return [h("h2", {}, "Arrival by network"), h("p", { className: "fine" }, `Delay from observation to arrival, for the latest row of each of ${count(stations)} stations. The latest map is of ${utc(time)} UTC.`), h("div", { className: "scroll tall" }, table(["Network", "#Stations", "Latest row, UTC", "Median delay", "#95th percentile"], rows)), all.length > 60 ? h("p", { className: "fine" }, `and ${all.length - 60} smaller ones`) : null].filter(Boolean);
-}
-
-function silent({ silent: all, silentCount, time }) {
-  if (!all.length) return [h("h2", {}, "Stations not reporting"), h("p", {}, "None: every station of the last week has reported in its last three hours.")];
-  return [h("h2", {}, `${count(silentCount)} stations not reporting`), h("p", { className: "fine" }, `Reported in the week before ${utc(time)} UTC, but not in the last three hours of it.`),
-    h("div", { className: "scroll tall" }, table(["Station", "Last row, UTC", "#Since last report"], all.map((one) => [[link(one.station), one.name ? ` ${one.name}` : ""], utc(one.last), span(time - one.last)])))];
 }
 
 function rejects(all) {

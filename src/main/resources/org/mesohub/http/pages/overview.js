@@ -1,3 +1,177 @@
-/** SKELETON */
+/** The Stations page: the state of every station, filtered and sorted by the node and polled while it is visible. */
 
-export function show() {}
+import { ask, url } from "./ask.js";
+import { COLUMNS, STATES, StationTable, stateLabel } from "./overview-table.js";
+import { downloadLink } from "./snippets.js";
+import { count, h } from "./words.js";
+
+/**
+ * @typedef {{time: string, total: number, counts: Record<string, number>, unchecked: number, notices: string[],
+ *   units: Record<string, string>, stations: import("./overview-table.js").Row[]}} Overview
+ */
+
+const PAGE_ROWS = 100;
+const POLL_MS = 5_000;
+const UNCHECKED_POLL_MS = 2_000;
+const TIMEOUT_MS = 15_000;
+const TYPING_MS = 200;
+
+/** What the address holds. */
+let view = { state: "", search: "", network: "", sort: "", offset: "" };
+let units = "metric";
+let requests = new AbortController();
+let timer = 0;
+let isShown = false;
+
+/** The view of the rows on screen, and the time of their response. */
+let rendered = { view: "", time: "" };
+
+/** @type {Set<string>} */
+const networks = new Set();
+
+const table = new StationTable((column) => go({ sort: (view.sort || "state") === column ? `-${column}` : column }));
+const chips = ["", ...Object.keys(STATES)].map((state) => h("button", { type: "button", value: state, title: state ? `A station that ${STATES[state].meaning}` : null, onclick: () => go({ state: view.state === state ? "" : state }) },
+  h("b", {}, "–"), state ? stateLabel(state) : h("span", {}, "All")));
+const search = h("input", { type: "search", id: "stations-search", placeholder: "Search by name or id", ariaLabel: "Search by name or id", oninput: () => go({ search: search.value }, TYPING_MS) });
+const network = h("select", { id: "stations-network", ariaLabel: "Network", onchange: () => go({ network: network.value }) });
+const order = h("select", { id: "stations-sort", ariaLabel: "Sort by", onchange: () => go({ sort: order.value }) }, Object.entries(COLUMNS).flatMap(([name, { label }]) =>
+  [h("option", { value: name }, `Sort: ${label} ↑`), h("option", { value: `-${name}` }, `Sort: ${label} ↓`)]));
+const csv = h("div", { id: "stations-csv" });
+const updated = h("small");
+const failure = h("p", { id: "stations-failure", role: "alert" });
+const notices = h("p", { id: "stations-notices", role: "status" });
+const empty = h("div", { className: "empty", hidden: true });
+const range = h("span", { role: "status" });
+const [previous, next] = [-1, 1].map((step) => h("button", { type: "button", onclick: () => turn(step) }, step < 0 ? "Previous" : "Next"));
+const results = h("div", { id: "stations-results", hidden: true }, h("div", { className: "card" }, table.element), h("div", { className: "pager" }, range, previous, next));
+const controls = h("div", {}, h("div", { id: "stations-states", role: "group", "aria-label": "State" }, chips), h("div", { className: "filters" }, search, network, order, csv));
+
+/**
+ * Screen readers announce every change of a live region.
+ * @type {(element: HTMLElement, text: string) => void}
+ */
+const setText = (element, text) => { if (element.textContent !== text) element.textContent = text; };
+
+/**
+ * @param {Partial<typeof view>} change
+ * @param {number} [delay] given while the user types, which adds nothing to the history
+ */
+function go(change, delay) {
+  view = { ...view, offset: "", ...change };
+  const query = String(new URLSearchParams(Object.entries(view).filter(([, value]) => value)));
+  history[delay ? "replaceState" : "pushState"](null, "", `#/stations${query && `?${query}`}`);
+  showView(delay);
+}
+
+/** @param {number} step */
+function turn(step) {
+  go({ offset: String(Math.max(0, Number(view.offset) + step * PAGE_ROWS) || "") });
+  controls.scrollIntoView();
+}
+
+/** @param {number} [delay] */
+function showView(delay = 0) {
+  for (const chip of chips) chip.ariaPressed = String(view.state.split(",").includes(chip.value));
+  if (search.value !== view.search) search.value = view.search;
+  order.value = view.sort || "state";
+  offerNetworks([view.network]);
+  network.value = view.network;
+  csv.replaceChildren(downloadLink("Download CSV", url("overview.csv", { ...view, offset: "", units }).href, "overview.csv"));
+  schedule(delay);
+}
+
+/** @param {string[]} ids */
+function offerNetworks(ids) {
+  const known = networks.size;
+  for (const id of ["", ...ids]) networks.add(id);
+  if (networks.size === known) return;
+  const sorted = [...networks].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
+  network.replaceChildren(...sorted.map((id) => h("option", { value: id, selected: id === view.network }, id || "All networks")));
+}
+
+/**
+ * Cancels the current request, and makes the next one if the page is visible.
+ * @param {number} delay
+ */
+function schedule(delay) {
+  requests.abort();
+  clearTimeout(timer);
+  if (isShown && !document.hidden) timer = setTimeout(refresh, delay);
+}
+
+async function refresh() {
+  const { signal } = (requests = new AbortController());
+  const asked = JSON.stringify([view, units]);
+  /** @param {string} message */
+  const fail = (message) => {
+    if (rendered.view !== asked) results.hidden = empty.hidden = true;
+    setText(failure, `${message}${results.hidden ? "" : ` The table shows the state of ${rendered.time}.`}`);
+  };
+  timer = setTimeout(() => fail("This node has not responded yet."), TIMEOUT_MS);
+  try {
+    /** @type {Overview} */
+    const overview = await ask("overview.json", { ...view, units, limit: PAGE_ROWS, wait: 0 }, signal);
+    if (overview.total > 0 && !overview.stations.length) {
+      view.offset = ""; // the list has shrunk
+      go({}, 1);
+      return;
+    }
+    rendered = { view: asked, time: `${overview.time.slice(0, 19).replace("T", " ")} UTC` };
+    render(overview);
+    schedule(overview.unchecked ? UNCHECKED_POLL_MS : POLL_MS);
+  } catch (error) {
+    if (signal.aborted) return;
+    fail(/** @type {Error} */ (error).message.replace(/[^.?]$/, "$&."));
+    schedule(POLL_MS);
+  }
+}
+
+/** @param {Overview} overview */
+function render({ total, counts, notices: sentences, units: codes, stations }) {
+  const all = Object.values(counts).reduce((sum, n) => sum + n, 0);
+  const offset = Number(view.offset);
+  const isEmptyNode = !all && !view.search && !view.network;
+  setText(failure, "");
+  setText(notices, sentences.join(" "));
+  setText(updated, `as of ${rendered.time}`);
+  for (const chip of chips) setText(chip.firstChild, count(chip.value ? counts[chip.value] ?? 0 : all));
+  offerNetworks(stations.map((row) => row.network));
+  table.update(stations, codes, view.sort || "state");
+  const hiddenRows = total - stations.length;
+  setText(range, hiddenRows ? `Stations ${count(offset + 1)} to ${count(offset + stations.length)} of ${count(total)}; ${count(hiddenRows)} are not shown.` : `${count(total)} ${total === 1 ? "station" : "stations"}.`);
+  previous.hidden = next.hidden = !hiddenRows;
+  previous.disabled = !offset;
+  next.disabled = offset + stations.length >= total;
+  controls.hidden = isEmptyNode;
+  results.hidden = !total;
+  empty.hidden = total > 0;
+  const advice = isEmptyNode
+    ? h("p", {}, "This node has no stations yet. ", h("a", { href: "#/upload" }, "Upload a file"), ", or try it with generated data: ", h("code", {}, "mesohub generate --mesonet | mesohub put -"))
+    : h("p", {}, "No station matches. ", h("a", { href: "#/stations" }, "Show all stations"));
+  if (empty.textContent !== advice.textContent) empty.replaceChildren(advice);
+}
+
+/**
+ * @param {HTMLElement} page
+ * @param {Record<string, string>} shown
+ */
+export function show(page, shown) {
+  document.title = "Stations · Mesohub";
+  if (!page.contains(results)) page.append(h("h1", {}, "Stations ", updated), controls, failure, notices, results, empty);
+  if (!isShown) {
+    // Without this list, the networks of the rows seen so far are offered.
+    ask("v2/networks", { scope: "local" }).then(({ MNET }) => offerNetworks(MNET.map((/** @type {{ID: string}} */ { ID }) => ID))).catch(() => {});
+  }
+  isShown = true;
+  const { state = "", search: text = "", network: id = "", sort = "", offset = "" } = shown;
+  view = { state, search: text, network: id, sort, offset };
+  units = shown.units;
+  showView();
+}
+
+export function hide() {
+  isShown = false;
+  schedule(0);
+}
+
+document.addEventListener("visibilitychange", () => schedule(0));

@@ -1,0 +1,36 @@
+package org.mesohub.api;
+
+import java.util.List;
+import org.mesohub.Internal;
+import org.mesohub.format.InputTable;
+import org.mesohub.format.Question;
+import org.mesohub.format.StationRecord;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
+
+/**
+ * How a dry run understood its input, for a client that shows a form. Every list is bounded.
+ *
+ * @param refusal the error with which a put would fail; empty if the input can be read
+ * @param questions what the refusal asks for, as far as it can be answered
+ * @param tables those with distinct headings; a refused one is the first
+ * @param sheets of a workbook, including hidden ones
+ * @param columns those that have a value in {@code rows}
+ * @param rows the first ones
+ * @param listed the first entries of a station list
+ * @param stations the first distinct ones
+ */
+@Internal(shared = true)
+public record PutPreview(
+    String refusal,
+    List<Question> questions,
+    List<InputTable> tables,
+    List<String> sheets,
+    List<Column> columns,
+    List<Row> rows,
+    List<StationRecord> listed,
+    List<StationKey> stations) {
+  /** A row with one text for each column; empty for no value. */
+  @Internal(shared = true)
+  public record Row(StationKey station, long timeMicros, List<String> cells) {}
+}

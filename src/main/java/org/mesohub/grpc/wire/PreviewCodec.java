@@ -1,0 +1,81 @@
+package org.mesohub.grpc.wire;
+
+import org.mesohub.api.PutPreview;
+import org.mesohub.format.InputTable;
+import org.mesohub.format.Question;
+import org.mesohub.format.StationRecord;
+import org.mesohub.format.TargetChoices;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.proto.v1.Preview;
+import org.mesohub.station.Description.Field;
+
+/** Converts the preview of a put to its message. */
+final class PreviewCodec {
+  private PreviewCodec() {}
+
+  static Preview of(PutPreview preview) {
+    var out = Preview.newBuilder().setRefusal(preview.refusal()).addAllSheets(preview.sheets());
+    preview.questions().forEach(question -> question(question, out.addQuestionsBuilder()));
+    preview.tables().forEach(table -> table(table, out.addTablesBuilder()));
+    preview.columns().forEach(column -> out.addColumns(ColumnCodec.identity(column)));
+    for (PutPreview.Row row : preview.rows()) {
+      out.addRowsBuilder()
+          .setStation(name(row.station()))
+          .setTime(Timestamps.format(row.timeMicros()))
+          .addAllCells(row.cells());
+    }
+    for (StationRecord entry : preview.listed()) {
+      out.addListedBuilder()
+          .setStation(name(entry.key()))
+          .setName(entry.description().get(Field.NAME))
+          .setLatitude(entry.description().get(Field.LATITUDE))
+          .setLongitude(entry.description().get(Field.LONGITUDE))
+          .setElevation(entry.description().get(Field.ELEVATION));
+    }
+    preview.stations().forEach(key -> out.addStations(name(key)));
+    if (!preview.tables().isEmpty()) {
+      VariableDictionary.variables()
+          .forEach(
+              variable ->
+                  out.addVariablesBuilder()
+                      .setId(variable.id())
+                      .setKindValue(variable.kind().ordinal())
+                      .addAllUnits(TargetChoices.units(variable)));
+    }
+    return out.build();
+  }
+
+  private static String name(StationKey key) {
+    return key.network() + "/" + key.station();
+  }
+
+  private static void question(Question question, Preview.Question.Builder out) {
+    out.setOption(question.option()).setReason(question.reason());
+    question
+        .choices()
+        .forEach(
+            choice -> out.addChoicesBuilder().setValue(choice.value()).setLabel(choice.label()));
+  }
+
+  private static void table(InputTable table, Preview.Table.Builder out) {
+    out.setDraft(table.draft()).addAllSettings(table.settings());
+    for (InputTable.Source source : table.columns()) {
+      Preview.Source.Builder column =
+          out.addColumnsBuilder()
+              .setHeading(source.heading())
+              .setReference(source.reference())
+              .addAllExamples(source.examples())
+              .setRole(source.role())
+              .setPart(source.part())
+              .setOwn(ColumnCodec.identity(source.own()))
+              .setDoubt(source.doubt());
+      Column target = source.target();
+      if (target != null) {
+        column.setTarget(ColumnCodec.identity(target));
+      }
+    }
+  }
+}

@@ -1,0 +1,122 @@
+/** The options of an upload. Those that the node has asked for are shown as questions. */
+
+import { h } from "./words.js";
+
+/** @typedef {import("./upload-request.js").Options} Options */
+/** @typedef {import("./upload-request.js").Question} Question */
+
+const OFFSETS = Array.from({ length: 27 }, (_, i) => i - 12).filter(Boolean).map((hours) => `${hours < 0 ? "-" : "+"}${String(Math.abs(hours)).padStart(2, "0")}:00`);
+
+/** @type {Record<string, {label: string, hint: string, suggest?: () => string[]}>} */
+const FIELDS = {
+  sheet: { label: "Sheet", hint: "" },
+  network: { label: "Network", hint: "For rows that name none. Empty: the node's default." },
+  station: { label: "Station", hint: "Its id, such as ROOF, for rows that name none." },
+  zone: { label: "Time zone", hint: "UTC, a place such as Europe/Berlin, or an offset such as -07:00 for a clock without daylight saving time.", suggest: () => ["UTC", ...Intl.supportedValuesOf("timeZone"), ...OFFSETS] },
+  "time-format": { label: "Date format", hint: "A pattern such as dd.MM.yyyy HH:mm, or epoch, or excel." },
+  decimal: { label: "Decimal mark", hint: "A point or a comma.", suggest: () => [".", ","] },
+  "table-interval": { label: "Interval", hint: "Of a logger's averages and totals, such as 10m or 1h." },
+  date: { label: "Date", hint: "Of reports without month and year, such as 2024-03-16." },
+  format: { label: "Format", hint: "The name of a format or profile. Empty: detected." },
+  source: { label: "Source", hint: "Recorded with the rows. Empty: the file's name." },
+  licence: { label: "Licence", hint: "Such as CC-BY-4.0." },
+  mapping: { label: "Mapping", hint: "One that you saved earlier, or lines such as “missing : -99”." },
+};
+
+/** @type {(text: string) => string} */
+export const sentence = (text) => `${text[0].toUpperCase()}${text.slice(1)}${/[.?]$/.test(text) ? "" : "."}`;
+
+/**
+ * A message of the node, in which each flag has become a link to its field.
+ * @param {string} text
+ * @returns {(string | HTMLElement)[]}
+ */
+export function withFieldLinks(text) {
+  return text.replace(/\b(?:pass|give) (?=--)/g, "set ").split(/(?<![\w-])--([a-z][a-z-]*)=?/).map((part, i) => {
+    if (i % 2 === 0) return /^[\w+-]/.test(part) && i > 0 ? ` ${part}` : part;
+    return FIELDS[part] ? h("button", { type: "button", className: "link", onclick: () => reveal(part) }, FIELDS[part].label) : h("code", {}, `--${part}`);
+  });
+}
+
+/** @param {string} option */
+function reveal(option) {
+  const input = document.getElementById(`upload-${option}`);
+  input?.closest("details")?.setAttribute("open", "");
+  input?.focus();
+}
+
+/** Its inputs last as long as the file, so that a response never discards what is being typed. */
+export class OptionForm {
+  /** @param {(option: string) => void} onChange */
+  constructor(onChange) {
+    this.onChange = onChange;
+    this.fields = Object.fromEntries(Object.keys(FIELDS).map((option) => [option, this.field(option)]));
+    const { sheet, network, ...others } = this.fields;
+    sheet.element.hidden = true;
+    this.asked = h("div", { className: "options" }, sheet.element, network.element);
+    this.more = h("details", {}, h("summary", {}, "More options"), h("div", { className: "options" }, Object.values(others).map(({ element }) => element)));
+    const picker = h("input", { type: "file", ariaLabel: "Load a mapping", onchange: async () => this.set("mapping", await picker.files[0].text()) });
+    others.mapping.element.append(picker);
+  }
+
+  /** @param {string} option */
+  field(option) {
+    const { label, hint, suggest } = FIELDS[option];
+    const id = `upload-${option}`;
+    /** @type {HTMLInputElement} */
+    const input = h({ sheet: "select", mapping: "textarea" }[option] ?? "input", { id, spellcheck: "", autocomplete: "off", "aria-describedby": `${id}-reason ${id}-hint`, onchange: () => this.onChange(option) });
+    const suggestions = suggest && h("datalist", { id: `${id}-list` }, suggest().map((value) => h("option", { value })));
+    if (suggestions) input.setAttribute("list", suggestions.id);
+    const reason = h("p", { id: `${id}-reason` });
+    const choices = h("div", { className: "choices", role: "group", "aria-label": label, hidden: true });
+    const element = h("div", { className: `option ${option}` }, h("label", { htmlFor: id }, label), reason, choices, input, suggestions, h("small", { id: `${id}-hint` }, hint));
+    return { element, input, reason, choices };
+  }
+
+  /** @returns {Options} those that are set */
+  values() {
+    return Object.fromEntries(Object.entries(this.fields).map(([option, { input }]) => [option, input.value.trim()]).filter(([, value]) => value));
+  }
+
+  /**
+   * @param {string} option
+   * @param {string} value
+   */
+  set(option, value) {
+    this.fields[option].input.value = value;
+    this.onChange(option);
+  }
+
+  /** @param {string} text */
+  editMapping(text) {
+    this.set("mapping", text);
+    reveal("mapping");
+  }
+
+  /** @param {string[]} sheets */
+  offerSheets(sheets) {
+    const { element, input } = this.fields.sheet;
+    if (sheets.length < 2 || input.children.length) return;
+    input.append(h("option", { value: "" }, "All visible sheets"), ...sheets.map((name) => h("option", { value: name }, name)));
+    element.hidden = false;
+  }
+
+  /**
+   * Marks the open questions. An answered one stays where it is, so that the answer can be changed.
+   * @param {Question[]} questions
+   */
+  ask(questions) {
+    for (const [option, { element, input, reason, choices }] of Object.entries(this.fields)) {
+      const question = option === "mapping" ? undefined : questions.find((one) => one.option === option);
+      element.classList.toggle("open", Boolean(question));
+      if (question) {
+        if (element.parentElement !== this.asked) this.asked.append(element);
+        reason.textContent = sentence(question.reason);
+        choices.hidden = !question.choices.length;
+        choices.replaceChildren(...question.choices.map(({ value, label }) =>
+          h("label", {}, h("input", { type: "radio", name: option, value, onchange: () => this.set(option, value) }), label)));
+      }
+      for (const radio of choices.querySelectorAll("input")) radio.checked = radio.value === input.value;
+    }
+  }
+}
