@@ -1,9 +1,67 @@
 package org.mesohub.api;
 
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
 import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
 
-/** SKELETON. */
+/** The alerts of a node, for all networks. Callable from any thread. */
 @Internal(shared = true)
 public interface Alerts {
-  Alerts NONE = new Alerts() {};
+  Alerts NONE =
+      new Alerts() {
+        @Override
+        public List<RuleState> rules() {
+          return List.of();
+        }
+
+        @Override
+        public Future<List<TestResult>> test(Set<String> names) {
+          return Future.succeededFuture(List.of());
+        }
+      };
+
+  /** This node's rules in the order of its configuration, a few seconds old at most. */
+  List<RuleState> rules();
+
+  /** Sends a test message to each destination of some rules. */
+  Future<List<TestResult>> test(Set<String> names);
+
+  /**
+   * A rule and its state.
+   *
+   * @param networks those that it is limited to; empty for all
+   * @param firing the start of each station's alert, in microseconds
+   * @param problems other than failed deliveries; known only to the leader
+   */
+  @Internal(shared = true)
+  record RuleState(
+      String name,
+      String when,
+      Duration lasting,
+      Set<String> networks,
+      SortedMap<StationKey, Long> firing,
+      List<DestinationState> destinations,
+      List<String> problems) {}
+
+  /**
+   * The deliveries of a rule to one destination.
+   *
+   * @param channel "webhook" or "mail"
+   * @param address the host of a webhook, or a mail address
+   * @param failure of the last attempt; empty if it succeeded
+   */
+  @Internal(shared = true)
+  record DestinationState(String channel, String address, int pending, String failure) {}
+
+  /**
+   * The outcome of a test message.
+   *
+   * @param failure empty if the destination accepted it
+   */
+  @Internal(shared = true)
+  record TestResult(String alert, String destination, String failure) {}
 }

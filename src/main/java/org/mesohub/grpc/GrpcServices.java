@@ -128,10 +128,11 @@ public record GrpcServices(
     var services = new ArrayList<Service>();
     var context = new ServiceContext(vertx, admission, metrics);
     var turns = new ObjectReadLimiter(objects);
+    var alertApi = new AlertApi(alerts, federation == null ? null : federation.api());
     services.add(ObservationApi.of(context, node, results, guard));
     services.add(StationApi.of(context, node));
     services.add(OverviewApi.of(context, node, guard));
-    services.add(AlertApi.of(context, node, alerts));
+    services.add(alertApi.service(context));
     services.add(ObjectCalls.of(context, node, turns));
     services.add(BackupApi.of(context, node));
     services.add(LegacyService.of(context, node, results, trust(), turns));

@@ -3,25 +3,47 @@ package org.mesohub.node;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Supplier;
+import org.mesohub.alerts.AlertService;
 import org.mesohub.api.Alerts;
+import org.mesohub.api.Caller;
+import org.mesohub.api.Reach;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.overview.Health;
 
-/** SKELETON. */
+/** Wires the alerts into a node. */
 final class AlertModule {
-  AlertModule(NodeParts parts, Supplier<Future<List<Health>>> health) {}
+  private final AlertService service;
+
+  AlertModule(NodeParts parts, Supplier<Future<List<Health>>> health) {
+    service =
+        new AlertService(
+            new AlertService.Parts(
+                parts.vertx(),
+                parts.clusterId(),
+                parts.api().calledBy(new Caller("(alerts)", Long.MAX_VALUE)).reaching(Reach.LOCAL),
+                health,
+                parts.catalogue(),
+                parts.isLeader(),
+                parts.featureLevel(),
+                parts.registry(),
+                parts.clockMicros()),
+            parts.config().alerts());
+  }
 
   Alerts api() {
-    return Alerts.NONE;
+    return service;
   }
 
   Future<?> start() {
+    service.start();
     return Future.succeededFuture();
   }
 
-  void reload(NodeConfig next) {}
+  void reload(NodeConfig next) {
+    service.reload(next.alerts());
+  }
 
   Future<?> close() {
-    return Future.succeededFuture();
+    return service.close();
   }
 }

@@ -1,10 +1,162 @@
 package org.mesohub.cli.admin;
 
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.ListOutput;
+import org.mesohub.cli.terminal.ProtoJson;
+import org.mesohub.config.Units;
+import org.mesohub.observation.Timestamps;
+import org.mesohub.proto.v1.AlertDestination;
+import org.mesohub.proto.v1.AlertRule;
+import org.mesohub.proto.v1.AlertServiceGrpcClient;
+import org.mesohub.proto.v1.AlertTestResult;
+import org.mesohub.proto.v1.FiringStation;
+import org.mesohub.proto.v1.ListAlertsRequest;
+import org.mesohub.proto.v1.ListAlertsResponse;
+import org.mesohub.proto.v1.TestAlertsRequest;
+import org.mesohub.proto.v1.TestAlertsResponse;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
-/** SKELETON. */
-@Command(name = "alerts")
-public final class AlertsCommand {
-  public AlertsCommand(Console console) {}
+/** The {@code alerts} command. */
+@Command(
+    name = "alerts",
+    description =
+        "List the alert rules with their firing stations and undelivered messages, or send a test"
+            + " message. The rules are under alerts in the configuration.")
+public final class AlertsCommand implements Callable<Integer> {
+  /** Named as on the command line. */
+  enum Format {
+    table,
+    csv,
+    json
+  }
+
+  private final Console console;
+
+  @Mixin ConnectionOptions connection = new ConnectionOptions();
+  @Mixin FormulaGuardOption guard = new FormulaGuardOption();
+
+  @Parameters(arity = "0..1", paramLabel = "NAME", description = "Only this rule.")
+  String name = "";
+
+  @Option(
+      names = "--test",
+      description = "Send a test message to each destination; exit with 1 if one fails.")
+  boolean test;
+
+  @Option(
+      names = {"--format", "-f"},
+      paramLabel = "FORMAT",
+      description = "table (the default on a terminal), csv (the default elsewhere) or json.")
+  @Nullable Format format;
+
+  @Option(names = "--json", description = "The same as --format json.")
+  boolean json;
+
+  public AlertsCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() {
+    if (json && format != null && format != Format.json) {
+      throw CliException.usage("--json contradicts --format " + format + "; use one of them");
+    }
+    json |= format == Format.json;
+    try (NodeClient client = connection.connect(console)) {
+      return test ? test(client) : list(client);
+    }
+  }
+
+  private int list(NodeClient client) {
+    ListAlertsResponse response =
+        client.call(
+            AlertServiceGrpcClient.List, ListAlertsRequest.newBuilder().setName(name).build());
+    if (json) {
+      console.line(ProtoJson.object(response).toString());
+    } else {
+      ListOutput list =
+          output("alert", "when", "for", "state", "network", "station", "since", "pending", "failed");
+      response.getRulesList().forEach(rule -> addRows(list, rule));
+      console.print(list.render(guard.value()));
+    }
+    if (response.getRulesCount() == 0) {
+      console.message("there are no alert rules; add some under alerts in the configuration");
+    }
+    for (AlertRule rule : response.getRulesList()) {
+      if (rule.getStationsCount() < rule.getFiring()) {
+        console.message(
+            "%s: %d of %d firing stations are listed%s"
+                .formatted(
+                    rule.getName(),
+                    rule.getStationsCount(),
+                    rule.getFiring(),
+                    name.isEmpty() ? "; name the rule to see more" : ""));
+      }
+    }
+    response.getProblemsList().forEach(console::message);
+    return ExitCode.OK;
+  }
+
+  /** One row for each firing station, or one without a station. */
+  private static void addRows(ListOutput list, AlertRule rule) {
+    String lasting =
+        rule.getForS() == 0
+            ? ""
+            : Units.formatDuration(Duration.ofSeconds(rule.getForS()));
+    long pending = rule.getDestinationsList().stream().mapToLong(AlertDestination::getPending).sum();
+    String failed =
+        rule.getDestinationsList().stream()
+            .filter(to -> !to.getFailure().isEmpty())
+            .map(AlertDestination::getName)
+            .collect(Collectors.joining("; "));
+    for (int i = 0; i < Math.max(1, rule.getStationsCount()); i++) {
+      boolean listed = i < rule.getStationsCount();
+      FiringStation station = listed ? rule.getStations(i) : FiringStation.getDefaultInstance();
+      list.row(
+          rule.getName(),
+          rule.getWhen(),
+          lasting,
+          rule.getFiring() == 0 ? "ok" : "firing",
+          station.getNetwork(),
+          station.getStation(),
+          listed ? Timestamps.format(station.getSinceUs()) : "",
+          Long.toString(pending),
+          failed);
+    }
+  }
+
+  private int test(NodeClient client) {
+    TestAlertsResponse response =
+        client.call(
+            AlertServiceGrpcClient.Test, TestAlertsRequest.newBuilder().setName(name).build());
+    if (json) {
+      console.line(ProtoJson.object(response).toString());
+    } else {
+      ListOutput list = output("alert", "destination", "result", "cause");
+      for (AlertTestResult one : response.getResultsList()) {
+        String result = one.getFailure().isEmpty() ? "delivered" : "failed";
+        list.row(one.getAlert(), one.getDestination(), result, one.getFailure());
+      }
+      console.print(list.render(guard.value()));
+    }
+    return response.getResultsList().stream().allMatch(one -> one.getFailure().isEmpty())
+        ? ExitCode.OK
+        : ExitCode.PARTIAL;
+  }
+
+  private ListOutput output(String... heading) {
+    return new ListOutput(console, format == null ? null : format.name(), heading);
+  }
 }

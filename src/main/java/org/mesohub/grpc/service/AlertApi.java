@@ -2,29 +2,143 @@ package org.mesohub.grpc.service;
 
 import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.access.NetworkView;
 import org.mesohub.api.Alerts;
-import org.mesohub.api.NodeApi;
+import org.mesohub.api.Alerts.DestinationState;
+import org.mesohub.api.Alerts.RuleState;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.FederationApi;
 import org.mesohub.api.Right;
+import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
-import org.mesohub.proto.v1.*;
+import org.mesohub.observation.StationKey;
+import org.mesohub.proto.v1.AlertDestination;
+import org.mesohub.proto.v1.AlertRule;
+import org.mesohub.proto.v1.AlertServiceGrpcService;
+import org.mesohub.proto.v1.ListAlertsRequest;
+import org.mesohub.proto.v1.ListAlertsResponse;
+import org.mesohub.proto.v1.TestAlertsRequest;
+import org.mesohub.proto.v1.TestAlertsResponse;
 
-/** SKELETON. */
+/**
+ * Serves {@code mesohub.v1.AlertService}. A caller who is limited to some networks sees the rules
+ * and stations of those, and neither addresses nor the causes of failures.
+ */
 public final class AlertApi {
-  private AlertApi() {}
+  /** Keeps a response below the 4 MiB that clients accept. */
+  private static final int STATIONS_MAX = 20_000;
 
-  public static Service of(ServiceContext context, NodeApi node, Alerts alerts) {
+  private static final String WITHHELD = "a token for all networks shows the cause";
+
+  private final Alerts alerts;
+  private final @Nullable FederationApi federation;
+
+  /**
+   * @param federation the source of sharing policies
+   */
+  public AlertApi(Alerts alerts, @Nullable FederationApi federation) {
+    this.alerts = alerts;
+    this.federation = federation;
+  }
+
+  public Service service(ServiceContext context) {
     return context
         .service(AlertServiceGrpcService.SERVICE_DESCRIPTOR)
         .unary(
             "List",
             Right.READ,
             ListAlertsRequest.parser(),
-            (who, request) -> Future.succeededFuture(ListAlertsResponse.getDefaultInstance()))
-        .unary(
-            "Test",
-            Right.ADMIN,
-            TestAlertsRequest.parser(),
-            (who, request) -> Future.succeededFuture(TestAlertsResponse.getDefaultInstance()))
+            (who, request) -> Future.succeededFuture(list(who, request.getName(), STATIONS_MAX)))
+        .unary("Test", Right.ADMIN, TestAlertsRequest.parser(), this::test)
         .build();
+  }
+
+  private ListAlertsResponse list(Principal who, String name, int stationsMax) {
+    NetworkView view = NetworkView.of(who.caller().scope(), federation);
+    boolean unlimited = view.scope().isAll();
+    var response = ListAlertsResponse.newBuilder();
+    int listed = 0;
+    for (RuleState state : visible(view, name)) {
+      AlertRule.Builder rule =
+          response
+              .addRulesBuilder()
+              .setName(state.name())
+              .setWhen(state.when())
+              .setForS(state.lasting().toSeconds());
+      for (Map.Entry<StationKey, Long> firing : state.firing().entrySet()) {
+        StationKey key = firing.getKey();
+        if (view.shows(key.network())) {
+          rule.setFiring(rule.getFiring() + 1);
+          if (listed++ < stationsMax) {
+            rule.addStationsBuilder()
+                .setNetwork(key.network())
+                .setStation(key.station())
+                .setSinceUs(firing.getValue());
+          }
+        }
+      }
+      for (DestinationState to : state.destinations()) {
+        String destination = to.channel() + (unlimited ? " " + to.address() : "");
+        String failure = unlimited || to.failure().isEmpty() ? to.failure() : WITHHELD;
+        rule.addDestinationsBuilder()
+            .setName(destination)
+            .setPending(to.pending())
+            .setFailure(failure);
+        if (!failure.isEmpty()) {
+          response.addProblems(
+              "%s: delivery to %s failed and is retried: %s"
+                  .formatted(state.name(), destination, failure));
+        }
+      }
+      for (String problem : state.problems()) {
+        response.addProblems(
+            state.name() + ": " + (unlimited ? problem : "the rule has a problem; " + WITHHELD));
+      }
+    }
+    return response.build();
+  }
+
+  private Future<TestAlertsResponse> test(Principal who, TestAlertsRequest request) {
+    List<RuleState> rules = visible(NetworkView.ALL, request.getName());
+    if (rules.isEmpty()) {
+      throw new ApiException(
+          ApiException.Reason.NOT_FOUND,
+          "the leader has no alert rules; add some under alerts in its configuration");
+    }
+    return alerts
+        .test(rules.stream().map(RuleState::name).collect(Collectors.toSet()))
+        .map(
+            results -> {
+              var response = TestAlertsResponse.newBuilder();
+              results.forEach(
+                  one ->
+                      response
+                          .addResultsBuilder()
+                          .setAlert(one.alert())
+                          .setDestination(one.destination())
+                          .setFailure(one.failure()));
+              return response.build();
+            });
+  }
+
+  /** The rule of a name, or all for an empty one. */
+  private List<RuleState> visible(NetworkView view, String name) {
+    List<RuleState> all =
+        alerts.rules().stream()
+            .filter(
+                rule -> rule.networks().isEmpty() || rule.networks().stream().anyMatch(view::shows))
+            .toList();
+    List<RuleState> named = all.stream().filter(rule -> rule.name().equals(name)).toList();
+    if (!name.isEmpty() && named.isEmpty()) {
+      throw new ApiException(
+          ApiException.Reason.NOT_FOUND,
+          "no alert rule '%s'; the rules are %s"
+              .formatted(name, all.stream().map(RuleState::name).toList()));
+    }
+    return name.isEmpty() ? all : named;
   }
 }

@@ -1,0 +1,376 @@
+package org.mesohub.alerts;
+
+import static java.util.concurrent.TimeUnit.DAYS;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.mesohub.Internal;
+import org.mesohub.alerts.Outbox.Attempt;
+import org.mesohub.api.Alerts;
+import org.mesohub.api.NodeApi;
+import org.mesohub.catalog.Snapshots;
+import org.mesohub.cluster.CatalogueLog;
+import org.mesohub.concurrent.Threads;
+import org.mesohub.config.AlertSettings;
+import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.overview.Health;
+import org.mesohub.proto.internal.v1.AlertMessage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Drives the alerts. The leader evaluates the rules, stores what changed and only then delivers;
+ * the other members report the stored state. All mutable state belongs to one thread.
+ */
+@Internal(shared = true)
+public final class AlertService implements Alerts {
+  private static final Logger LOG = LoggerFactory.getLogger(AlertService.class);
+
+  private static final long PERIOD_MS = 2_000;
+  private static final long PERIOD_MAX_MS = 30_000;
+
+  /** The pause after a round, as a multiple of its duration. */
+  private static final int REST_FACTOR = 9;
+
+  private static final long CLOSE_WAIT_MS = 3_000;
+
+  /** How long a leader keeps the state of a rule that it lacks and another member may have. */
+  private static final long ORPHAN_MICROS = DAYS.toMicros(7);
+
+  private static final String TOO_LARGE =
+      "its state is too large to be replicated, so a restart or a new leader may repeat messages;"
+          + " limit the rules to fewer stations";
+
+  /**
+   * What the service uses of a node.
+   *
+   * @param node a view of this cluster alone, for all networks
+   * @param featureLevel the highest that all voters support
+   */
+  @Internal(shared = true)
+  public record Parts(
+      Vertx vertx,
+      String cluster,
+      NodeApi node,
+      Supplier<Future<List<Health>>> health,
+      CatalogueLog catalogue,
+      BooleanSupplier isLeader,
+      IntSupplier featureLevel,
+      MeterRegistry registry,
+      LongSupplier clockMicros) {}
+
+  private final Parts parts;
+  private final Context context;
+  private final ScheduledExecutorService thread = Threads.scheduler("mesohub-alerts");
+  private final Timeline time;
+  private final LedgerStore store;
+  private final Evaluator evaluator;
+  private final Courier courier;
+  private final AlertMetrics metrics;
+  private final Outbox outbox = new Outbox();
+  private final Set<Future<?>> deliveries = new HashSet<>();
+  private final Map<String, Long> orphanedAt = new HashMap<>();
+  private final Set<String> removed = new HashSet<>();
+  private final Map<String, String> errors = new HashMap<>();
+  private final Map<String, Long> dropped = new HashMap<>();
+  private long lastRestMs;
+  private volatile AlertSettings settings;
+  private volatile List<RuleState> states = List.of();
+  private volatile boolean closing;
+
+  public AlertService(Parts parts, AlertSettings settings) {
+    CatalogueLog catalogue = parts.catalogue();
+    this.parts = parts;
+    this.settings = settings;
+    this.context = parts.vertx().getOrCreateContext();
+    this.time = new Timeline(parts.clockMicros(), System::nanoTime, catalogue.state().timeMicros());
+    this.store = new LedgerStore(() -> catalogue.state().registers(), catalogue::propose);
+    this.evaluator = new Evaluator(context, parts.node(), parts.health(), parts.cluster());
+    this.courier = new Courier(parts.vertx(), parts.cluster());
+    this.metrics = new AlertMetrics(parts.registry(), this::rules);
+    publish();
+  }
+
+  public void start() {
+    thread.execute(this::tick);
+  }
+
+  /** Replaces the rules. Those that keep their name keep their state. */
+  public void reload(AlertSettings next) {
+    thread.execute(
+        () -> {
+          removed.addAll(names());
+          settings = next;
+          removed.removeAll(names());
+          dropped.clear();
+          outbox.retryNow();
+          publish();
+        });
+  }
+
+  /** Waits briefly for the deliveries in flight, so that a restart does not repeat them. */
+  public Future<?> close() {
+    closing = true;
+    Promise<Object> done = Promise.promise();
+    thread.execute(() -> Future.join(List.copyOf(deliveries)).onComplete(any -> done.complete()));
+    return done.future()
+        .timeout(CLOSE_WAIT_MS, MILLISECONDS)
+        .otherwiseEmpty()
+        .andThen(any -> thread.shutdownNow());
+  }
+
+  @Override
+  public List<RuleState> rules() {
+    return states;
+  }
+
+  @Override
+  public Future<List<TestResult>> test(Set<String> names) {
+    AlertSettings current = settings;
+    var results = new ArrayList<Future<TestResult>>();
+    for (Rule rule : current.rules().stream().filter(one -> names.contains(one.name())).toList()) {
+      AlertMessage message =
+          RuleMachine.message(rule, MessageText.TEST, parts.clockMicros().getAsLong())
+              .setId(UUID.randomUUID().toString())
+              .build();
+      for (List<Destination> group :
+          Destination.of(rule).stream()
+              .collect(
+                  Collectors.groupingBy(
+                      Destination::channel, LinkedHashMap::new, Collectors.toList()))
+              .values()) {
+        var sent = courier.send(new Attempt(message, group), current.mail());
+        for (Destination to : group) {
+          results.add(
+              sent.map(all -> new TestResult(rule.name(), to.toString(), all.getOrDefault(to, ""))));
+        }
+      }
+    }
+    return Future.all(results).map(all -> all.<TestResult>list());
+  }
+
+  private Set<String> names() {
+    return settings.rules().stream().map(Rule::name).collect(Collectors.toSet());
+  }
+
+  private void tick() {
+    long started = System.nanoTime();
+    try {
+      time.advance(!parts.catalogue().status().leaderId().isEmpty());
+      if (parts.isLeader().getAsBoolean()) {
+        lead();
+      } else {
+        evaluator.retain(Set.of());
+        errors.clear();
+        removed.clear();
+        orphanedAt.clear();
+      }
+    } catch (RuntimeException e) {
+      names().forEach(name -> failed(name, e));
+    } finally {
+      long restMs = REST_FACTOR * NANOSECONDS.toMillis(System.nanoTime() - started);
+      if (!closing) {
+        thread.schedule(this::tick, rest(restMs), MILLISECONDS);
+      }
+    }
+    publish();
+  }
+
+  /** Only two slow rounds in a row lengthen the pause, as the first one is always slow. */
+  private long rest(long restMs) {
+    long lesser = Math.min(restMs, lastRestMs);
+    lastRestMs = restMs;
+    return Math.max(PERIOD_MS, Math.min(PERIOD_MAX_MS, lesser));
+  }
+
+  private void lead() {
+    evaluator.retain(names());
+    errors.keySet().retainAll(names());
+    forgetOtherRules();
+    if (settings.rules().isEmpty()) {
+      return;
+    }
+    // Any register proves that all voters know them, even while one is down.
+    if (parts.catalogue().confirmed().registers().epoch() == 0
+        && parts.featureLevel().getAsInt() < Snapshots.WITH_REGISTERS) {
+      throw new IllegalStateException(
+          "a member does not respond, or runs a release that cannot store alerts; see status");
+    }
+    try {
+      var round = evaluator.begin(() -> parts.catalogue().state().edits().ledger().renames());
+      for (Rule rule : settings.rules()) {
+        try {
+          Ledger ledger = store.load(rule.name());
+          save(rule, ledger, evaluator.step(rule, ledger, round, time));
+          errors.remove(rule.name());
+        } catch (RuntimeException e) {
+          failed(rule.name(), e);
+        }
+      }
+    } finally {
+      deliver();
+    }
+  }
+
+  private void forgetOtherRules() {
+    removed.forEach(store::delete);
+    removed.clear();
+    var others = new HashSet<>(store.names());
+    others.removeAll(names());
+    orphanedAt.keySet().retainAll(others);
+    for (String name : others) {
+      if (time.elapsed() - orphanedAt.computeIfAbsent(name, key -> time.elapsed())
+          > ORPHAN_MICROS) {
+        store.delete(name);
+      }
+    }
+  }
+
+  private void save(Rule rule, Ledger before, Ledger next) {
+    if (next.equals(before)) {
+      return;
+    }
+    boolean unstored = store.isUnstored(rule.name());
+    store.save(rule.name(), next);
+    if (!unstored && store.isUnstored(rule.name())) {
+      LOG.error("alert {}: {}", rule.name(), TOO_LARGE);
+    }
+    next.outbox().stream()
+        .skip(next.outbox().size() - (next.sequence() - before.sequence()))
+        .forEach(message -> LOG.info("alert {}", MessageText.subject(message)));
+  }
+
+  /** Stores the outcomes of finished attempts, and starts the next ones. */
+  private void deliver() {
+    var ledgers = new LinkedHashMap<Rule, Ledger>();
+    var unsaved = new HashSet<String>();
+    for (Rule rule : settings.rules()) {
+      try {
+        Ledger before = store.load(rule.name());
+        Ledger applied = outbox.apply(rule, before);
+        Ledger next = Outbox.bounded(applied, time.now());
+        save(rule, before, next);
+        ledgers.put(rule, next);
+        int lost = applied.outbox().size() - next.outbox().size();
+        if (lost > 0) {
+          LOG.error("alert {}: {} undelivered messages were dropped", rule.name(), lost);
+          dropped.merge(rule.name(), (long) lost, Long::sum);
+          metrics.dropped().increment(lost);
+        }
+      } catch (RuntimeException e) {
+        unsaved.add(rule.name());
+        failed(rule.name(), e);
+      }
+    }
+    outbox.stored(unsaved);
+    if (!closing) {
+      outbox.start(ledgers, time.elapsed()).forEach(this::send);
+    }
+  }
+
+  private void send(Attempt attempt) {
+    Promise<Void> noted = Promise.promise();
+    deliveries.add(noted.future());
+    AlertSettings current = settings;
+    context.runOnContext(
+        started ->
+            courier
+                .send(attempt, current.mail())
+                .onSuccess(
+                    failures -> {
+                      if (!thread.isShutdown()) {
+                        thread.execute(() -> finish(attempt.message(), failures, noted));
+                      }
+                    }));
+  }
+
+  private void finish(AlertMessage message, Map<Destination, String> failures, Promise<Void> noted) {
+    failures.forEach(
+        (to, failure) -> {
+          outbox.finish(message, to, failure, time.elapsed());
+          metrics.deliveries(to.channel(), failure.isEmpty()).increment();
+          if (!failure.isEmpty() && !failure.equals(message.getFailuresOrDefault(to.key(), ""))) {
+            LOG.warn(
+                "alert {}: delivery to {} failed and is retried: {}",
+                message.getAlert(),
+                to,
+                failure);
+          }
+        });
+    if (parts.isLeader().getAsBoolean()) {
+      deliver();
+      publish();
+    }
+    deliveries.remove(noted.future());
+    noted.complete();
+  }
+
+  private void failed(String rule, RuntimeException e) {
+    Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
+    String text = "not evaluated: " + Objects.requireNonNullElse(cause.getMessage(), cause);
+    if (errors.put(rule, text) == null && !closing) {
+      LOG.warn("alert {}: {}", rule, text);
+    }
+  }
+
+  private void publish() {
+    states = settings.rules().stream().map(this::state).toList();
+  }
+
+  private RuleState state(Rule rule) {
+    String name = rule.name();
+    Ledger ledger = Ledger.EMPTY;
+    try {
+      ledger = store.load(name);
+    } catch (RuntimeException e) {
+      failed(name, e);
+    }
+    var destinations = new ArrayList<DestinationState>();
+    for (Destination to : Destination.of(rule)) {
+      List<AlertMessage> pending = Outbox.pending(ledger, to);
+      String failure = pending.isEmpty() ? "" : pending.get(0).getFailuresOrDefault(to.key(), "");
+      destinations.add(new DestinationState(to.channel(), to.address(), pending.size(), failure));
+    }
+    var problems = new ArrayList<String>();
+    if (errors.containsKey(name)) {
+      problems.add(errors.get(name));
+    }
+    if (store.isUnstored(name)) {
+      problems.add(TOO_LARGE);
+    }
+    if (dropped.containsKey(name)) {
+      problems.add(
+          "%d undelivered messages were dropped; a reload clears this notice"
+              .formatted(dropped.get(name)));
+    }
+    return new RuleState(
+        name,
+        rule.when(),
+        rule.lasting(),
+        evaluator.selection(rule).namedNetworks(),
+        ledger.firing(),
+        destinations,
+        problems);
+  }
+}

@@ -1,0 +1,171 @@
+package org.mesohub.alerts;
+
+import static java.util.concurrent.TimeUnit.DAYS;
+import static java.util.concurrent.TimeUnit.HOURS;
+import static java.util.concurrent.TimeUnit.MICROSECONDS;
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.alerts.Readings.Reading;
+import org.mesohub.config.AlertSettings;
+import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.observation.StationKey;
+import org.mesohub.overview.Health;
+import org.mesohub.overview.State;
+import org.mesohub.proto.internal.v1.AlertStation;
+
+/** Decides whether one station's alert should change. Pure; all times are microseconds. */
+final class Judge {
+  /** A value that is older changes no alert, however rarely its station reports. */
+  private static final long CURRENT_MAX = HOURS.toMicros(12);
+
+  /** A station that is first seen with an older newest row is an archive. */
+  private static final long ARCHIVE_AGE = DAYS.toMicros(7);
+
+  /**
+   * A reason to fire, or to resolve, a station's alert.
+   *
+   * @param delay how long the reason must persist, by the clock
+   * @param since what to store as the start of an alert
+   * @param entry the station's line in the message
+   */
+  record Change(long delay, long since, AlertStation entry) {}
+
+  /**
+   * The last period in which the cluster accepted no rows.
+   *
+   * @param ago the time since its end
+   */
+  record Outage(long length, long ago) {
+    static final Outage NONE = new Outage(0, 0);
+
+    boolean excuses(Health station) {
+      long interval = station.intervalMicros() > 0 ? station.intervalMicros() : Long.MAX_VALUE;
+      return ago < Math.min(length, Math.min(interval, HOURS.toMicros(1)) + SECONDS.toMicros(30));
+    }
+  }
+
+  /** Stations that were seen while they were no archive. */
+  private final Set<StationKey> watched = new HashSet<>();
+
+  /**
+   * Null if the alert stays as it is.
+   *
+   * @param since the start of the station's alert; null if it is not firing
+   */
+  @Nullable Change judge(
+      Rule rule,
+      Health station,
+      @Nullable Reading reading,
+      @Nullable Long since,
+      long now,
+      Outage outage) {
+    if (rule.condition() != null) {
+      return reading == null ? null : byValue(rule, station, reading, since != null, now);
+    }
+    return rule.when().equals(AlertSettings.SILENT)
+        ? bySilence(rule, station, since, now, outage)
+        : byFindings(rule, station, since != null, now);
+  }
+
+  private static @Nullable Change byValue(
+      Rule rule, Health station, Reading reading, boolean firing, long now) {
+    long needed =
+        !firing
+            ? MICROSECONDS.convert(rule.lasting())
+            : reading.marginal() ? MICROSECONDS.convert(rule.resolveAfter()) : 0;
+    if (reading.holds() == firing
+        || reading.timeMicros() - reading.sinceMicros() < needed
+        || !isCurrent(now - reading.timeMicros(), station)) {
+      return null;
+    }
+    return new Change(
+        0,
+        reading.sinceMicros(),
+        entry(station)
+            .setTimeUs(reading.timeMicros())
+            .setValue(reading.value().text())
+            .setUnit(reading.value().unit())
+            .build());
+  }
+
+  private @Nullable Change bySilence(
+      Rule rule, Health station, @Nullable Long since, long now, Outage outage) {
+    long age = now - station.lastMicros();
+    long lasting = MICROSECONDS.convert(rule.lasting());
+    if (age <= Math.max(ARCHIVE_AGE, lasting + DAYS.toMicros(1))) {
+      watched.add(station.station());
+    }
+    boolean silent = isSilent(rule, station, now);
+    if (since == null) {
+      return silent && watched.contains(station.station()) && !outage.excuses(station)
+          ? change(station, 0, station.lastMicros(), "silent for " + MessageText.span(age))
+          : null;
+    }
+    if (silent || station.lastMicros() <= since) {
+      return null;
+    }
+    // A feed that always lags has no current row. Unlike a backfill, it keeps the silence away.
+    long delay =
+        isCurrent(age, station)
+            ? 0
+            : Math.max(lasting, silentWithin(station.intervalMicros()));
+    return change(station, delay, since, "reporting again");
+  }
+
+  private static @Nullable Change byFindings(Rule rule, Health station, boolean firing, long now) {
+    List<String> findings = station.findings();
+    if (findings == null
+        || findings.isEmpty() != firing
+        || station.stateAt(now) == State.SILENT) {
+      return null;
+    }
+    return firing
+        ? change(station, 0, now, "no open findings")
+        : change(station, MICROSECONDS.convert(rule.lasting()), now, String.join("; ", findings));
+  }
+
+  /** Whether a station is silent as a rule defines it, should no further row arrive. */
+  static boolean isSilent(Rule rule, Health station, long at) {
+    return rule.lasting().isZero()
+        ? station.stateAt(at) == State.SILENT
+        : at - station.lastMicros()
+            > Math.max(MICROSECONDS.convert(rule.lasting()), 2 * station.intervalMicros());
+  }
+
+  private static boolean isCurrent(long age, Health station) {
+    return age <= CURRENT_MAX && State.of(age, station.intervalMicros(), false) != State.SILENT;
+  }
+
+  /** An age at which a station is silent, and less than twice the least such age. */
+  private static long silentWithin(long interval) {
+    long age = MINUTES.toMicros(65);
+    while (State.of(age, interval, false) != State.SILENT) {
+      age *= 2;
+    }
+    return age;
+  }
+
+  /** How far back the rows reach that can decide a condition; 0 if the station has none. */
+  static long lookBack(Rule rule, Health station, long now) {
+    if (!isCurrent(now - station.lastMicros(), station)) {
+      return 0;
+    }
+    long gap = silentWithin(Math.min(station.intervalMicros(), DAYS.toMicros(1)));
+    long span =
+        Math.max(MICROSECONDS.convert(rule.lasting()), MICROSECONDS.convert(rule.resolveAfter()));
+    return Math.min(gap, CURRENT_MAX) + span + gap;
+  }
+
+  private static Change change(Health station, long delay, long since, String detail) {
+    return new Change(delay, since, entry(station).setDetail(detail).build());
+  }
+
+  private static AlertStation.Builder entry(Health station) {
+    return Ledger.entry(station.station(), station.lastMicros()).setName(station.name());
+  }
+}

@@ -1,0 +1,213 @@
+package org.mesohub.alerts;
+
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.concurrent.TimeUnit.SECONDS;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.mesohub.alerts.Judge.Change;
+import org.mesohub.alerts.Readings.Reading;
+import org.mesohub.config.AlertSettings;
+import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
+import org.mesohub.overview.Health;
+import org.mesohub.proto.internal.v1.AlertMessage;
+import org.mesohub.proto.internal.v1.AlertStation;
+import org.mesohub.query.Condition;
+import org.mesohub.query.ConditionProbe;
+
+/**
+ * The state machine of one rule. Pure; all times are microseconds.
+ *
+ * <pre>
+ *   ok ──► candidate ──► firing ──► candidate ──► ok
+ *    ▲─────────┘            ▲───────────┘           (the reason has passed)
+ * </pre>
+ *
+ * Candidates wait in memory for others to join their message. A transition and its message enter
+ * the {@link Ledger} together, so a step whose ledger was not stored is simply taken again.
+ */
+final class RuleMachine {
+  static final String FIRING = "firing";
+  static final String RESOLVED = "resolved";
+
+  /** The pause after the last candidate that ends a batch; it grows with the batch's duration. */
+  static final long PAUSE_MIN = SECONDS.toMicros(8);
+
+  private static final long PAUSE_MAX = MINUTES.toMicros(1);
+  private static final long BATCH_MAX = MINUTES.toMicros(5);
+  private static final long SILENT_BATCH_MAX = MINUTES.toMicros(15);
+
+  /**
+   * What a step observes.
+   *
+   * @param now the clock
+   * @param elapsed a time that never steps back, for delays
+   * @param stations all of the cluster
+   * @param covered whether the rule selects a station
+   * @param currentId the id of a station that may have been renamed
+   */
+  record Facts(
+      long now,
+      long elapsed,
+      Judge.Outage outage,
+      List<Health> stations,
+      Predicate<StationKey> covered,
+      UnaryOperator<StationKey> currentId,
+      Map<StationKey, Reading> readings) {}
+
+  /**
+   * @param dueAt in elapsed time
+   */
+  private record Candidate(boolean fires, long dueAt, Change change) {}
+
+  private final String cluster;
+  private final Judge judge = new Judge();
+  private Map<StationKey, Candidate> candidates = new HashMap<>();
+  private String judgedBy = "";
+
+  RuleMachine(String cluster) {
+    this.cluster = cluster;
+  }
+
+  /** The next ledger, which is equal to {@code stored} unless something must be stored. */
+  Ledger step(Rule rule, Ledger stored, Facts facts) {
+    if (!judgedBy.equals(rule.when())) {
+      judgedBy = rule.when();
+      candidates.clear();
+    }
+    Ledger ledger = renamed(stored, facts.currentId());
+    if (!ledger.firing().isEmpty() && !ledger.subject().equals(subject(rule))) {
+      var ended = new TreeMap<StationKey, Candidate>();
+      ledger.firing().keySet().forEach(key -> ended.put(key, ended(key, 0, "the rule was changed")));
+      return announce(rule, ledger, false, ended, facts.now());
+    }
+    candidates = candidates(rule, ledger.firing(), facts);
+    for (boolean fires : new boolean[] {false, true}) {
+      var due = new TreeMap<>(candidates);
+      due.values().removeIf(one -> one.fires() != fires || one.dueAt() > facts.elapsed());
+      if (!due.isEmpty() && isComplete(rule, fires, due, ledger, facts)) {
+        ledger = announce(rule, ledger, fires, due, facts.now());
+      }
+    }
+    return ledger;
+  }
+
+  private static String subject(Rule rule) {
+    Condition condition = rule.condition();
+    return condition == null
+        ? rule.when()
+        : ConditionProbe.column(condition).map(Column::variable).orElse(condition.variable());
+  }
+
+  private static Ledger renamed(Ledger ledger, UnaryOperator<StationKey> currentId) {
+    if (ledger.firing().keySet().stream().allMatch(key -> currentId.apply(key).equals(key))) {
+      return ledger;
+    }
+    var firing = new TreeMap<StationKey, Long>();
+    ledger.firing().forEach((key, since) -> firing.merge(currentId.apply(key), since, Math::min));
+    return ledger.withFiring(firing);
+  }
+
+  private Map<StationKey, Candidate> candidates(
+      Rule rule, Map<StationKey, Long> firing, Facts facts) {
+    var next = new HashMap<StationKey, Candidate>();
+    var gone = new HashSet<>(firing.keySet());
+    for (Health station : facts.stations()) {
+      StationKey key = station.station();
+      Long since = firing.get(key);
+      gone.remove(key);
+      if (!facts.covered().test(key)) {
+        if (since != null) {
+          next.put(key, ended(key, facts.elapsed(), "no longer covered by the rule"));
+        }
+        continue;
+      }
+      Change change =
+          judge.judge(rule, station, facts.readings().get(key), since, facts.now(), facts.outage());
+      Candidate before = candidates.get(key);
+      if (change != null) {
+        next.put(key, new Candidate(since == null, facts.elapsed() + change.delay(), change));
+      } else if (since == null && rule.condition() != null && before != null && before.fires()) {
+        next.put(key, before); // a gust is reported even if it ends while its message waits
+      }
+    }
+    gone.forEach(key -> next.put(key, ended(key, facts.elapsed(), "retired or deleted")));
+    next.replaceAll(
+        (key, one) -> {
+          Candidate before = candidates.get(key);
+          return before != null && before.fires() == one.fires() && before.dueAt() < one.dueAt()
+              ? new Candidate(one.fires(), before.dueAt(), one.change())
+              : one;
+        });
+    return next;
+  }
+
+  private static Candidate ended(StationKey key, long dueAt, String cause) {
+    return new Candidate(
+        false, dueAt, new Change(0, 0, Ledger.entry(key, 0).setDetail(cause).build()));
+  }
+
+  /** Whether no further station is expected to join a batch. */
+  private static boolean isComplete(
+      Rule rule, boolean fires, Map<StationKey, Candidate> due, Ledger ledger, Facts facts) {
+    LongSummaryStatistics times = due.values().stream().mapToLong(Candidate::dueAt).summaryStatistics();
+    long waited = facts.elapsed() - times.getMin();
+    long pause = facts.elapsed() - times.getMax();
+    if (!fires || !rule.when().equals(AlertSettings.SILENT)) {
+      return waited >= BATCH_MAX
+          || pause >= Math.min(PAUSE_MAX, PAUSE_MIN + times.getMax() - times.getMin());
+    }
+    if (waited >= SILENT_BATCH_MAX) {
+      return true;
+    }
+    // Stations that fail at one moment sent their last reports within one interval.
+    long lastReport = due.values().stream().mapToLong(one -> one.change().since()).max().orElse(0);
+    long deadline = facts.now() + SILENT_BATCH_MAX - waited;
+    return pause >= PAUSE_MIN
+        && facts.stations().stream()
+            .noneMatch(
+                other ->
+                    Math.abs(other.lastMicros() - lastReport)
+                            <= Math.max(other.intervalMicros(), PAUSE_MAX)
+                        && facts.now() - other.lastMicros() > other.intervalMicros()
+                        && !Judge.isSilent(rule, other, facts.now())
+                        && Judge.isSilent(rule, other, deadline)
+                        && !ledger.firing().containsKey(other.station())
+                        && facts.covered().test(other.station()));
+  }
+
+  private Ledger announce(
+      Rule rule, Ledger ledger, boolean fires, SortedMap<StationKey, Candidate> due, long now) {
+    var firing = new TreeMap<>(ledger.firing());
+    var stations = new ArrayList<AlertStation>();
+    due.forEach(
+        (key, one) -> {
+          stations.add(one.change().entry());
+          if (fires) {
+            firing.put(key, one.change().since());
+          } else {
+            firing.remove(key);
+          }
+        });
+    return new Ledger(subject(rule), ledger.sequence(), firing, ledger.outbox())
+        .adding(cluster, message(rule, fires ? FIRING : RESOLVED, now), stations);
+  }
+
+  static AlertMessage.Builder message(Rule rule, String state, long now) {
+    return AlertMessage.newBuilder()
+        .setAlert(rule.name())
+        .setWhen(MessageText.when(rule))
+        .setState(state)
+        .setTimeUs(now);
+  }
+}

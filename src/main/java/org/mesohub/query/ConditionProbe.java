@@ -1,0 +1,118 @@
+package org.mesohub.query;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.Units;
+import org.mesohub.query.derived.Derived;
+import org.mesohub.query.filter.PredicateCompiler;
+import org.mesohub.query.filter.RowPredicate;
+import org.mesohub.query.filter.VariableResolver;
+import org.mesohub.query.result.BatchHits;
+
+/** Evaluates a condition on the rows of a result, as a query with that condition would. */
+@Internal(shared = true)
+public final class ConditionProbe {
+  /** A value as text, with its unit, which may be empty. */
+  public record Value(String text, String unit) {}
+
+  private final Condition condition;
+  private final RowPredicate predicate;
+  private final int[] tested;
+
+  /**
+   * Throws {@link InvalidQueryException}.
+   *
+   * @param columns of the result
+   */
+  public ConditionProbe(Condition condition, List<Column> columns) {
+    this.condition = condition;
+    this.predicate =
+        PredicateCompiler.compile(
+            Selection.ALL.filteredBy(null, List.of(condition)), columns, InsideStations.NONE);
+    this.tested = predicate.columns().stream().mapToInt(columns::indexOf).toArray();
+  }
+
+  /** Throws {@link InvalidQueryException} if a condition's unit or operator cannot apply. */
+  public static void check(Condition condition) {
+    PredicateCompiler.compile(
+        Selection.ALL.filteredBy(null, List.of(condition)),
+        column(condition).stream().toList(),
+        InsideStations.NONE);
+  }
+
+  /** The column that a condition's name implies; empty for a user's own column. */
+  public static Optional<Column> column(Condition condition) {
+    return VariableResolver.inCondition(condition.variable())
+        .map(named -> named.column())
+        .or(() -> Derived.testedBy(condition).map(Derived::column));
+  }
+
+  /** The unit of a condition's numbers; empty if they have none, or that of an own column. */
+  public static String unit(Condition condition) {
+    return condition.unit().isEmpty()
+        ? column(condition).map(Column::unit).orElse("")
+        : Units.code(condition.unit()).orElse(condition.unit());
+  }
+
+  /** For each row, whether it meets the condition. */
+  public boolean[] matches(ObservationBatch batch) {
+    var keep = new boolean[batch.rows()];
+    Arrays.fill(keep, true);
+    predicate.narrow(BatchHits.cells(batch), keep.length, keep);
+    return keep;
+  }
+
+  /** Whether a row has a value to test. */
+  public boolean hasValue(ObservationBatch batch, int row) {
+    for (int column : tested) {
+      if (batch.columns().get(column).isPresent(row)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * The value of a row that {@link #hasValue}, in the condition's unit. Of several sensors it is
+   * the lowest for {@code <} and {@code <=}, and otherwise the highest.
+   */
+  public Value value(ObservationBatch batch, int row) {
+    int sign = condition.op() == Condition.Op.LT || condition.op() == Condition.Op.LE ? -1 : 1;
+    String unit = unit(condition);
+    BigDecimal extreme = null;
+    for (int column : tested) {
+      ColumnVector cells = batch.columns().get(column);
+      if (!cells.isPresent(row)) {
+        continue;
+      }
+      if (cells instanceof ColumnVector.Texts texts) {
+        return new Value(texts.dictionary()[texts.codes()[row]], "");
+      }
+      unit = unit.isEmpty() ? cells.column().unit() : unit;
+      if (Units.convertible(cells.column().unit(), unit)) {
+        BigDecimal number = number(cells, row, unit);
+        extreme = extreme == null || sign * number.compareTo(extreme) > 0 ? number : extreme;
+      }
+    }
+    return new Value(extreme == null ? "" : extreme.toPlainString(), unit);
+  }
+
+  private static BigDecimal number(ColumnVector cells, int row, String unit) {
+    String stored = cells.column().unit();
+    if (cells instanceof ColumnVector.Decimals decimals) {
+      Decimal value =
+          Units.convert(new Decimal(decimals.unscaled()[row], decimals.states()[row]), stored, unit);
+      return BigDecimal.valueOf(value.unscaled(), value.scale());
+    }
+    double value = Units.convert(((ColumnVector.Floats) cells).values()[row], stored, unit);
+    return new BigDecimal(value, new MathContext(6)).stripTrailingZeros();
+  }
+}
