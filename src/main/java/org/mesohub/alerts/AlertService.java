@@ -163,7 +163,8 @@ public final class AlertService implements Alerts {
         var sent = courier.send(new Attempt(message, group), current.mail());
         for (Destination to : group) {
           results.add(
-              sent.map(all -> new TestResult(rule.name(), to.toString(), all.getOrDefault(to, ""))));
+              sent.map(
+                  all -> new TestResult(rule.name(), to.toString(), all.getOrDefault(to, ""))));
         }
       }
     }
@@ -305,7 +306,8 @@ public final class AlertService implements Alerts {
                     }));
   }
 
-  private void finish(AlertMessage message, Map<Destination, String> failures, Promise<Void> noted) {
+  private void finish(
+      AlertMessage message, Map<Destination, String> failures, Promise<Void> noted) {
     failures.forEach(
         (to, failure) -> {
           outbox.finish(message, to, failure, time.elapsed());

@@ -54,7 +54,8 @@ final class Courier {
                 webhook != null
                     ? post(attempt.message(), webhook.url())
                     : mail(attempt.message(), all, Objects.requireNonNull(server)));
-    return sent.otherwise(e -> to -> describe(e, webhook == null ? server : null))
+    return sent.recover(
+            e -> Future.succeededFuture(to -> describe(e, webhook == null ? server : null)))
         .map(failure -> all.stream().collect(Collectors.toMap(to -> to, failure)));
   }
 

@@ -109,7 +109,8 @@ final class Evaluator {
   private <T> T await(Supplier<Future<T>> call) {
     var result = new CompletableFuture<T>();
     context.runOnContext(
-        started -> Futures.attempt(call).onComplete(result::complete, result::completeExceptionally));
+        started ->
+            Futures.attempt(call).onComplete(result::complete, result::completeExceptionally));
     return result.orTimeout(READ_TIMEOUT_S, SECONDS).join();
   }
 }

@@ -111,17 +111,13 @@ final class Judge {
     }
     // A feed that always lags has no current row. Unlike a backfill, it keeps the silence away.
     long delay =
-        isCurrent(age, station)
-            ? 0
-            : Math.max(lasting, silentWithin(station.intervalMicros()));
+        isCurrent(age, station) ? 0 : Math.max(lasting, silentWithin(station.intervalMicros()));
     return change(station, delay, since, "reporting again");
   }
 
   private static @Nullable Change byFindings(Rule rule, Health station, boolean firing, long now) {
     List<String> findings = station.findings();
-    if (findings == null
-        || findings.isEmpty() != firing
-        || station.stateAt(now) == State.SILENT) {
+    if (findings == null || findings.isEmpty() != firing || station.stateAt(now) == State.SILENT) {
       return null;
     }
     return firing

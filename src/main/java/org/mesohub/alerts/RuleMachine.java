@@ -88,7 +88,10 @@ final class RuleMachine {
     Ledger ledger = renamed(stored, facts.currentId());
     if (!ledger.firing().isEmpty() && !ledger.subject().equals(subject(rule))) {
       var ended = new TreeMap<StationKey, Candidate>();
-      ledger.firing().keySet().forEach(key -> ended.put(key, ended(key, 0, "the rule was changed")));
+      ledger
+          .firing()
+          .keySet()
+          .forEach(key -> ended.put(key, ended(key, 0, "the rule was changed")));
       return announce(rule, ledger, false, ended, facts.now());
     }
     candidates = candidates(rule, ledger.firing(), facts);
@@ -160,7 +163,8 @@ final class RuleMachine {
   /** Whether no further station is expected to join a batch. */
   private static boolean isComplete(
       Rule rule, boolean fires, Map<StationKey, Candidate> due, Ledger ledger, Facts facts) {
-    LongSummaryStatistics times = due.values().stream().mapToLong(Candidate::dueAt).summaryStatistics();
+    LongSummaryStatistics times =
+        due.values().stream().mapToLong(Candidate::dueAt).summaryStatistics();
     long waited = facts.elapsed() - times.getMin();
     long pause = facts.elapsed() - times.getMax();
     if (!fires || !rule.when().equals(AlertSettings.SILENT)) {

@@ -120,7 +120,9 @@ final class AlertReader {
   private static @Nullable Condition condition(Section item, String text) {
     try {
       Condition condition = WhereParser.parse(text);
-      if (ConditionProbe.column(condition).isEmpty() && !text.startsWith("'") && !text.startsWith("\"")) {
+      if (ConditionProbe.column(condition).isEmpty()
+          && !text.startsWith("'")
+          && !text.startsWith("\"")) {
         throw new InvalidQueryException(
             Suggestions.unknownVariable(condition.variable(), List.of())
                 + "; for a column of your own, write its name in quotes");
@@ -191,7 +193,8 @@ final class AlertReader {
     if (passwords != (mail.has("user") ? 1 : 0)) {
       mail.problem("user", "expected user with exactly one of password and passwordFile, or none");
     } else if (user != null && tls.equals("none") && !loopback) {
-      mail.problem("tls", "none would send the password unencrypted; expected starttls or implicit");
+      mail.problem(
+          "tls", "none would send the password unencrypted; expected starttls or implicit");
     }
     mail.end();
     return new MailServer(new HostPort(host, port), from, tls, authority, user, password);

@@ -109,7 +109,8 @@ public final class ConditionProbe {
     String stored = cells.column().unit();
     if (cells instanceof ColumnVector.Decimals decimals) {
       Decimal value =
-          Units.convert(new Decimal(decimals.unscaled()[row], decimals.states()[row]), stored, unit);
+          Units.convert(
+              new Decimal(decimals.unscaled()[row], decimals.states()[row]), stored, unit);
       return BigDecimal.valueOf(value.unscaled(), value.scale());
     }
     double value = Units.convert(((ColumnVector.Floats) cells).values()[row], stored, unit);

@@ -87,7 +87,8 @@ public final class AlertsCommand implements Callable<Integer> {
       console.line(ProtoJson.object(response).toString());
     } else {
       ListOutput list =
-          output("alert", "when", "for", "state", "network", "station", "since", "pending", "failed");
+          output(
+              "alert", "when", "for", "state", "network", "station", "since", "pending", "failed");
       response.getRulesList().forEach(rule -> addRows(list, rule));
       console.print(list.render(guard.value()));
     }
@@ -112,10 +113,9 @@ public final class AlertsCommand implements Callable<Integer> {
   /** One row for each firing station, or one without a station. */
   private static void addRows(ListOutput list, AlertRule rule) {
     String lasting =
-        rule.getForS() == 0
-            ? ""
-            : Units.formatDuration(Duration.ofSeconds(rule.getForS()));
-    long pending = rule.getDestinationsList().stream().mapToLong(AlertDestination::getPending).sum();
+        rule.getForS() == 0 ? "" : Units.formatDuration(Duration.ofSeconds(rule.getForS()));
+    long pending =
+        rule.getDestinationsList().stream().mapToLong(AlertDestination::getPending).sum();
     String failed =
         rule.getDestinationsList().stream()
             .filter(to -> !to.getFailure().isEmpty())

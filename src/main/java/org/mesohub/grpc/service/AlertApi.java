@@ -16,7 +16,6 @@ import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.observation.StationKey;
-import org.mesohub.proto.v1.AlertDestination;
 import org.mesohub.proto.v1.AlertRule;
 import org.mesohub.proto.v1.AlertServiceGrpcService;
 import org.mesohub.proto.v1.ListAlertsRequest;
