@@ -116,7 +116,7 @@ final class Courier {
             .setFrom(server.from())
             .setTo(recipients.stream().map(Destination::key).toList())
             .setSubject("[Mesohub] " + MessageText.subject(message))
-            .setText(MessageText.text(message, cluster) + "\n")
+            .setText(MessageText.text(message) + "\n")
             .addHeader("Message-ID", "<" + message.getId() + "@" + domain + ">")
             .addHeader("Auto-Submitted", "auto-generated");
     MailClient client = MailClient.create(vertx, config);

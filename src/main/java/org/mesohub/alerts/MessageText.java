@@ -30,7 +30,7 @@ final class MessageText {
     };
   }
 
-  static String text(AlertMessage message, String cluster) {
+  static String text(AlertMessage message) {
     var text = new StringJoiner("\n").add(subject(message));
     if (message.getState().equals(TEST)) {
       text.add("This is a test; no station is affected.");
@@ -40,8 +40,7 @@ final class MessageText {
       text.add("and " + (message.getCount() - LINES_MAX) + " more");
     }
     return text.add(
-            "Rule: %s. Cluster %s, %s."
-                .formatted(message.getWhen(), cluster, time(message.getTimeUs())))
+            "Rule: %s. Checked at %s.".formatted(message.getWhen(), time(message.getTimeUs())))
         .toString();
   }
 
@@ -85,7 +84,7 @@ final class MessageText {
     return new JsonObject()
         .put("id", message.getId())
         // Chat services read <...> as a link or a mention, and names come from stations.
-        .put("text", text(message, cluster).replaceAll("<(?=[!@#a-zA-Z])", "< "))
+        .put("text", text(message).replaceAll("<(?=[!@#a-zA-Z])", "< "))
         .put("cluster", cluster)
         .put("alert", message.getAlert())
         .put("when", message.getWhen())

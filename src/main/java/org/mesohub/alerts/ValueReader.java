@@ -24,6 +24,7 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Condition;
 import org.mesohub.query.ConditionProbe;
 import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.query.derived.Derived;
 
@@ -85,6 +86,7 @@ final class ValueReader {
         ConditionProbe.column(condition).map(Column::variable).orElse(condition.variable());
     return Query.builder(new Selection(range, named, Set.of(), null, List.of()))
         .variables(List.of(variable))
+        .rules(RuleMode.WITHOUT_BAD)
         .build();
   }
 

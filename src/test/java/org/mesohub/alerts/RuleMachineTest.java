@@ -198,12 +198,12 @@ class RuleMachineTest {
 
     assertThat(world.settle()).containsExactly("firing A");
     assertThat(world.settle()).containsExactly("resolved A");
-    assertThat(MessageText.text(world.messages.get(0), "c"))
+    assertThat(MessageText.text(world.messages.get(0)))
         .matches(
             """
             r firing: n/A
             n/A: 23\\.0+ \\[degF] at 2023-11-14T22:13:20Z
-            Rule: TMPF < 32 \\[degF]\\. Cluster c, 2023-11-14T22:13:32Z\\.""");
+            Rule: TMPF < 32 \\[degF]\\. Checked at 2023-11-14T22:13:32Z\\.""");
   }
 
   @Test
