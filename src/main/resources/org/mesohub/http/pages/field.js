@@ -30,8 +30,11 @@ import { number, reading, unit } from "./words.js";
 /** @typedef {{network: string, station: string, state: string, age: number | null} & Record<string, any>} Report */
 /** @typedef {Record<string, string>} State */
 
-/** The latest map is one of the past if its data are older. */
+/** The latest map states the age of older data. */
 const CURRENT_MS = 90 * 60_000;
+
+/** By then even stations that report daily are silent. */
+const ARCHIVE_MS = 4 * 86_400_000;
 const DAY_MINUTES = "1440";
 
 /** Defined only in some weather, so an earlier value must not stand in. */
@@ -83,9 +86,14 @@ export async function loadField(state, signal) {
  */
 export async function withOverview(field, { variable, network, time, units }, signal) {
   const today = TODAY.includes(variable);
-  if (!today && (time || field.newest || !field.station.length)) return field;
+  if (!today && (time || !field.station.length || Date.now() - Date.parse(field.time) > ARCHIVE_MS)) return field;
+  const selection = { network, units, var: "air_temperature", wait: "0", partial: "allow" };
+  if (!today && field.newest) {
+    const { total, counts } = await ask("overview.json", { ...selection, limit: "0" }, signal);
+    if (counts.silent === total) return field;
+  }
   /** @type {{time: string, units: Record<string, string>, stations: Report[]}} */
-  const overview = await ask("overview.json", { network, units, var: "air_temperature", wait: "0", partial: "allow", state: today ? "" : "silent,late,suspect" }, signal);
+  const overview = await ask("overview.json", { ...selection, state: today ? "" : "silent,late,suspect" }, signal);
   const byKey = new Map(overview.stations.map((row) => [`${row.network}/${row.station}`, row]));
   const reports = field.station.map((_, i) => byKey.get(stationKey(field, i)));
   /** @type {(values: Field["value"]) => Field["value"]} */

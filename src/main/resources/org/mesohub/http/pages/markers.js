@@ -81,7 +81,7 @@ export class Markers {
     };
   }
 
-  /** @type {(valued: Marker[], space: Space) => Marker[]} The highest and the lowest that nothing covers. */
+  /** @type {(valued: Marker[], space: Space) => Marker[]} The highest and the lowest that nothing covers; none if all are equal. */
   #extremes(valued, space) {
     let [highest, lowest, max, min] = [valued[0], valued[0], -Infinity, Infinity];
     for (const marker of valued) {
@@ -90,7 +90,7 @@ export class Markers {
       if (value > max) [highest, max] = [marker, value];
       if (value < min) [lowest, min] = [marker, value];
     }
-    return max > min ? [highest, lowest] : max === min ? [highest] : [];
+    return max > min ? [highest, lowest] : [];
   }
 
   /**

@@ -23,7 +23,7 @@ const RAIN = "0 #cfcabf, 1e-9 #cfcabf, 1e-9 #c4ecf2, 1 #8fd0e6, 2 #62b0dc, 5 #37
 /** @type {FixedScale[]} The first that matches both variable and unit applies. */
 const FIXED = [
   {
-    variables: /temperature(_minimum|_maximum|_midrange)?$|^today_(min|max)$/,
+    variables: /temperature(_minimum|_maximum|_midrange)?$|^today_(min|max)$/i,
     units: { Cel: 1, "[degF]": [5 / 9, 32], K: [1, 273.15] },
     stops: "-50 #fff1e0, -40 #f2a9b8, -35 #d9739f, -30 #a8418a, -25 #6b1a68, -20 #2e0d5e, -15 #5230ad, -10 #7f62e0, -5 #ab9af7, 0 #ddd6ff,"
       + "0 #0e4360, 5 #1f8fa3, 10 #72cbbb, 15 #f3f08a, 20 #f5b93a, 25 #e67a22, 30 #c43a1c, 35 #85122a, 40 #42081f, 45 #6e4a62, 50 #b391a8",
