@@ -196,6 +196,12 @@ http:
   # mapTiles: "https://tiles.example.org/{z}/{x}/{y}.png"
   # mapAttribution: "Example Maps"
 
+# Messages about stations, by webhook or mail: see docs/ALERTS.md.
+# alerts:
+#   - {name: frost, when: "air_temperature < 0 Cel", webhook: "https://chat.example.org/hooks/abc123"}
+#   - {name: outage, when: silent, for: 2h, networks: [uni], mail: [ops@example.org]}
+# mail: {host: smtp.example.org, from: mesohub@example.org, user: mesohub, passwordFile: smtp.password}
+
 metrics:
   # Whether /metrics is served.
   enabled: true

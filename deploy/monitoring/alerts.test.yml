@@ -44,6 +44,19 @@ tests:
             exp_annotations: {summary: "a rejects over 5% of the rows put. Run mesohub get --rejects."}
   - interval: 1m
     input_series:
+      - {series: 'mesohub_alerts_failing_destinations{job="mesohub", instance="a"}', values: 1+0x70}
+      - {series: 'mesohub_alerts_problems{job="mesohub", instance="a"}', values: 0+0x70}
+      - {series: 'mesohub_alerts_failing_destinations{job="mesohub-2", instance="a"}', values: 0+0x70}
+      - {series: 'mesohub_alerts_problems{job="mesohub-2", instance="a"}', values: 0+0x70}
+    alert_rule_test:
+      - {alertname: MesohubAlertsUndelivered, eval_time: 14m, exp_alerts: []}
+      - alertname: MesohubAlertsUndelivered
+        eval_time: 17m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: mesohub}
+            exp_annotations: {summary: "mesohub cannot evaluate or deliver station alerts. Run mesohub alerts."}
+  - interval: 1m
+    input_series:
       - {series: 'mesohub_damage_missing_chunks{job="mesohub", instance="a"}', values: 0+0x70}
       - {series: 'mesohub_damage_corrupt_chunks{job="mesohub", instance="a"}', values: 1+0x70}
       - {series: 'mesohub_damage_missing_chunks{job="mesohub-2", instance="a"}', values: 0+0x70}

@@ -38,6 +38,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} rejects over 5% of the rows put. Run mesohub get --rejects."
+      - alert: MesohubAlertsUndelivered
+        expr: max by (job) (mesohub_alerts_failing_destinations + mesohub_alerts_problems) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} cannot evaluate or deliver station alerts. Run mesohub alerts."
       - alert: MesohubChunksLost
         expr: max by (job) (mesohub_damage_missing_chunks + mesohub_damage_corrupt_chunks) > 0
         for: 2m
