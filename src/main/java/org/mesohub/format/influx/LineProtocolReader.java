@@ -204,7 +204,8 @@ public final class LineProtocolReader implements FormatReader, LineSplitter.Line
           "the line has no tag '%s': add it, or name the station with station=ID in the URL or with --station, or its tag with senders.influx.stationTag"
               .formatted(stationTags));
     }
-    if (station.equals(given)) {
+    // Beside a mapping, the given station is a fallback, which a batch need not use.
+    if (station.equals(given) || !hints.mapping().isEmpty()) {
       sink.applied(ReadOption.STATION);
     }
     Map<String, Column> columns = FieldColumns.of(point, naming, sink);

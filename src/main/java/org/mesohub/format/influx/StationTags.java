@@ -24,7 +24,8 @@ final class StationTags {
    * @param mapping {@code station = TAGS}; empty for the tag {@code station}
    */
   StationTags(String mapping) {
-    Matcher line = MAPPING.matcher(mapping.isEmpty() ? "station = station" : mapping.strip());
+    String rules = mapping.replaceAll("(?m)^\\h*+#.*", "").strip();
+    Matcher line = MAPPING.matcher(rules.isEmpty() ? "station = station" : rules);
     if (!line.matches()) {
       throw new FormatException(
           "a mapping of InfluxDB lines has one line, which names the station's tags, as in 'station = id + channel'",

@@ -198,6 +198,7 @@ class SendersIT {
             post(http, "/query?q=CREATE+DATABASE+wx%3BSHOW+DATABASES", "None").expect(200).text())
         .contains("{\"statement_id\":0}", "[\"wx\"]");
     post(http, "/write?db=wx", "").expect(204);
+    post(http, "/write?db=wx&station=W", LINE.formatted("TAGGED")).expect(204);
     post(
             http,
             "/write?db=wx/autogen&station=W&precision=s",
