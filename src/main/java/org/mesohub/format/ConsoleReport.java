@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -172,9 +173,8 @@ public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
   private static void dropUnreducedPressure(Map<Column, Optional<Decimal>> values) {
     for (Column column : List.copyOf(values.keySet())) {
       if (column.variable().equals(SEA_LEVEL_PRESSURE)
-          && values
-              .get(column)
-              .equals(values.get(Column.decimal(STATION_PRESSURE, 0, column.unit())))) {
+          && Objects.equals(
+              values.get(column), values.get(Column.decimal(STATION_PRESSURE, 0, column.unit())))) {
         values.remove(column);
       }
     }
