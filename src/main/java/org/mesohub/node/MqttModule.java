@@ -1,19 +1,88 @@
 package org.mesohub.node;
 
+import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.Registers;
+import org.mesohub.catalog.Snapshots;
+import org.mesohub.config.MqttSettings;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.mqtt.MqttSubscriber;
+import org.mesohub.mqtt.SessionStore;
 
-/** SKELETON. */
+/** Wires the MQTT subscriber, which is deployed with the first broker. */
 final class MqttModule {
-  MqttModule(NodeParts parts) {}
+  private final NodeParts parts;
+  private @Nullable MqttSubscriber subscriber;
+  private Future<String> deployment = Future.succeededFuture("");
 
-  Future<?> start() {
-    return Future.succeededFuture();
+  MqttModule(NodeParts parts) {
+    this.parts = parts;
   }
 
-  void reload(NodeConfig next) {}
+  Future<?> start() {
+    return apply(parts.config().mqtt());
+  }
 
-  Future<?> close() {
-    return Future.succeededFuture();
+  void reload(NodeConfig next) {
+    apply(next.mqtt());
+  }
+
+  private synchronized Future<?> apply(MqttSettings settings) {
+    MqttSubscriber running = subscriber;
+    if (running != null) {
+      deployment = deployment.andThen(deployed -> running.reload(settings));
+    } else if (!settings.brokers().isEmpty()) {
+      var services =
+          new MqttSubscriber.Services(
+              parts.vertx(),
+              parts.clusterId(),
+              parts.api(),
+              new RegisterStore(),
+              parts.profiles(),
+              parts.config().networks().aliases(),
+              parts.isLeader(),
+              parts.registry(),
+              parts.clockMicros());
+      subscriber = new MqttSubscriber(services, settings);
+      deployment = parts.vertx().deployVerticle(subscriber);
+    }
+    return deployment;
+  }
+
+  synchronized Future<?> close() {
+    return subscriber == null ? deployment : deployment.compose(parts.vertx()::undeploy);
+  }
+
+  /** Stores nothing while a member may run a release without registers. */
+  private final class RegisterStore implements SessionStore {
+    @Override
+    public Future<byte[]> read(String name) {
+      return onCallersContext(parts.catalogue().linearizable())
+          .map(state -> state.registers().get(name))
+          .map(value -> value == null ? new byte[0] : value.bytes().toByteArray());
+    }
+
+    @Override
+    public Future<Void> write(String name, byte[] value) {
+      Registers registers = parts.catalogue().state().registers();
+      if (registers.epoch() == 0 && parts.featureLevel().getAsInt() < Snapshots.WITH_REGISTERS) {
+        return Future.succeededFuture();
+      }
+      Registers.Value before = registers.get(name);
+      var entry = Registers.entry(name, before == null ? 0 : before.version(), ByteString.copyFrom(value));
+      return onCallersContext(parts.catalogue().submit(entry))
+          .compose(
+              applied ->
+                  applied.hasConflict()
+                      ? Future.failedFuture(applied.getConflict().getWhat())
+                      : applied.hasRefused()
+                          ? Future.failedFuture(applied.getRefused().getMessage())
+                          : Future.succeededFuture());
+    }
+
+    private <T> Future<T> onCallersContext(Future<T> result) {
+      return Future.fromCompletionStage(result.toCompletionStage(), parts.vertx().getOrCreateContext());
+    }
   }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -28,6 +29,7 @@ public final class Profiles {
   public static final Map<String, String> READERS = readers();
 
   private static final String EXTENSION = ".map";
+  private static final Pattern JSON = Pattern.compile("[\\s\\[]*+\\{\\s*+\"");
 
   /** Lines that are searched for a title or a heading. */
   private static final int LINES_MAX = 500;
@@ -134,6 +136,17 @@ public final class Profiles {
     return format.equals(selected) ? this : new Profiles(own, format);
   }
 
+  /** The format that the sender named; empty for none. */
+  public String selected() {
+    return selected;
+  }
+
+  /** The profile that the sender named; null for none, and for one with variants. */
+  public @Nullable Profile selectedProfile() {
+    List<Profile> named = selected.isEmpty() ? List.of() : candidates();
+    return named.size() == 1 ? named.get(0) : null;
+  }
+
   private boolean isOwn(String name) {
     return own.stream().anyMatch(profile -> profile.name().equals(name));
   }
@@ -178,6 +191,9 @@ public final class Profiles {
 
   /** The profile of a text that begins with these bytes; null for none. */
   public @Nullable Profile find(byte[] b, int from, int to) {
+    if (!selected.isEmpty() && isJson(b, from, to)) {
+      return null; // the JSON reader applies the selected profile to its records
+    }
     List<Profile> candidates = candidates();
     Map<Charset, List<String>> lines = new HashMap<>();
     for (Profile profile : candidates) {
@@ -199,6 +215,11 @@ public final class Profiles {
           0);
     }
     return candidates.get(0);
+  }
+
+  private static boolean isJson(byte[] b, int from, int to) {
+    int length = Math.min(to - from, LINE_BYTES_MAX);
+    return JSON.matcher(new String(b, from, length, StandardCharsets.ISO_8859_1)).lookingAt();
   }
 
   private static List<String> firstLines(byte[] b, int from, int to, Charset encoding) {

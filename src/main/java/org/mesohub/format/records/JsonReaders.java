@@ -51,9 +51,17 @@ public final class JsonReaders {
     if (BOM.matcher(head).lookingAt() && head.contains("\"aifstime_utc\"")) {
       return JsonRowsReader.ofBom(options, sink);
     }
-    return OBJECT.matcher(head).lookingAt()
-        ? ofObject(Outline.of(b, from, to), options, sink)
-        : null;
+    if (!OBJECT.matcher(head).lookingAt()) {
+      return null;
+    }
+    Outline first = Outline.of(b, from, to);
+    boolean isRecord =
+        head.contains("\"end_device_ids\"")
+            || Sender.selected(options) != null
+            || options.profiles().selectedProfile() != null;
+    return isRecord && first.rowMembers.isEmpty()
+        ? new JsonRowsReader(Shape.SEQUENCE, "", options, sink)
+        : ofObject(first, options, sink);
   }
 
   private static FormatReader ofObject(Outline first, ReaderOptions options, RowSink sink) {

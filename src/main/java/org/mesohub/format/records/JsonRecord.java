@@ -100,6 +100,18 @@ final class JsonRecord {
     }
   }
 
+  /** The values whose names begin with a prefix, without it. */
+  JsonRecord below(String prefix) {
+    var inner = new JsonRecord(line);
+    values.forEach(
+        (name, value) -> {
+          if (name.startsWith(prefix)) {
+            inner.put(name.substring(prefix.length()), value);
+          }
+        });
+    return inner;
+  }
+
   /** The cell of a name; empty if there is none. */
   String cell(String name) {
     Value value = values.get(name);

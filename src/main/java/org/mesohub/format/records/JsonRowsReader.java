@@ -9,6 +9,7 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.json.JsonParts;
+import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.DelimitedReader;
@@ -32,6 +33,7 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
   /** The depth of the object that has the member. */
   private final int memberDepth;
 
+  private final ReaderOptions options;
   private final RowSink sink;
   private final JsonParts parts = JsonParts.sequence(this);
   private final LineDecoder decoder = new LineDecoder(null);
@@ -39,6 +41,12 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
 
   /** Null from the first row on that is not as Mesohub writes it, so that rows keep their order. */
   private @Nullable LabelledRows labelled;
+
+  /** Takes all rows if the first is a record of a {@link Sender}. */
+  private @Nullable SenderTable sent;
+
+  /** The name of the selected profile; empty for none. */
+  private String selected = "";
 
   private @Nullable List<String> heading;
   private boolean sawRow;
@@ -59,22 +67,39 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
     this.shape = shape;
     this.member = member;
     this.memberDepth = memberDepth;
+    this.options = options;
     this.sink = sink;
     this.table = new RecordTable(options, sink);
     this.labelled = LabelledRows.allows(options.hints()) ? new LabelledRows(options, sink) : null;
+    Profile profile = options.hints().mapping().isEmpty() ? options.profiles().selectedProfile() : null;
+    if (profile != null) {
+      profile(profile);
+      selected = profile.name();
+      labelled = null;
+    }
+  }
+
+  private void profile(Profile profile) {
+    table.profile(names -> profile);
   }
 
   /** Reads {@code observations.data} of Australia's Bureau of Meteorology like its CSV form. */
   static JsonRowsReader ofBom(ReaderOptions options, RowSink sink) {
     var reader = new JsonRowsReader(Shape.MEMBER, "data", 2, options, sink);
     if (options.hints().mapping().isEmpty()) {
-      reader.table.profile(options.profiles().named("bom"));
+      reader.profile(options.profiles().named("bom"));
     }
     return reader;
   }
 
   @Override
   public String format() {
+    if (sent != null) {
+      return sent.format();
+    }
+    if (!selected.isEmpty()) {
+      return selected;
+    }
     if (table.isStationList()) {
       return DelimitedReader.STATION_LIST;
     }
@@ -93,6 +118,9 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
     }
     if (labelled != null) {
       labelled.flush();
+    }
+    if (sent != null) {
+      sent.finish();
     }
     table.finish();
     JsonReaders.noteEncoding(decoder, sink);
@@ -193,7 +221,15 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
     if (row.values.isEmpty()) {
       return;
     }
+    Sender sender = sawRow ? null : Sender.of(row, options);
+    if (sender != null) {
+      sent = new SenderTable(sender, options, sink);
+    }
     sawRow = true;
+    if (sent != null) {
+      sent.add(row);
+      return;
+    }
     if (labelled != null) {
       if (labelled.read(row, json)) {
         return;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
@@ -40,7 +41,7 @@ final class RecordTable {
   private Map<String, String> units = Map.of();
   private List<String> names = List.of();
   private @Nullable TableFeed feed;
-  private @Nullable Profile profile;
+  private Function<List<String>, @Nullable Profile> profile = names -> null;
   private boolean lacksUnits;
   private boolean isStationList;
 
@@ -54,8 +55,8 @@ final class RecordTable {
     units = declared;
   }
 
-  /** Sets the profile of the records' producer; before the first record. */
-  void profile(Profile ofProducer) {
+  /** Sets the profile of the records' producer, by their columns; before the first record. */
+  void profile(Function<List<String>, @Nullable Profile> ofProducer) {
     profile = ofProducer;
   }
 
@@ -111,7 +112,7 @@ final class RecordTable {
                     new TableFeed.Source(
                         name, units.getOrDefault(name, ""), !units.isEmpty() && isText(name)))
             .toList();
-    var opened = new TableFeed("JSON", sources, sample.get(0).line, profile, options, sink);
+    var opened = new TableFeed("JSON", sources, sample.get(0).line, profile.apply(names), options, sink);
     feed = opened;
     sample.forEach(row -> write(opened, row));
     sample.clear();

@@ -1,0 +1,142 @@
+package org.mesohub.format.records;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.FormatReader;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.SourceHints;
+import org.mesohub.format.heading.Heading;
+import org.mesohub.format.heading.KeyHeadings;
+import org.mesohub.format.json.JsonCursor;
+import org.mesohub.format.json.JsonParts;
+import org.mesohub.format.mapping.ColumnMapping;
+import org.mesohub.format.profile.Profile;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.text.LineDecoder;
+
+/** Reads one message: a single object as one record, and any other JSON like a file. */
+public final class MessageReader {
+  private static final Pattern ISO_TIME = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9]{2}");
+  private static final byte[] UTF8_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
+
+  private MessageReader() {}
+
+  /** Throws {@link FormatException} for an invalid mapping. */
+  public static void checkMapping(String mapping) {
+    if (SenderTable.mapsVariables(mapping) && !SenderTable.mapsTime(mapping)) {
+      ColumnMapping.parse(mapping + "\ntime = " + Sender.TIME);
+    } else if (!mapping.isEmpty()) {
+      SenderTable.extending(mapping);
+    }
+  }
+
+  /** Returns whether the time of arrival was used. */
+  public static boolean read(byte[] payload, ReaderOptions options, RowSink sink) {
+    int from = payload.length > UTF8_MARK.length && payload[0] == UTF8_MARK[0] ? UTF8_MARK.length : 0;
+    JsonRecord row = onlyObject(payload, from);
+    Sender sender = row == null ? null : Sender.of(row, options);
+    if (row == null || (sender == null && isDocument(row, Outline.of(payload, from, payload.length)))) {
+      readDocument(payload, from, options, sink);
+      return false;
+    }
+    Instant arrival = Instant.EPOCH.plus(options.hints().arrivalMicros(), ChronoUnit.MICROS);
+    return sender == null
+        ? readPlain(row, arrival, options, sink)
+        : SenderTable.readMessage(sender, row, arrival, options, sink);
+  }
+
+  /** The record of a payload that is one object; null for other JSON. */
+  private static @Nullable JsonRecord onlyObject(byte[] payload, int from) {
+    int first = from;
+    while (first < payload.length && Character.isWhitespace(payload[first])) {
+      first++;
+    }
+    if (first == payload.length || payload[first] != '{') {
+      return null;
+    }
+    List<JsonRecord> rows = new ArrayList<>();
+    JsonParts parts =
+        JsonParts.sequence(
+            (String name, JsonCursor json) -> {
+              if (rows.size() < 2) {
+                var row = new JsonRecord(1);
+                row.addMembers(json, new LineDecoder(null));
+                rows.add(row);
+              }
+            });
+    parts.feed(payload, first, payload.length - first);
+    if (!parts.ended()) {
+      throw new FormatException("the JSON ends too early; check the sender's buffer size", 0);
+    }
+    return rows.size() == 1 ? rows.get(0) : null;
+  }
+
+  /** Whether an object encloses its rows. */
+  private static boolean isDocument(JsonRecord row, Outline outline) {
+    return !outline.rowMembers.isEmpty() || row.values.containsKey(GeoJsonReader.FEATURES);
+  }
+
+  private static void readDocument(byte[] payload, int from, ReaderOptions options, RowSink sink) {
+    FormatReader reader = JsonReaders.reader(payload, from, payload.length, options, sink);
+      if (reader == null) {
+        throw new FormatException(
+            "the payload %s is no JSON object; subscribe only to the topics that have whole records"
+                .formatted(RejectReporter.quote(payload, from, payload.length)),
+            0);
+      }
+      reader.feed(payload, from, payload.length - from);
+      reader.finish();
+  }
+
+  private static boolean readPlain(
+      JsonRecord row, Instant arrival, ReaderOptions options, RowSink sink) {
+    SourceHints hints = options.hints();
+    Profile profile = hints.mapping().isEmpty() ? options.profiles().selectedProfile() : null;
+    String mapping = hints.mapping();
+    String time = timeKey(row);
+    boolean isTimeMapped = profile != null || SenderTable.mapsTime(mapping);
+    boolean usesArrival = time == null && !isTimeMapped;
+    if (usesArrival) {
+      row.put(Sender.TIME, new JsonRecord.Value(arrival.toString(), true));
+    }
+    if (SenderTable.mapsVariables(mapping)) {
+      // The messages of one topic need not all have the same members.
+      mapping += "\ncolumns : optional";
+      mapping += isTimeMapped ? "" : "\ntime = " + (time == null ? Sender.TIME : time);
+      boolean namesStation = ColumnMapping.parse(mapping).roles().containsKey(ColumnMapping.Role.STATION);
+      mapping += namesStation ? "" : "\nstation = " + Sender.STATION;
+    }
+    var table = new RecordTable(options.withHints(hints.withMapping(mapping)), sink);
+    if (profile != null) {
+      table.profile(names -> profile);
+    }
+    table.add(row);
+    table.finish();
+    return usesArrival;
+  }
+
+  /** The member that most likely holds the time; null if none can. */
+  private static @Nullable String timeKey(JsonRecord row) {
+    String likely = null;
+    for (Map.Entry<String, JsonRecord.Value> member : row.values.entrySet()) {
+      Heading heading = Heading.of(member.getKey());
+      if (KeyHeadings.isOnlyTime(heading) || heading.key().equals("year")) {
+        return member.getKey();
+      }
+      String text = member.getValue().text();
+      boolean isTime =
+          ISO_TIME.matcher(text).lookingAt()
+              || (KeyHeadings.isTime(heading) && !text.matches("[0-9]{0,8}(\\.[0-9]*)?"));
+      likely = likely == null && isTime ? member.getKey() : likely;
+    }
+    return likely;
+  }
+}

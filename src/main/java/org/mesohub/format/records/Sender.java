@@ -1,0 +1,88 @@
+package org.mesohub.format.records;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.heading.Heading;
+import org.mesohub.format.heading.HeadingVocabulary;
+import org.mesohub.format.heading.KeyHeadings;
+import org.mesohub.format.heading.SenderNames;
+
+/** The programs whose JSON records are read without a mapping. */
+enum Sender {
+  TTS("tts"),
+  RTL_433(SenderNames.RTL_433),
+  WEEWX(SenderNames.WEEWX);
+
+  static final String STATION = "station";
+  static final String TIME = "time";
+
+  /** What rtl_433 may write before the model. */
+  private static final Set<String> BEFORE_MODEL = Set.of(TIME, "protocol", "description", "tag");
+
+  /** The keys of rtl_433's log lines, statistics and tuner reports. */
+  private static final List<Set<String>> RECEIVER_REPORTS =
+      List.of(Set.of("src", "lvl", "msg"), Set.of("enabled", "frames.count"), Set.of("center_frequency"));
+
+  /** The name of the format. */
+  final String format;
+
+  Sender(String format) {
+    this.format = format;
+  }
+
+  /** The sender that the options name; null for none. */
+  static @Nullable Sender selected(ReaderOptions options) {
+    return Stream.of(values())
+        .filter(sender -> sender.format.equals(options.profiles().selected()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The sender of a record; null for none, or if the options describe the record otherwise. */
+  static @Nullable Sender of(JsonRecord row, ReaderOptions options) {
+    if (!options.profiles().selected().isEmpty()) {
+      return selected(options);
+    }
+    if (SenderTable.mapsTime(options.hints().mapping())) {
+      return null;
+    }
+    if (Uplinks.prefix(row) != null) {
+      return TTS;
+    }
+    if (row.values.containsKey("usUnits")) {
+      return WEEWX;
+    }
+    Sender sender = isWeewx(row) ? WEEWX : isRtl433(row) ? RTL_433 : null;
+    return sender == null || namesStation(row) ? null : sender;
+  }
+
+  private static boolean namesStation(JsonRecord row) {
+    return row.values.keySet().stream()
+        .anyMatch(name -> KeyHeadings.STATION.contains(Heading.of(name).key()));
+  }
+
+  private static boolean isWeewx(JsonRecord row) {
+    return row.values.containsKey("dateTime")
+        && row.values.keySet().stream().anyMatch(name -> name.matches("outTemp(_[CF])?|outHumidity"));
+  }
+
+  private static boolean isRtl433(JsonRecord row) {
+    Set<String> names = row.values.keySet();
+    if (!names.stream().dropWhile(BEFORE_MODEL::contains).findFirst().orElse("").equals("model")) {
+      return RECEIVER_REPORTS.stream().anyMatch(names::containsAll);
+    }
+    // Any table may have a model, so without a mark of rtl_433 it must have no other names.
+    return names.contains("mic")
+        || names.contains("battery_ok")
+        || row.cell("type").equals("TPMS")
+        || (row.cell("model").contains("-") && names.stream().noneMatch(Sender::isOtherHeading));
+  }
+
+  private static boolean isOtherHeading(String name) {
+    return SenderNames.column(SenderNames.RTL_433, name).isEmpty()
+        && HeadingVocabulary.column(Heading.of(name)).isPresent();
+  }
+}

@@ -1,0 +1,297 @@
+package org.mesohub.format.records;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeParseException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
+import org.mesohub.format.ReadOption;
+import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowSink;
+import org.mesohub.format.SourceHints;
+import org.mesohub.format.heading.ColumnNames;
+import org.mesohub.format.heading.HeadingVocabulary;
+import org.mesohub.format.heading.OwnNames;
+import org.mesohub.format.layout.SensorNumbers;
+import org.mesohub.format.mapping.ColumnMapping;
+import org.mesohub.format.mapping.Glob;
+import org.mesohub.format.profile.Profile;
+import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.table.CellKinds;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
+
+/**
+ * Makes a table of the records of a {@link Sender}. Its profile is computed from the columns that
+ * occur, because their meaning can depend on the record. The user's mapping extends that profile.
+ */
+final class SenderTable {
+  private static final Pattern TIME_LINE = Pattern.compile("(?im)^\\W*time\\s*=");
+  private static final Pattern COLUMN_LINE = Pattern.compile("(?m)^[^#:=\\n]+(?:#[0-9][^:=\\n]*)?=");
+  private static final Pattern EPOCH_SECONDS = Pattern.compile("[0-9]{9,10}(\\.[0-9]{0,9})?");
+  private static final Pattern NO_HEADING = Pattern.compile("[^\\p{L}\\p{N}_.%-]");
+  private static final Duration LIVE_WITHIN = Duration.ofMinutes(20);
+  private static final int NAMES_SHOWN_MAX = 50;
+
+  /** A column that no sender has; it makes a mapping without variables valid. */
+  private static final String PLACEHOLDER = "$9999";
+
+  private static final ColumnMapping UNMAPPED = extending("");
+
+  private record Source(String name, Column column) {}
+
+  private final Sender sender;
+  private final RowSink sink;
+  private final ColumnMapping mapping;
+  private final RecordTable table;
+  private final Map<Source, String> headings = new HashMap<>();
+  private final Map<String, Column> columns = new HashMap<>();
+  private final Set<String> taken = new HashSet<>(OwnNames.KEYS);
+  private final Set<String> texts = new TreeSet<>();
+  private long skipped;
+
+  SenderTable(Sender sender, ReaderOptions options, RowSink sink) {
+    SourceHints hints = options.hints();
+    this.sender = sender;
+    this.sink = sink;
+    this.mapping = hints.mapping().isEmpty() ? UNMAPPED : extending(hints.mapping());
+    if (!mapping.filters().isEmpty() || !mapping.roles().keySet().equals(Set.of(ColumnMapping.Role.TIME))) {
+      throw new FormatException(
+          "a mapping without a time adds variables to the format %s, and cannot select rows or map their keys; add 'time = COLUMN' to describe whole records"
+              .formatted(sender.format),
+          0);
+    }
+    ZoneId zone = hints.zone() == null ? mapping.settings().zone() : hints.zone();
+    hints = zone == null ? hints : hints.withZone(zone);
+    this.table = new RecordTable(options.withHints(hints.withMapping("")), sink);
+    table.profile(this::profile);
+    sink.applied(ReadOption.MAPPING);
+  }
+
+  /** Whether a mapping has a line for the time, and thus describes whole records. */
+  static boolean mapsTime(String mapping) {
+    return TIME_LINE.matcher(mapping).find();
+  }
+
+  static boolean mapsVariables(String mapping) {
+    return COLUMN_LINE.matcher(mapping).find();
+  }
+
+  /** Parses a mapping that may lack the time and variables. */
+  static ColumnMapping extending(String mapping) {
+    return ColumnMapping.parse(
+        mapping + (mapsTime(mapping) ? "" : "\ntime = time\ndecimal : .\nTMPF = " + PLACEHOLDER));
+  }
+
+  /** Reads the only record of a message; returns whether the time of arrival was used. */
+  static boolean readMessage(
+      Sender sender, JsonRecord row, Instant arrival, ReaderOptions options, RowSink sink) {
+    List<Reading> readings = unpack(sender, row, sink);
+    SourceHints hints = options.hints();
+    if (readings.stream().anyMatch(reading -> !reading.station().isEmpty())) {
+      hints = hints.withSettings(hints.settings().withStation(""));
+    }
+    var table = new SenderTable(sender, options.withHints(hints), sink);
+    for (Reading reading : readings) {
+      String time = reading.time().isEmpty() ? arrival.toString() : reading.time();
+      table.add(reading, resolved(time, hints.zone(), arrival), row.line);
+    }
+    table.finish();
+    return readings.stream().anyMatch(reading -> reading.time().isEmpty());
+  }
+
+  /** Resolves a local time that the end of summer time repeats, if it has only just passed. */
+  private static String resolved(String time, @Nullable ZoneId zone, Instant arrival) {
+    if (zone == null) {
+      return time;
+    }
+    try {
+      LocalDateTime local = LocalDateTime.parse(time.replace(' ', 'T'));
+      for (ZoneOffset offset : zone.getRules().getValidOffsets(local)) {
+        if (Duration.between(local.toInstant(offset), arrival).abs().compareTo(LIVE_WITHIN) < 0) {
+          return local.toInstant(offset).toString();
+        }
+      }
+      return time;
+    } catch (DateTimeParseException notLocal) {
+      return time;
+    }
+  }
+
+  private static List<Reading> unpack(Sender sender, JsonRecord row, RowSink sink) {
+    return switch (sender) {
+      case TTS -> Uplinks.unpack(row, sink);
+      case RTL_433 -> RadioEvents.unpack(row);
+      case WEEWX -> WeewxPackets.unpack(row);
+    };
+  }
+
+  String format() {
+    return sender.format;
+  }
+
+  void add(JsonRecord row) {
+    List<Reading> readings = unpack(sender, row, sink);
+    skipped += readings.isEmpty() ? 1 : 0;
+    readings.forEach(reading -> add(reading, reading.time(), row.line));
+  }
+
+  private void add(Reading reading, String time, long line) {
+    var row = new JsonRecord(line);
+    row.put(Sender.TIME, new JsonRecord.Value(iso(time), true));
+    if (!reading.station().isEmpty()) {
+      row.put(Sender.STATION, new JsonRecord.Value(reading.station(), true));
+    }
+    int keys = row.values.size();
+    var sensors = new SensorNumbers();
+    reading
+        .cells()
+        .forEach(
+            (name, cell) -> {
+              Column column = column(name, cell);
+              if (column != null) {
+                row.put(heading(new Source(name, sensors.distinct(column))), cell.value());
+              }
+            });
+    if (row.values.size() > keys) {
+      table.add(row);
+    } else {
+      skipped++;
+    }
+  }
+
+  private static String iso(String time) {
+    if (!EPOCH_SECONDS.matcher(time).matches()) {
+      return time;
+    }
+    return Instant.EPOCH.plusNanos(new BigDecimal(time).movePointRight(9).longValue()).toString();
+  }
+
+  /** The column of a cell; null if it is not stored. */
+  private @Nullable Column column(String name, Reading.Cell cell) {
+    if (cell.value().isNull() || Glob.matchesAny(mapping.source().ignored(), name)) {
+      return null;
+    }
+    for (Map.Entry<String, Column> line : mapping.values().entrySet()) {
+      if (Glob.matchesAny(Glob.alternatives(line.getKey()), name)) {
+        return line.getValue();
+      }
+    }
+    Column known = cell.column();
+    if (known != null && !known.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)) {
+      if (sender == Sender.TTS && known.variable().endsWith("precipitation_amount")) {
+        sink.warn(
+            "%s is taken as the rain since the previous uplink; if it is a running total, add 'precipitation_gauge_total[%s] = %s' to a mapping"
+                .formatted(RejectReporter.quote(name), known.unit(), name));
+      }
+      return known;
+    }
+    if (!CellKinds.isNumber(cell.value().text())) {
+      if (texts.size() < NAMES_SHOWN_MAX) {
+        texts.add(name);
+      }
+      return null;
+    }
+    Column own = ownColumn(name);
+    if (known != null) {
+      sink.warn(
+          "%s has no unit, and is stored as %s; add '%s = %s' to a mapping, with the unit for the ?"
+              .formatted(
+                  RejectReporter.quote(name), own.variable(), ColumnNames.describe(known), name));
+    }
+    return own;
+  }
+
+  private static Column ownColumn(String name) {
+    Column own = ColumnNames.custom(name, "", ValueKind.DECIMAL);
+    boolean isReserved =
+        VariableDictionary.variable(own.variable()).isPresent()
+            || OwnNames.NOT_STORED.contains(own.variable())
+            || OwnNames.KEYS.contains(own.variable());
+    return isReserved ? ColumnNames.custom(name + "_column", "", ValueKind.DECIMAL) : own;
+  }
+
+  /** The sender's name, with a suffix if another column of the input has it already. */
+  private String heading(Source source) {
+    return headings.computeIfAbsent(
+        source,
+        absent -> {
+          String name = "_" + NO_HEADING.matcher(source.name()).replaceAll("_");
+          name = name.length() > 1 && Character.isLetter(name.charAt(1)) ? name.substring(1) : name;
+          String heading = name;
+          for (int i = 2; !taken.add(heading.toLowerCase(Locale.ROOT)); i++) {
+            heading = name + "~" + i;
+          }
+          columns.put(heading, source.column());
+          return heading;
+        });
+  }
+
+  private Profile profile(List<String> names) {
+    Map<String, Column> values = new LinkedHashMap<>();
+    for (String name : names) {
+      Column column = columns.get(name);
+      if (column != null) {
+        values.put(name, column);
+      }
+    }
+    Map<ColumnMapping.Role, List<String>> roles = new HashMap<>();
+    roles.put(ColumnMapping.Role.TIME, List.of(Sender.TIME));
+    if (names.contains(Sender.STATION)) {
+      roles.put(ColumnMapping.Role.STATION, List.of(Sender.STATION));
+    }
+    return new Profile(
+        sender.format,
+        new ColumnMapping(
+            roles,
+            mapping.roleConstants(),
+            values,
+            Map.of(),
+            mapping.constants(),
+            ofColumns(mapping.columnMissing(), names),
+            ofColumns(mapping.scales(), names),
+            Map.of(),
+            Set.of(),
+            mapping.flags(),
+            mapping.settings(),
+            mapping.source(),
+            mapping.titles(),
+            mapping.lines(),
+            mapping.timing(),
+            mapping.codes(),
+            mapping.warnings()));
+  }
+
+  /** The settings of the columns that a table has. */
+  private static <T> Map<String, T> ofColumns(Map<String, T> settings, List<String> names) {
+    Map<String, T> present = new HashMap<>(settings);
+    present
+        .keySet()
+        .removeIf(key -> names.stream().noneMatch(name -> Glob.matchesAny(Glob.alternatives(key), name)));
+    return present;
+  }
+
+  void finish() {
+    table.finish();
+    if (!texts.isEmpty()) {
+      sink.note("not stored: " + String.join(", ", texts));
+    }
+    if (skipped > 0) {
+      sink.note("%,d of the records have no weather observations".formatted(skipped));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package org.mesohub.mqtt;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.config.MqttSettings.Subscription;
+import org.mesohub.format.Reject;
+import org.mesohub.format.RowSink;
+import org.mesohub.observation.ObservationBatch;
+
+/** The rows of one message, and what the operator should know of it. */
+final class Decoded implements RowSink {
+  private static final int REMARKS_MAX = 8;
+
+  final Message message;
+
+  /** Null if none matches the topic. */
+  final @Nullable Subscription subscription;
+
+  final List<ObservationBatch> rows = new ArrayList<>();
+  final Set<String> warnings = new LinkedHashSet<>();
+
+  /** The ids of the stations that the subscription does not list. */
+  final Set<String> unlisted = new LinkedHashSet<>();
+
+  boolean usesArrival;
+
+  /** Why rows were not stored; empty if all were. */
+  String fault = "";
+
+  Decoded(Message message, @Nullable Subscription subscription) {
+    this.message = message;
+    this.subscription = subscription;
+  }
+
+  Outcome outcome() {
+    return !rows.isEmpty() ? Outcome.STORED : fault.isEmpty() ? Outcome.IGNORED : Outcome.UNREADABLE;
+  }
+
+  void fail(String cause) {
+    rows.clear();
+    fault = cause;
+  }
+
+  @Override
+  public void batch(ObservationBatch batch) {
+    rows.add(batch);
+  }
+
+  @Override
+  public void reject(Reject reject) {
+    fault = fault.isEmpty() ? reject.reason() : fault;
+  }
+
+  @Override
+  public void rejectCell(Reject reject) {
+    warn("a value was not stored: " + reject.reason());
+  }
+
+  @Override
+  public void warn(String text) {
+    if (warnings.size() < REMARKS_MAX) {
+      warnings.add(text);
+    }
+  }
+}

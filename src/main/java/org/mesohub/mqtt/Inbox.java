@@ -1,0 +1,227 @@
+package org.mesohub.mqtt;
+
+import io.vertx.core.Future;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.config.MqttSettings.Broker;
+import org.slf4j.event.Level;
+
+/**
+ * The messages of one broker between receipt and acknowledgement. One batch is written at a time,
+ * and those that arrive meanwhile form the next. A batch that fails is repeated, so messages are
+ * acknowledged in order. Confined to one context.
+ */
+final class Inbox {
+  static final long BYTES_MAX = 16 << 20;
+
+  private static final int BATCH_MESSAGES_MAX = 1_000;
+  private static final long BATCH_BYTES_MAX = 2 << 20;
+  private static final int BATCH_ACKNOWLEDGED_MAX = Arrivals.ENTRIES_MAX / 4;
+  private static final long RETRY_MS = 500;
+
+  private final MqttSubscriber.Services services;
+  private final String arrivalsName;
+  private final MessageDecoder decoder;
+  private final MessageWriter writer;
+  private final BrokerMeters meters;
+  private final BrokerLog log;
+  private final Deque<Message> queue = new ArrayDeque<>();
+  private long queueBytes;
+
+  /** Being written, or waiting for its repetition. */
+  private List<Message> batch = List.of();
+
+  private Arrivals arrivals = new Arrivals(new byte[0]);
+  private long lastArrivalMicros;
+
+  /** Whether a batch that fails is given up. */
+  private boolean isAbandoned;
+
+  /**
+   * @param arrivalsName the name of the {@link Arrivals} in the store
+   */
+  Inbox(
+      MqttSubscriber.Services services,
+      Broker broker,
+      String arrivalsName,
+      BrokerMeters meters,
+      BrokerLog log) {
+    this.services = services;
+    this.arrivalsName = arrivalsName;
+    this.decoder = new MessageDecoder(broker.subscriptions(), services.profiles());
+    this.writer = new MessageWriter(services.api(), broker.url(), services.aliases());
+    this.meters = meters;
+    this.log = log;
+  }
+
+  boolean isEmpty() {
+    return batch.isEmpty() && queue.isEmpty();
+  }
+
+  /** Takes over from the previous leader; while it is empty, before each connection. */
+  Future<?> open() {
+    isAbandoned = false;
+    return services.store().read(arrivalsName).map(stored -> arrivals = new Arrivals(stored));
+  }
+
+  /**
+   * Returns false if there is no memory for the message.
+   *
+   * @param acknowledge null at QoS 0
+   */
+  boolean offer(
+      String topic,
+      byte[] payload,
+      int packetId,
+      boolean isRetained,
+      boolean isRedelivered,
+      @Nullable Runnable acknowledge) {
+    if (queueBytes >= BYTES_MAX) {
+      return false;
+    }
+    long key = acknowledge == null ? 0 : Arrivals.key(packetId, topic, payload);
+    long now = services.clockMicros().getAsLong();
+    // Messages of one station must not share a time.
+    boolean isSimultaneous = Math.abs(now - lastArrivalMicros) < 1_000;
+    lastArrivalMicros = isSimultaneous ? lastArrivalMicros + 1 : now - now % 1_000;
+    long arrival = isRedelivered ? arrivals.timeOf(key, lastArrivalMicros) : lastArrivalMicros;
+    var message = new Message(topic, payload, isRetained, isRedelivered, key, arrival, acknowledge);
+    queue.add(message);
+    queueBytes += message.weight();
+    if (batch.isEmpty() && queue.size() == 1) {
+      // The rest of the socket's buffer joins this batch.
+      services.vertx().runOnContext(later -> next());
+    }
+    measure();
+    return true;
+  }
+
+  /**
+   * Discards the messages that the broker will redeliver. Those of the next batch are still
+   * written, in case the broker has lost its session.
+   */
+  void disconnected() {
+    int[] seen = {0};
+    discard(message -> message.needsAcknowledgement() && ++seen[0] > BATCH_ACKNOWLEDGED_MAX);
+  }
+
+  /** Discards what is not being written, and gives that up if it fails. */
+  void abandon() {
+    isAbandoned = true;
+    discard(message -> true);
+  }
+
+  private void discard(Predicate<Message> which) {
+    List<Message> all = List.copyOf(queue);
+    queue.clear();
+    for (Message message : all) {
+      if (which.test(message)) {
+        queueBytes -= message.weight();
+        countIfLost(message);
+      } else {
+        queue.add(message);
+      }
+    }
+    measure();
+  }
+
+  private void countIfLost(Message message) {
+    if (!message.needsAcknowledgement()) {
+      meters.count(Outcome.DROPPED);
+    }
+  }
+
+  private void measure() {
+    meters.waiting.set(batch.size() + queue.size());
+  }
+
+  private void next() {
+    if (!batch.isEmpty() || queue.isEmpty()) {
+      return;
+    }
+    List<Message> taken = new ArrayList<>();
+    long bytes = 0;
+    int acknowledged = 0;
+    while (!queue.isEmpty()
+        && taken.size() < BATCH_MESSAGES_MAX
+        && bytes < BATCH_BYTES_MAX
+        && acknowledged < BATCH_ACKNOWLEDGED_MAX) {
+      Message message = queue.remove();
+      taken.add(message);
+      bytes += message.weight();
+      acknowledged += message.needsAcknowledgement() ? 1 : 0;
+    }
+    queueBytes -= bytes;
+    batch = taken;
+    write();
+  }
+
+  private void write() {
+    List<Message> messages = batch;
+    services
+        .vertx()
+        .executeBlocking(() -> messages.stream().map(decoder::decode).toList(), false)
+        .compose(decoded -> recordArrivals(decoded).compose(done -> writer.write(decoded)).map(decoded))
+        .onComplete(this::written, this::failed);
+  }
+
+  private Future<Void> recordArrivals(List<Decoded> decoded) {
+    List<Message> untimed =
+        decoded.stream()
+            .filter(one -> one.usesArrival && !one.rows.isEmpty())
+            .map(one -> one.message)
+            .filter(Message::needsAcknowledgement)
+            .toList();
+    if (untimed.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    if (untimed.stream().noneMatch(Message::isRedelivered)) {
+      arrivals.expire(untimed.get(0).arrivalMicros());
+    }
+    untimed.forEach(message -> arrivals.add(message.key(), message.arrivalMicros()));
+    return services.store().write(arrivalsName, arrivals.encode());
+  }
+
+  private void written(List<Decoded> decoded) {
+    for (Decoded one : decoded) {
+      report(one);
+      Runnable acknowledge = one.message.acknowledge();
+      if (acknowledge != null) {
+        acknowledge.run();
+      }
+    }
+    finishBatch();
+  }
+
+  private void finishBatch() {
+    batch = List.of();
+    measure();
+    services.vertx().runOnContext(later -> next());
+  }
+
+  private void report(Decoded one) {
+    String topic = one.message.topic();
+    meters.count(one.outcome());
+    if (!one.fault.isEmpty()) {
+      String what = one.rows.isEmpty() ? "a message" : "a row";
+      log.similar(Level.WARN, "%s on %s was discarded: %s".formatted(what, topic, one.fault));
+    }
+    one.warnings.forEach(text -> log.similar(Level.WARN, topic + ": " + text));
+    one.unlisted.forEach(
+        id -> log.distinct(Level.INFO, id + " is not stored: the subscription's stations lack it"));
+  }
+
+  private void failed(Throwable failure) {
+    if (isAbandoned) {
+      batch.forEach(this::countIfLost);
+      finishBatch();
+      return;
+    }
+    log.similar(Level.ERROR, "messages cannot be stored now, and are retried: " + failure.getMessage());
+    services.vertx().setTimer(RETRY_MS, timer -> write());
+  }
+}
