@@ -75,7 +75,9 @@ final class MqttReader {
     ValueSyntax<String> formats =
         new ValueSyntax<>(
             "one of " + String.join(", ", FORMATS) + ", or a profile",
-            name -> Optional.of(name).filter(any -> FORMATS.contains(name) || isProfile(name, root, folder)));
+            name ->
+                Optional.of(name)
+                    .filter(any -> FORMATS.contains(name) || isProfile(name, root, folder)));
     for (Section item : root.sections("mqtt")) {
       broker(item, folder, formats)
           .ifPresent(
@@ -287,7 +289,7 @@ final class MqttReader {
     for (Broker broker : settings.brokers()) {
       line(out, 1, "- url", quoted(broker.url()));
       stated(out, 2, "user", broker.user());
-      stated(out, 2, "password", broker.password().isEmpty() ? "" : "********");
+      line(out, 2, "password", broker.password().isEmpty() ? "# none" : "# not shown");
       stated(out, 2, "ca", broker.ca());
       stated(out, 2, "clientId", broker.clientId());
       out.append("    subscriptions:\n");

@@ -112,6 +112,10 @@ final class Section {
     return values.containsKey(key);
   }
 
+  boolean isList(String key) {
+    return value(key) instanceof SequenceNode;
+  }
+
   boolean has(String key) {
     return value(key) != null;
   }

@@ -23,11 +23,18 @@ final class BrokerMeters {
 
   BrokerMeters(MeterRegistry registry, String broker) {
     this.registry = registry;
-    all.add(Gauge.builder("mesohub.mqtt.connected", connected::get).tag("broker", broker).register(registry));
-    all.add(Gauge.builder("mesohub.mqtt.waiting.messages", waiting::get).tag("broker", broker).register(registry));
+    all.add(
+        Gauge.builder("mesohub.mqtt.connected", connected::get)
+            .tag("broker", broker)
+            .register(registry));
+    all.add(
+        Gauge.builder("mesohub.mqtt.waiting.messages", waiting::get)
+            .tag("broker", broker)
+            .register(registry));
     for (Outcome outcome : Outcome.values()) {
       String name = outcome.name().toLowerCase(Locale.ROOT);
-      messages.put(outcome, registry.counter("mesohub.mqtt.messages", "broker", broker, "outcome", name));
+      messages.put(
+          outcome, registry.counter("mesohub.mqtt.messages", "broker", broker, "outcome", name));
     }
     all.addAll(messages.values());
   }

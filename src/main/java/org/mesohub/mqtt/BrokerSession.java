@@ -27,7 +27,8 @@ import org.slf4j.event.Level;
 
 /**
  * The cluster's persistent session with one broker. It connects while this node leads, and only
- * with an empty {@link Inbox}, so that no redelivery overtakes its original. Confined to one context.
+ * with an empty {@link Inbox}, so that no redelivery overtakes its original. Confined to one
+ * context.
  */
 final class BrokerSession {
   private static final int KEEP_ALIVE_SECONDS = 30;
@@ -93,7 +94,7 @@ final class BrokerSession {
     }
   }
 
-  /** Takes no further messages that the broker can redeliver. */
+  /** Takes no further messages. */
   void drain() {
     isSkipping = true;
   }
@@ -190,11 +191,13 @@ final class BrokerSession {
       if (levels.get(i) >= SUBSCRIPTION_REFUSED) {
         log.always(
             Level.ERROR,
-            "the broker refused the subscription to %s; check the user's rights there".formatted(topic));
+            "the broker refused the subscription to %s; check the user's rights there"
+                .formatted(topic));
       } else if (levels.get(i) < broker.subscriptions().get(i).qos()) {
         log.distinct(
             Level.WARN,
-            "the broker grants only QoS 0 for %s, so messages are lost while the node is away".formatted(topic));
+            "the broker grants only QoS 0 for %s, so messages are lost while the node is away"
+                .formatted(topic));
       }
     }
   }
@@ -209,7 +212,8 @@ final class BrokerSession {
             stored -> {
               List<String> stale =
                   new String(stored, UTF_8).lines().filter(one -> !filters.contains(one)).toList();
-              Future<?> sent = stale.isEmpty() ? Future.succeededFuture() : opened.unsubscribe(stale);
+              Future<?> sent =
+                  stale.isEmpty() ? Future.succeededFuture() : opened.unsubscribe(stale);
               return Arrays.equals(stored, current)
                   ? Future.<Void>succeededFuture()
                   : sent.compose(done -> services.store().write(topicsName, current));
@@ -222,13 +226,14 @@ final class BrokerSession {
       meters.connected.set(1);
       log.always(
           Level.INFO,
-          "subscribed as %s, in %s session".formatted(clientId, isResumed ? "the existing" : "a new"));
+          "subscribed as %s, in %s session"
+              .formatted(clientId, isResumed ? "the existing" : "a new"));
     }
   }
 
   private void received(MqttClient from, MqttPublishMessage message) {
     boolean isReliable = message.qosLevel() == MqttQoS.AT_LEAST_ONCE;
-    if (client != from || (isReliable && isSkipping)) {
+    if (client != from) {
       return;
     }
     Runnable acknowledge =
@@ -238,20 +243,21 @@ final class BrokerSession {
           }
         };
     boolean isTaken =
-        inbox.offer(
-            message.topicName(),
-            message.payload().getBytes(),
-            message.messageId(),
-            message.isRetain(),
-            message.isDup(),
-            isReliable ? acknowledge : null);
+        !isSkipping
+            && inbox.offer(
+                message.topicName(),
+                message.payload().getBytes(),
+                message.messageId(),
+                message.isRetain(),
+                message.isDup(),
+                isReliable ? acknowledge : null);
     if (!isTaken && isReliable) {
       isSkipping = true;
     } else if (!isTaken) {
       meters.count(Outcome.DROPPED);
       log.distinct(
           Level.ERROR,
-          "messages with QoS 0 arrive faster than they are stored, and are dropped; publish with QoS 1");
+          "messages with QoS 0 cannot be stored in time, and are dropped; publish with QoS 1");
     }
   }
 
@@ -267,7 +273,8 @@ final class BrokerSession {
     attemptNanos = now + backoffNanos;
     backoffNanos = Math.min(2 * backoffNanos, BACKOFF_MAX_NANOS);
     if (wasConnected) {
-      String hint = wasStable ? "" : "; if this repeats, check that no other client has the id " + clientId;
+      String hint =
+          wasStable ? "" : "; if this repeats, check that no other client has the id " + clientId;
       log.always(Level.WARN, cause + "; reconnecting" + hint);
     } else {
       log.distinct(Level.ERROR, "cannot subscribe, and keeps trying: " + cause);
@@ -276,7 +283,8 @@ final class BrokerSession {
 
   private String explained(Throwable failure) {
     if (failure instanceof MqttConnectionException refusal) {
-      return "the broker refused the connection (%s); check user, password and clientId".formatted(refusal.code());
+      return "the broker refused the connection (%s); check user, password and clientId"
+          .formatted(refusal.code());
     }
     if (failure instanceof TooLongFrameException) {
       return "a message of over %d MiB blocks the session; limit the size at the broker, and set another clientId"

@@ -36,7 +36,9 @@ final class Decoded implements RowSink {
   }
 
   Outcome outcome() {
-    return !rows.isEmpty() ? Outcome.STORED : fault.isEmpty() ? Outcome.IGNORED : Outcome.UNREADABLE;
+    return !rows.isEmpty()
+        ? Outcome.STORED
+        : fault.isEmpty() ? Outcome.IGNORED : Outcome.UNREADABLE;
   }
 
   void fail(String cause) {

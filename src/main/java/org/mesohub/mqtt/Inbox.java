@@ -165,7 +165,8 @@ final class Inbox {
     services
         .vertx()
         .executeBlocking(() -> messages.stream().map(decoder::decode).toList(), false)
-        .compose(decoded -> recordArrivals(decoded).compose(done -> writer.write(decoded)).map(decoded))
+        .compose(
+            decoded -> recordArrivals(decoded).compose(done -> writer.write(decoded)).map(decoded))
         .onComplete(this::written, this::failed);
   }
 
@@ -221,7 +222,8 @@ final class Inbox {
       finishBatch();
       return;
     }
-    log.similar(Level.ERROR, "messages cannot be stored now, and are retried: " + failure.getMessage());
+    log.similar(
+        Level.ERROR, "messages cannot be stored now, and are retried: " + failure.getMessage());
     services.vertx().setTimer(RETRY_MS, timer -> write());
   }
 }

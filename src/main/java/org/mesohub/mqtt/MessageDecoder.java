@@ -24,7 +24,8 @@ final class MessageDecoder {
   private static final int BATCH_ROWS = 256;
 
   /** The readers' messages name the options of {@code put}. */
-  private static final Pattern OPTION = Pattern.compile("(?:pass|with) (?:a )?--(zone|station|mapping)");
+  private static final Pattern OPTION =
+      Pattern.compile("(?:pass|with) (?:a )?--(zone|station|mapping)");
 
   private record Wanted(Pattern ids, String storedAs) {}
 
@@ -34,7 +35,8 @@ final class MessageDecoder {
   private final Profiles profiles;
 
   MessageDecoder(List<Subscription> subscriptions, Profiles profiles) {
-    this.routes = subscriptions.stream().map(one -> new Route(one, wanted(one.stations()))).toList();
+    this.routes =
+        subscriptions.stream().map(one -> new Route(one, wanted(one.stations()))).toList();
     this.profiles = profiles;
   }
 
@@ -80,7 +82,8 @@ final class MessageDecoder {
       try {
         read(route, decoded);
       } catch (FormatException e) {
-        decoded.fail(OPTION.matcher(String.valueOf(e.getMessage())).replaceAll("set the subscription's $1"));
+        decoded.fail(
+            OPTION.matcher(String.valueOf(e.getMessage())).replaceAll("set the subscription's $1"));
       } catch (RuntimeException e) {
         decoded.fail(e.toString());
       }
@@ -130,7 +133,10 @@ final class MessageDecoder {
     String[] levels = topic.split("/", -1);
     if (level > levels.length || levels[level - 1].isBlank()) {
       throw new FormatException(
-          "the topic has no level " + level + " for the station; correct stationLevel or the filter", 0);
+          "the topic has no level "
+              + level
+              + " for the station; correct stationLevel or the filter",
+          0);
     }
     return levels[level - 1].strip().replace(' ', '_');
   }
@@ -157,7 +163,11 @@ final class MessageDecoder {
       } else {
         decoded.rows.add(
             new ObservationBatch(
-                1, List.of(new StationKey(key.network(), id)), new int[1], row.timeMicros(), row.columns()));
+                1,
+                List.of(new StationKey(key.network(), id)),
+                new int[1],
+                row.timeMicros(),
+                row.columns()));
       }
     }
     if (decoded.rows.isEmpty()) {

@@ -23,7 +23,8 @@ final class MessageWriter {
   static final String PRINCIPAL = "mqtt";
 
   /** The failures that a repetition would not cure. */
-  private static final Set<Reason> PERMANENT = Set.of(Reason.INVALID, Reason.TOO_LARGE, Reason.FORBIDDEN);
+  private static final Set<Reason> PERMANENT =
+      Set.of(Reason.INVALID, Reason.TOO_LARGE, Reason.FORBIDDEN);
 
   private static final int SOURCE_BYTES_MAX = 256;
 
@@ -65,11 +66,17 @@ final class MessageWriter {
                 return Future.succeededFuture();
               }
               if (result.failed()
-                  && !(result.cause() instanceof ApiException e && PERMANENT.contains(e.reason()))) {
+                  && !(result.cause() instanceof ApiException e
+                      && PERMANENT.contains(e.reason()))) {
                 return Future.failedFuture(result.cause());
               }
               if (messages.size() == 1) {
-                messages.get(0).fail(result.succeeded() ? result.result() : String.valueOf(result.cause().getMessage()));
+                messages
+                    .get(0)
+                    .fail(
+                        result.succeeded()
+                            ? result.result()
+                            : String.valueOf(result.cause().getMessage()));
                 return Future.succeededFuture();
               }
               int half = messages.size() / 2;
@@ -80,12 +87,16 @@ final class MessageWriter {
   }
 
   private static String rejection(PutOutcome outcome) {
-    return outcome.firstRejects().stream().map(reject -> reject.reason()).findFirst().orElse("a row was rejected");
+    return outcome.firstRejects().stream()
+        .map(reject -> reject.reason())
+        .findFirst()
+        .orElse("a row was rejected");
   }
 
   private Future<PutOutcome> put(Subscription subscription, List<Decoded> messages) {
     String network = aliases.getOrDefault(subscription.network(), subscription.network());
-    var caller = new Caller(PRINCIPAL, Long.MAX_VALUE).within(new NetworkScope(Set.of(network), false));
+    var caller =
+        new Caller(PRINCIPAL, Long.MAX_VALUE).within(new NetworkScope(Set.of(network), false));
     PutOptions options = PutOptions.builder(PRINCIPAL).source(source(subscription)).build();
     return Future.succeededFuture()
         .compose(

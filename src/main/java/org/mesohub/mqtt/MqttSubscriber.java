@@ -99,7 +99,9 @@ public final class MqttSubscriber extends VerticleBase {
   private Future<?> retire(BrokerSession session, int polls) {
     return session.isIdle() || polls == 0
         ? session.close()
-        : vertx.timer(DRAIN_POLL_MS, TimeUnit.MILLISECONDS).compose(waited -> retire(session, polls - 1));
+        : vertx
+            .timer(DRAIN_POLL_MS, TimeUnit.MILLISECONDS)
+            .compose(waited -> retire(session, polls - 1));
   }
 
   private void open(List<Broker> brokers, List<BrokerSession> retired) {
@@ -111,7 +113,9 @@ public final class MqttSubscriber extends VerticleBase {
           name -> {
             BrokerMeters kept = meters.remove(name);
             return new BrokerSession(
-                services, broker, kept == null ? new BrokerMeters(services.registry(), name) : kept);
+                services,
+                broker,
+                kept == null ? new BrokerMeters(services.registry(), name) : kept);
           });
     }
     meters.values().forEach(BrokerMeters::remove);

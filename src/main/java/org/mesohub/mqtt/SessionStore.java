@@ -3,7 +3,10 @@ package org.mesohub.mqtt;
 import io.vertx.core.Future;
 import org.mesohub.Internal;
 
-/** Small replicated values by name, which a new leader takes over. Futures complete on the caller's context. */
+/**
+ * Small replicated values by name, which a new leader takes over. Futures complete on the caller's
+ * context.
+ */
 @Internal(shared = true)
 public interface SessionStore {
   /** The latest value; empty if there is none. Fails on a node that does not lead. */

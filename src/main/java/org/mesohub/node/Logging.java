@@ -92,6 +92,8 @@ public final class Logging extends ContextAwareBase implements Configurator {
     context.getLogger("io.vertx.core.net.impl.ConnectionBase").setLevel(Level.OFF);
     context.getLogger("io.vertx.core.http.impl.HttpClientRequestImpl").setLevel(Level.OFF);
     context.getLogger("io.netty.handler.codec.http2.DefaultHttp2Connection").setLevel(Level.OFF);
+    // It logs every failed attempt to connect; the session logs each cause once.
+    context.getLogger("io.vertx.mqtt.impl.MqttClientImpl").setLevel(Level.OFF);
     // Hazelcast logs every operation in flight to a leaving member; the member list logs it once.
     context.getLogger("com.hazelcast.spi.impl.operationservice").setLevel(Level.ERROR);
     // Hazelcast warns of DNS spoofing for every host name; members are authenticated on the bus.

@@ -70,7 +70,8 @@ final class MqttModule {
         return Future.succeededFuture();
       }
       Registers.Value before = registers.get(name);
-      var entry = Registers.entry(name, before == null ? 0 : before.version(), ByteString.copyFrom(value));
+      var entry =
+          Registers.entry(name, before == null ? 0 : before.version(), ByteString.copyFrom(value));
       return onCallersContext(parts.catalogue().submit(entry))
           .compose(
               applied ->
@@ -82,7 +83,8 @@ final class MqttModule {
     }
 
     private <T> Future<T> onCallersContext(Future<T> result) {
-      return Future.fromCompletionStage(result.toCompletionStage(), parts.vertx().getOrCreateContext());
+      return Future.fromCompletionStage(
+          result.toCompletionStage(), parts.vertx().getOrCreateContext());
     }
   }
 }

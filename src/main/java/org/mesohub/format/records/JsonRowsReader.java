@@ -71,7 +71,8 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
     this.sink = sink;
     this.table = new RecordTable(options, sink);
     this.labelled = LabelledRows.allows(options.hints()) ? new LabelledRows(options, sink) : null;
-    Profile profile = options.hints().mapping().isEmpty() ? options.profiles().selectedProfile() : null;
+    Profile profile =
+        options.hints().mapping().isEmpty() ? options.profiles().selectedProfile() : null;
     if (profile != null) {
       profile(profile);
       selected = profile.name();

@@ -40,10 +40,12 @@ public final class MessageReader {
 
   /** Returns whether the time of arrival was used. */
   public static boolean read(byte[] payload, ReaderOptions options, RowSink sink) {
-    int from = payload.length > UTF8_MARK.length && payload[0] == UTF8_MARK[0] ? UTF8_MARK.length : 0;
+    int from =
+        payload.length > UTF8_MARK.length && payload[0] == UTF8_MARK[0] ? UTF8_MARK.length : 0;
     JsonRecord row = onlyObject(payload, from);
     Sender sender = row == null ? null : Sender.of(row, options);
-    if (row == null || (sender == null && isDocument(row, Outline.of(payload, from, payload.length)))) {
+    if (row == null
+        || (sender == null && isDocument(row, Outline.of(payload, from, payload.length)))) {
       readDocument(payload, from, options, sink);
       return false;
     }
@@ -86,14 +88,14 @@ public final class MessageReader {
 
   private static void readDocument(byte[] payload, int from, ReaderOptions options, RowSink sink) {
     FormatReader reader = JsonReaders.reader(payload, from, payload.length, options, sink);
-      if (reader == null) {
-        throw new FormatException(
-            "the payload %s is no JSON object; subscribe only to the topics that have whole records"
-                .formatted(RejectReporter.quote(payload, from, payload.length)),
-            0);
-      }
-      reader.feed(payload, from, payload.length - from);
-      reader.finish();
+    if (reader == null) {
+      throw new FormatException(
+          "the payload %s is no JSON object; subscribe only to the topics that have whole records"
+              .formatted(RejectReporter.quote(payload, from, payload.length)),
+          0);
+    }
+    reader.feed(payload, from, payload.length - from);
+    reader.finish();
   }
 
   private static boolean readPlain(
@@ -111,7 +113,8 @@ public final class MessageReader {
       // The messages of one topic need not all have the same members.
       mapping += "\ncolumns : optional";
       mapping += isTimeMapped ? "" : "\ntime = " + (time == null ? Sender.TIME : time);
-      boolean namesStation = ColumnMapping.parse(mapping).roles().containsKey(ColumnMapping.Role.STATION);
+      boolean namesStation =
+          ColumnMapping.parse(mapping).roles().containsKey(ColumnMapping.Role.STATION);
       mapping += namesStation ? "" : "\nstation = " + Sender.STATION;
     }
     var table = new RecordTable(options.withHints(hints.withMapping(mapping)), sink);

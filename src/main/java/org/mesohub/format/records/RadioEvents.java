@@ -19,7 +19,8 @@ final class RadioEvents {
       Pattern.compile("setpoint_.*|depth_cm|total_m3|volume_m3|pressure_(?:PSI|psi|bar)");
 
   /** Keys of weather sensors that may have no variable of the dictionary. */
-  private static final Pattern WEATHER_KEY = Pattern.compile("moisture|uvi?|light_lux|strike_count|pm2_5_ug_m3");
+  private static final Pattern WEATHER_KEY =
+      Pattern.compile("moisture|uvi?|light_lux|strike_count|pm2_5_ug_m3");
 
   private static final Pattern GRILL = Pattern.compile("BBQ|Maverick|Thermopro-TP|Rubicson-48659");
   private static final Pattern POOL = Pattern.compile("Pool|Rubicson-48942|Inkbird-IBS");
@@ -59,9 +60,10 @@ final class RadioEvents {
           }
         });
     boolean isWeather =
-        names.stream().anyMatch(WEATHER_KEY.asMatchPredicate()) || reading.cells().values().stream()
-            .flatMap(cell -> Stream.ofNullable(cell.column()))
-            .anyMatch(column -> VariableDictionary.variable(column.variable()).isPresent());
+        names.stream().anyMatch(WEATHER_KEY.asMatchPredicate())
+            || reading.cells().values().stream()
+                .flatMap(cell -> Stream.ofNullable(cell.column()))
+                .anyMatch(column -> VariableDictionary.variable(column.variable()).isPresent());
     return isWeather ? List.of(reading) : List.of();
   }
 

@@ -112,7 +112,8 @@ final class RecordTable {
                     new TableFeed.Source(
                         name, units.getOrDefault(name, ""), !units.isEmpty() && isText(name)))
             .toList();
-    var opened = new TableFeed("JSON", sources, sample.get(0).line, profile.apply(names), options, sink);
+    var opened =
+        new TableFeed("JSON", sources, sample.get(0).line, profile.apply(names), options, sink);
     feed = opened;
     sample.forEach(row -> write(opened, row));
     sample.clear();

@@ -24,7 +24,10 @@ enum Sender {
 
   /** The keys of rtl_433's log lines, statistics and tuner reports. */
   private static final List<Set<String>> RECEIVER_REPORTS =
-      List.of(Set.of("src", "lvl", "msg"), Set.of("enabled", "frames.count"), Set.of("center_frequency"));
+      List.of(
+          Set.of("src", "lvl", "msg"),
+          Set.of("enabled", "frames.count"),
+          Set.of("center_frequency"));
 
   /** The name of the format. */
   final String format;
@@ -66,7 +69,8 @@ enum Sender {
 
   private static boolean isWeewx(JsonRecord row) {
     return row.values.containsKey("dateTime")
-        && row.values.keySet().stream().anyMatch(name -> name.matches("outTemp(_[CF])?|outHumidity"));
+        && row.values.keySet().stream()
+            .anyMatch(name -> name.matches("outTemp(_[CF])?|outHumidity"));
   }
 
   private static boolean isRtl433(JsonRecord row) {

@@ -41,7 +41,8 @@ import org.mesohub.observation.VariableDictionary;
  */
 final class SenderTable {
   private static final Pattern TIME_LINE = Pattern.compile("(?im)^\\W*time\\s*=");
-  private static final Pattern COLUMN_LINE = Pattern.compile("(?m)^[^#:=\\n]+(?:#[0-9][^:=\\n]*)?=");
+  private static final Pattern COLUMN_LINE =
+      Pattern.compile("(?m)^[^#:=\\n]+(?:#[0-9][^:=\\n]*)?=");
   private static final Pattern EPOCH_SECONDS = Pattern.compile("[0-9]{9,10}(\\.[0-9]{0,9})?");
   private static final Pattern NO_HEADING = Pattern.compile("[^\\p{L}\\p{N}_.%-]");
   private static final Duration LIVE_WITHIN = Duration.ofMinutes(20);
@@ -69,7 +70,8 @@ final class SenderTable {
     this.sender = sender;
     this.sink = sink;
     this.mapping = hints.mapping().isEmpty() ? UNMAPPED : extending(hints.mapping());
-    if (!mapping.filters().isEmpty() || !mapping.roles().keySet().equals(Set.of(ColumnMapping.Role.TIME))) {
+    if (!mapping.filters().isEmpty()
+        || !mapping.roles().keySet().equals(Set.of(ColumnMapping.Role.TIME))) {
       throw new FormatException(
           "a mapping without a time adds variables to the format %s, and cannot select rows or map their keys; add 'time = COLUMN' to describe whole records"
               .formatted(sender.format),
@@ -281,7 +283,8 @@ final class SenderTable {
     Map<String, T> present = new HashMap<>(settings);
     present
         .keySet()
-        .removeIf(key -> names.stream().noneMatch(name -> Glob.matchesAny(Glob.alternatives(key), name)));
+        .removeIf(
+            key -> names.stream().noneMatch(name -> Glob.matchesAny(Glob.alternatives(key), name)));
     return present;
   }
 

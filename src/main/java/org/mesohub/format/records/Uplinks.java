@@ -82,7 +82,9 @@ final class Uplinks {
     List<JsonRecord> measurements = objects(uplink.cell("normalized_payload"));
     measurements.add(message.below("uplink_normalized.normalized_payload."));
     measurements.removeIf(measurement -> measurement.values.isEmpty());
-    if (measurements.isEmpty() && decoded.values.isEmpty() && !uplink.cell("frm_payload").isEmpty()) {
+    if (measurements.isEmpty()
+        && decoded.values.isEmpty()
+        && !uplink.cell("frm_payload").isEmpty()) {
       byte[] id = message.cell(DEVICE).getBytes(StandardCharsets.UTF_8);
       String reason = "the uplink is not decoded; set a payload formatter in The Things Stack";
       new RejectReporter(sink).add(row.line, reason, id, 0, id.length);
@@ -152,7 +154,8 @@ final class Uplinks {
     if (!cm.matches("[0-9]{1,5}(\\.[0-9]{1,3})?") || new BigDecimal(cm).signum() == 0) {
       return column;
     }
-    String level = new BigDecimal(cm).movePointLeft(2).negate().stripTrailingZeros().toPlainString();
+    String level =
+        new BigDecimal(cm).movePointLeft(2).negate().stripTrailingZeros().toPlainString();
     return new Column(column.variable(), level, 0, 0, column.unit(), ValueKind.DECIMAL);
   }
 
@@ -162,7 +165,9 @@ final class Uplinks {
         (name, value) -> {
           Heading heading = Heading.of(name);
           Column column =
-              ColumnNames.dictionary(heading).or(() -> HeadingVocabulary.column(heading)).orElse(null);
+              ColumnNames.dictionary(heading)
+                  .or(() -> HeadingVocabulary.column(heading))
+                  .orElse(null);
           boolean isRain = column != null && column.variable().equals(RAIN);
           if (KeyHeadings.isOnlyTime(heading)) {
             if (normalized.isEmpty()) {

@@ -1,6 +1,5 @@
 package org.mesohub.format.records;
 
-import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +7,6 @@ import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.heading.SenderNames;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.Units;
 
 /** Unpacks the loop packets and archive records of weewx. */
 final class WeewxPackets {
@@ -17,9 +15,9 @@ final class WeewxPackets {
   /** By {@code usUnits}, the units of the names without a suffix. */
   private static final Map<String, List<String>> SYSTEMS =
       Map.of(
-          "1", List.of("F", "inHg", "mph", "in", "inch_per_hour", "Wpm2", "volt"),
-          "16", List.of("C", "mbar", "kph", "cm", "cm_per_hour", "Wpm2", "volt"),
-          "17", List.of("C", "mbar", "mps", "mm", "mm_per_hour", "Wpm2", "volt"));
+          "1", List.of("F", "inHg", "mph", "in", "inch_per_hour", "Wpm2"),
+          "16", List.of("C", "mbar", "kph", "cm", "cm_per_hour", "Wpm2"),
+          "17", List.of("C", "mbar", "mps", "mm", "mm_per_hour", "Wpm2"));
 
   private WeewxPackets() {}
 
@@ -45,7 +43,8 @@ final class WeewxPackets {
 
   /** That of an archive record; 0 for a loop packet. */
   private static int intervalSeconds(JsonRecord packet) {
-    String minutes = packet.cell(packet.values.containsKey("interval") ? "interval" : "interval_minute");
+    String minutes =
+        packet.cell(packet.values.containsKey("interval") ? "interval" : "interval_minute");
     return minutes.matches("[0-9]{1,4}(\\.[0-9]{1,17})?")
         ? (int) Math.round(Double.parseDouble(minutes) * 60)
         : 0;
@@ -56,7 +55,9 @@ final class WeewxPackets {
     if (column == null || hasUnit(column)) {
       return column;
     }
+    // A rain rate has the dimension of a speed.
     return suffixes.stream()
+        .filter(suffix -> suffix.endsWith("_per_hour") == name.endsWith("Rate"))
         .flatMap(suffix -> SenderNames.column(SenderNames.WEEWX, name + "_" + suffix).stream())
         .filter(WeewxPackets::hasUnit)
         .findFirst()

@@ -1,0 +1,203 @@
+package org.mesohub.mqtt;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.InvocationHandler;
+import java.util.Arrays;
+import org.slf4j.event.Level;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.PutOutcome;
+import org.mesohub.api.PutSession;
+import org.mesohub.format.profile.Profiles;
+import org.mesohub.node.CapturedLog;
+import org.mesohub.observation.ObservationBatch;
+
+/** The order of commits and acknowledgements, with puts that the test completes. */
+class InboxTest {
+  private record Put(List<Long> times, Promise<PutOutcome> outcome) {}
+
+  private final Vertx vertx = Vertx.vertx();
+  private final Context context = vertx.getOrCreateContext();
+  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
+  private final AtomicLong clock = new AtomicLong(1_714_564_800_000_000L);
+  private final Map<String, byte[]> stored = new ConcurrentHashMap<>();
+  private final BlockingQueue<Put> puts = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Integer> acknowledged = new LinkedBlockingQueue<>();
+
+  @AfterEach
+  void close() {
+    vertx.close().await();
+  }
+
+  private <T> T onContext(Supplier<T> action) {
+    return CompletableFuture.supplyAsync(action, task -> context.runOnContext(any -> task.run())).join();
+  }
+
+  private static <T> T fake(Class<T> type, InvocationHandler handler) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  }
+
+  private PutSession session() {
+    var put = new Put(new ArrayList<>(), Promise.promise());
+    return fake(
+        PutSession.class,
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("finish")) {
+            puts.add(put);
+            return put.outcome().future();
+          }
+          if (method.getName().equals("batch")) {
+            put.times().add(((ObservationBatch) arguments[0]).timeMicros()[0]);
+          }
+          return Future.succeededFuture();
+        });
+  }
+
+  /** The inbox of a node that has just become the leader. */
+  private Inbox inbox() {
+    NodeApi api = fake(NodeApi.class, (proxy, method, any) -> method.getName().equals("put") ? session() : proxy);
+    var store =
+        new SessionStore() {
+          @Override
+          public Future<byte[]> read(String name) {
+            return Future.succeededFuture(stored.getOrDefault(name, new byte[0]));
+          }
+
+          @Override
+          public Future<Void> write(String name, byte[] value) {
+            stored.put(name, value);
+            return Future.succeededFuture();
+          }
+        };
+    var services =
+        new MqttSubscriber.Services(vertx, "c", api, store, Profiles.SHIPPED, Map.of(), () -> true, registry, clock::get);
+    var inbox =
+        new Inbox(services, Brokers.with("station: S"), "a", new BrokerMeters(registry, "b"), new BrokerLog("b", clock::get));
+    onContext(inbox::open);
+    return inbox;
+  }
+
+  /** Delivers messages at once, with packet ids from 1; returns how many were taken. */
+  private int deliver(Inbox inbox, boolean again, String... payloads) {
+    return onContext(
+        () -> {
+          int taken = 0;
+          for (String payload : payloads) {
+            int id = taken + 1;
+            byte[] bytes = payload.replace('\'', '"').getBytes(UTF_8);
+            taken += inbox.offer("wx/a", bytes, id, false, again, () -> acknowledged.add(id)) ? 1 : 0;
+          }
+          return taken;
+        });
+  }
+
+  private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
+    T next = queue.poll(2, TimeUnit.MINUTES);
+    assertThat(next).isNotNull();
+    return next;
+  }
+
+  /** Completes the next put, or fails it for a reason; returns the times of its rows. */
+  private List<Long> complete(Reason failure) throws InterruptedException {
+    Put put = next(puts);
+    assertThat(acknowledged).isEmpty();
+    onContext(
+        () ->
+            failure == null
+                ? put.outcome().tryComplete(new PutOutcome(1, 0, 0, 0, 0, 1, "", "", false, 1, 1, List.of()))
+                : put.outcome().tryFail(new ApiException(failure, "it is " + failure)));
+    return put.times();
+  }
+
+  private void expectAcknowledged(int count) throws InterruptedException {
+    for (int id = 1; id <= count; id++) {
+      assertThat(next(acknowledged)).isEqualTo(id);
+    }
+  }
+
+  private double count(String outcome) {
+    return registry.get("mesohub.mqtt.messages").tag("outcome", outcome).counter().count();
+  }
+
+  @Test
+  void messages_share_a_put_and_are_acknowledged_in_order_after_its_commit() throws Exception {
+    deliver(inbox(), false, "{'temp_c': 1}", "broken", "{'temp_c': 1}");
+
+    List<Long> refused = complete(Reason.OVERLOADED);
+    assertThat(complete(null)).isEqualTo(refused).hasSize(2).doesNotHaveDuplicates();
+    expectAcknowledged(3);
+    assertThat(List.of(count("stored"), count("unreadable"))).containsExactly(2.0, 1.0);
+  }
+
+  @Test
+  void a_message_that_the_put_refuses_does_not_fail_the_others() throws Exception {
+    try (var log = new CapturedLog()) {
+      deliver(inbox(), false, "{'temp_c': 1}", "{'temp_c': 2}");
+
+      assertThat(complete(Reason.INVALID)).hasSize(2);
+      assertThat(complete(Reason.INVALID)).hasSize(1);
+      assertThat(complete(null)).hasSize(1);
+      expectAcknowledged(2);
+      assertThat(List.of(count("stored"), count("unreadable"))).containsExactly(1.0, 1.0);
+      assertThat(log.text()).contains("a message on wx/a was discarded: it is INVALID");
+    }
+  }
+
+  @Test
+  void the_next_leader_gives_a_redelivered_message_its_first_time() throws Exception {
+    deliver(inbox(), false, "{'rain_mm': 1}", "{'rain_mm': 1}");
+    List<Long> first = next(puts).times();
+    long later = clock.addAndGet(TimeUnit.HOURS.toMicros(5));
+    Inbox successor = inbox();
+
+    deliver(successor, true, "{'rain_mm': 1}", "{'rain_mm': 1}");
+    assertThat(complete(null)).isEqualTo(first);
+    expectAcknowledged(2);
+
+    deliver(successor, false, "{'rain_mm': 1}");
+    assertThat(complete(null)).singleElement().matches(micros -> micros >= later);
+  }
+
+  @Test
+  void it_refuses_messages_beyond_its_memory() {
+    String[] payloads = new String[20];
+    Arrays.fill(payloads, "x".repeat(1 << 20));
+
+    assertThat(deliver(inbox(), false, payloads)).isEqualTo(Inbox.BYTES_MAX >> 20);
+  }
+
+  @Test
+  void the_log_has_a_bounded_rate() {
+    var broker = new BrokerLog("bounded", clock::get);
+    try (var log = new CapturedLog()) {
+      for (int i = 0; i < 3 * BrokerLog.LINES_MAX; i++) {
+        broker.distinct(Level.WARN, "line\n" + i);
+      }
+      clock.addAndGet(TimeUnit.HOURS.toMicros(1));
+      broker.distinct(Level.WARN, "line 0");
+
+      assertThat(log.lines()).filteredOn(line -> line.contains("bounded: line ")).hasSize(BrokerLog.LINES_MAX + 1);
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package org.mesohub.mqtt;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.format.Collected;
+import org.mesohub.format.profile.Profiles;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.Timestamps;
+
+class MessageDecoderTest {
+  /** In the second of the two hours from 02:00 in Berlin. */
+  private static final String ARRIVAL = "2024-10-27T01:30:00Z";
+
+  private static Decoded decode(String keys, String payload, boolean isRetained) {
+    long arrival = Instant.parse(ARRIVAL).toEpochMilli() * 1_000;
+    byte[] bytes = payload.replace('\'', '"').getBytes(UTF_8);
+    return new MessageDecoder(Brokers.with(keys).subscriptions(), Profiles.SHIPPED)
+        .decode(new Message("wx/shed/up", bytes, isRetained, false, 0, arrival, null));
+  }
+
+  private static List<String> rows(String keys, String payload) {
+    Decoded decoded = decode(keys, payload, false);
+    assertThat(decoded.fault).isEmpty();
+    List<String> rows = new ArrayList<>();
+    for (ObservationBatch batch : decoded.rows) {
+      for (int i = 0; i < batch.rows(); i++) {
+        int row = i;
+        var cells = new TreeSet<String>();
+        batch.columns().forEach(one -> cells.add(one.column().variable() + "=" + Collected.cell(one, row)));
+        rows.add(batch.stationAt(row) + " " + Timestamps.format(batch.timeMicros()[row]) + " " + cells);
+      }
+    }
+    return rows;
+  }
+
+  private static String event(String time, int id) {
+    return "{%s'model': 'Acme-TH', 'id': %d, 'temperature_C': 5, 'mic': 'CRC'}".formatted(time, id);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a/#,a,true", "a/#,a/b/c,true", "a/+,a/b,true", "a/+,a/,true", "a/+,a,false", "a/+,a/b/c,false",
+    "+/+,/b,true", "'#',$SYS/a,false", "$SYS/#,$SYS/a,true", "a/b,a/B,false"
+  })
+  void filters_match_as_the_standard_says(String filter, String topic, boolean matches) {
+    assertThat(MessageDecoder.matches(filter, topic)).isEqualTo(matches);
+  }
+
+  @Test
+  void a_payload_without_a_time_takes_the_arrival_unless_it_is_retained() {
+    String payload = "{'temp_c': 5, 'up_time': 86400, 'id': 3}";
+
+    assertThat(rows("stationLevel: 2", payload))
+        .containsExactly("home/shed " + ARRIVAL + " [air_temperature=5, id=3, up_time=86400]");
+    assertThat(rows("", event("", 7))).containsExactly("home/Acme-TH-7 " + ARRIVAL + " [air_temperature=5]");
+    assertThat(decode("stationLevel: 2", payload, true).outcome()).isEqualTo(Outcome.IGNORED);
+    assertThat(decode("", event("'time': '1714564800', ", 7), true).outcome()).isEqualTo(Outcome.STORED);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "{'time': '2024-05-01T12:00:00Z', 'temp_c': 5}",
+        "{'ts': 1714564800, 'temp_c': 5}",
+        "{'timestamp': 1714564800000, 'temp_c': 5}",
+        "{'measured_at': '2024-05-01T14:00:00+02:00', 'temp_c': 5}",
+        "{'measured_at': 1714564800, 'temp_c': 5}",
+        "[{'time': '2024-05-01T12:00:00Z', 'temp_c': 5}]",
+        "{'rows': [{'time': '2024-05-01T12:00:00Z', 'temp_c': 5}]}",
+        "{'dateTime': '1714564800.0', 'outTemp_C': '5'}"
+      })
+  void a_payloads_own_time_goes_before_the_arrival(String payload) {
+    assertThat(rows("station: S", payload)).containsExactly("home/S 2024-05-01T12:00:00Z [air_temperature=5]");
+  }
+
+  @Test
+  void a_mapping_needs_neither_a_time_nor_all_its_columns() {
+    String keys = "station: S, mapping: \"air_temperature[Cel] = bme.t\\nwind_speed[m/s] = w\"";
+
+    assertThat(rows(keys, "{'bme': {'t': 5}, 'other': 1}")).containsExactly("home/S " + ARRIVAL + " [air_temperature=5]");
+    assertThat(rows(keys, "{'Time': '2024-05-01T12:00:00Z', 'w': 2}"))
+        .containsExactly("home/S 2024-05-01T12:00:00Z [wind_speed=2]");
+  }
+
+  @Test
+  void the_arrival_resolves_the_hour_that_the_clocks_repeat() {
+    assertThat(rows("zone: Europe/Berlin", event("'time': '2024-10-27 02:29:58', ", 7)))
+        .containsExactly("home/Acme-TH-7 2024-10-27T01:29:58Z [air_temperature=5]");
+  }
+
+  @Test
+  void only_the_listed_stations_are_stored_under_their_new_names() {
+    assertThat(rows("stations: {'Acme-TH-7*': SHED}", event("", 71)))
+        .containsExactly("home/SHED " + ARRIVAL + " [air_temperature=5]");
+    assertThat(rows("stations: [Acme-TH-7]", event("", 7))).hasSize(1);
+    Decoded other = decode("stations: [Acme-TH-7]", event("", 71), false);
+    assertThat(other.outcome()).isEqualTo(Outcome.IGNORED);
+    assertThat(other.unlisted).containsExactly("Acme-TH-71");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "station: S | 21.5 | is no JSON object",
+        "station: S | {'temp_c': 5 | ends too early",
+        "station: S | {'temperature': 5} | has no unit",
+        "station: S | {'station': 'T', 'temp_c': 5} | names the station T",
+        "station: S | {'model': 'Acme-TH', 'id': 7, 'temperature_C': 5} | stations: {Acme-TH-7: S}",
+        "qos: 1 | {'temp_c': 5} | set the subscription's station",
+        "qos: 1 | {'usUnits': 1, 'dateTime': 1714564800, 'outTemp': 5} | set the subscription's station",
+        "qos: 1 | {'time': '2024-05-01 12:00:00', 'model': 'A-B', 'humidity': 5} | set the subscription's zone",
+        "qos: 1 | {'time': '@0.2s', 'model': 'A-B', 'humidity': 5} | @0.2s",
+        "stationLevel: 4 | {'temp_c': 5} | no level 4"
+      })
+  void a_message_that_cannot_be_read_names_its_cause(String keys, String payload, String cause) {
+    Decoded decoded = decode(keys, payload, false);
+
+    assertThat(decoded.outcome()).isEqualTo(Outcome.UNREADABLE);
+    assertThat(decoded.fault).contains(cause);
+  }
+}
