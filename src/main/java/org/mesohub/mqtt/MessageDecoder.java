@@ -25,7 +25,7 @@ final class MessageDecoder {
 
   /** The readers' messages name the options of {@code put}. */
   private static final Pattern OPTION =
-      Pattern.compile("(?:pass|with) (?:a )?--(zone|station|mapping)");
+      Pattern.compile("(?:pass it as|pass|put it with a) --(zone|station|mapping)");
 
   private record Wanted(Pattern ids, String storedAs) {}
 
@@ -82,8 +82,8 @@ final class MessageDecoder {
       try {
         read(route, decoded);
       } catch (FormatException e) {
-        decoded.fail(
-            OPTION.matcher(String.valueOf(e.getMessage())).replaceAll("set the subscription's $1"));
+        String cause = String.valueOf(e.getMessage()).strip().replaceAll("\\s*\n\\s*", " | ");
+        decoded.fail(OPTION.matcher(cause).replaceAll("set the subscription's $1"));
       } catch (RuntimeException e) {
         decoded.fail(e.toString());
       }

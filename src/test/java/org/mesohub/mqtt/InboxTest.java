@@ -8,11 +8,10 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.lang.reflect.Proxy;
 import java.lang.reflect.InvocationHandler;
-import java.util.Arrays;
-import org.slf4j.event.Level;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -32,6 +31,7 @@ import org.mesohub.api.PutSession;
 import org.mesohub.format.profile.Profiles;
 import org.mesohub.node.CapturedLog;
 import org.mesohub.observation.ObservationBatch;
+import org.slf4j.event.Level;
 
 /** The order of commits and acknowledgements, with puts that the test completes. */
 class InboxTest {
@@ -51,7 +51,8 @@ class InboxTest {
   }
 
   private <T> T onContext(Supplier<T> action) {
-    return CompletableFuture.supplyAsync(action, task -> context.runOnContext(any -> task.run())).join();
+    return CompletableFuture.supplyAsync(action, task -> context.runOnContext(any -> task.run()))
+        .join();
   }
 
   private static <T> T fake(Class<T> type, InvocationHandler handler) {
@@ -76,7 +77,10 @@ class InboxTest {
 
   /** The inbox of a node that has just become the leader. */
   private Inbox inbox() {
-    NodeApi api = fake(NodeApi.class, (proxy, method, any) -> method.getName().equals("put") ? session() : proxy);
+    NodeApi api =
+        fake(
+            NodeApi.class,
+            (proxy, method, any) -> method.getName().equals("put") ? session() : proxy);
     var store =
         new SessionStore() {
           @Override
@@ -91,9 +95,15 @@ class InboxTest {
           }
         };
     var services =
-        new MqttSubscriber.Services(vertx, "c", api, store, Profiles.SHIPPED, Map.of(), () -> true, registry, clock::get);
+        new MqttSubscriber.Services(
+            vertx, "c", api, store, Profiles.SHIPPED, Map.of(), () -> true, registry, clock::get);
     var inbox =
-        new Inbox(services, Brokers.with("station: S"), "a", new BrokerMeters(registry, "b"), new BrokerLog("b", clock::get));
+        new Inbox(
+            services,
+            Brokers.with("station: S"),
+            "a",
+            new BrokerMeters(registry, "b"),
+            new BrokerLog("b", clock::get));
     onContext(inbox::open);
     return inbox;
   }
@@ -106,7 +116,8 @@ class InboxTest {
           for (String payload : payloads) {
             int id = taken + 1;
             byte[] bytes = payload.replace('\'', '"').getBytes(UTF_8);
-            taken += inbox.offer("wx/a", bytes, id, false, again, () -> acknowledged.add(id)) ? 1 : 0;
+            taken +=
+                inbox.offer("wx/a", bytes, id, false, again, () -> acknowledged.add(id)) ? 1 : 0;
           }
           return taken;
         });
@@ -125,7 +136,8 @@ class InboxTest {
     onContext(
         () ->
             failure == null
-                ? put.outcome().tryComplete(new PutOutcome(1, 0, 0, 0, 0, 1, "", "", false, 1, 1, List.of()))
+                ? put.outcome()
+                    .tryComplete(new PutOutcome(1, 0, 0, 0, 0, 1, "", "", false, 1, 1, List.of()))
                 : put.outcome().tryFail(new ApiException(failure, "it is " + failure)));
     return put.times();
   }
@@ -197,7 +209,9 @@ class InboxTest {
       clock.addAndGet(TimeUnit.HOURS.toMicros(1));
       broker.distinct(Level.WARN, "line 0");
 
-      assertThat(log.lines()).filteredOn(line -> line.contains("bounded: line ")).hasSize(BrokerLog.LINES_MAX + 1);
+      assertThat(log.lines())
+          .filteredOn(line -> line.contains("bounded: line "))
+          .hasSize(BrokerLog.LINES_MAX + 1);
     }
   }
 }

@@ -34,8 +34,11 @@ class MessageDecoderTest {
       for (int i = 0; i < batch.rows(); i++) {
         int row = i;
         var cells = new TreeSet<String>();
-        batch.columns().forEach(one -> cells.add(one.column().variable() + "=" + Collected.cell(one, row)));
-        rows.add(batch.stationAt(row) + " " + Timestamps.format(batch.timeMicros()[row]) + " " + cells);
+        batch
+            .columns()
+            .forEach(one -> cells.add(one.column().variable() + "=" + Collected.cell(one, row)));
+        rows.add(
+            batch.stationAt(row) + " " + Timestamps.format(batch.timeMicros()[row]) + " " + cells);
       }
     }
     return rows;
@@ -47,8 +50,16 @@ class MessageDecoderTest {
 
   @ParameterizedTest
   @CsvSource({
-    "a/#,a,true", "a/#,a/b/c,true", "a/+,a/b,true", "a/+,a/,true", "a/+,a,false", "a/+,a/b/c,false",
-    "+/+,/b,true", "'#',$SYS/a,false", "$SYS/#,$SYS/a,true", "a/b,a/B,false"
+    "a/#,a,true",
+    "a/#,a/b/c,true",
+    "a/+,a/b,true",
+    "a/+,a/,true",
+    "a/+,a,false",
+    "a/+,a/b/c,false",
+    "+/+,/b,true",
+    "'#',$SYS/a,false",
+    "$SYS/#,$SYS/a,true",
+    "a/b,a/B,false"
   })
   void filters_match_as_the_standard_says(String filter, String topic, boolean matches) {
     assertThat(MessageDecoder.matches(filter, topic)).isEqualTo(matches);
@@ -60,9 +71,11 @@ class MessageDecoderTest {
 
     assertThat(rows("stationLevel: 2", payload))
         .containsExactly("home/shed " + ARRIVAL + " [air_temperature=5, id=3, up_time=86400]");
-    assertThat(rows("", event("", 7))).containsExactly("home/Acme-TH-7 " + ARRIVAL + " [air_temperature=5]");
+    assertThat(rows("", event("", 7)))
+        .containsExactly("home/Acme-TH-7 " + ARRIVAL + " [air_temperature=5]");
     assertThat(decode("stationLevel: 2", payload, true).outcome()).isEqualTo(Outcome.IGNORED);
-    assertThat(decode("", event("'time': '1714564800', ", 7), true).outcome()).isEqualTo(Outcome.STORED);
+    assertThat(decode("", event("'time': '1714564800', ", 7), true).outcome())
+        .isEqualTo(Outcome.STORED);
   }
 
   @ParameterizedTest
@@ -74,22 +87,31 @@ class MessageDecoderTest {
         "{'ts': 1714564800, 'temp_c': 5}",
         "{'timestamp': 1714564800000, 'temp_c': 5}",
         "{'measured_at': '2024-05-01T14:00:00+02:00', 'temp_c': 5}",
-        "{'measured_at': 1714564800, 'temp_c': 5}",
         "[{'time': '2024-05-01T12:00:00Z', 'temp_c': 5}]",
         "{'rows': [{'time': '2024-05-01T12:00:00Z', 'temp_c': 5}]}",
         "{'dateTime': '1714564800.0', 'outTemp_C': '5'}"
       })
   void a_payloads_own_time_goes_before_the_arrival(String payload) {
-    assertThat(rows("station: S", payload)).containsExactly("home/S 2024-05-01T12:00:00Z [air_temperature=5]");
+    assertThat(rows("station: S", payload))
+        .containsExactly("home/S 2024-05-01T12:00:00Z [air_temperature=5]");
   }
 
   @Test
   void a_mapping_needs_neither_a_time_nor_all_its_columns() {
     String keys = "station: S, mapping: \"air_temperature[Cel] = bme.t\\nwind_speed[m/s] = w\"";
 
-    assertThat(rows(keys, "{'bme': {'t': 5}, 'other': 1}")).containsExactly("home/S " + ARRIVAL + " [air_temperature=5]");
+    assertThat(rows(keys, "{'bme': {'t': 5}, 'other': 1}"))
+        .containsExactly("home/S " + ARRIVAL + " [air_temperature=5]");
     assertThat(rows(keys, "{'Time': '2024-05-01T12:00:00Z', 'w': 2}"))
         .containsExactly("home/S 2024-05-01T12:00:00Z [wind_speed=2]");
+  }
+
+  @Test
+  void the_mapping_that_a_refusal_suggests_works() {
+    String draft = "station : S\\ntime = time\\nair_temperature[Cel] = temperature";
+
+    assertThat(rows("mapping: \"" + draft + "\"", "{'temperature': 5}"))
+        .containsExactly("home/S " + ARRIVAL + " [air_temperature=5]");
   }
 
   @Test
@@ -122,6 +144,7 @@ class MessageDecoderTest {
         "qos: 1 | {'usUnits': 1, 'dateTime': 1714564800, 'outTemp': 5} | set the subscription's station",
         "qos: 1 | {'time': '2024-05-01 12:00:00', 'model': 'A-B', 'humidity': 5} | set the subscription's zone",
         "qos: 1 | {'time': '@0.2s', 'model': 'A-B', 'humidity': 5} | @0.2s",
+        "station: S | {'measured_at': 1714564800, 'temp_c': 5} | which column is the time",
         "stationLevel: 4 | {'temp_c': 5} | no level 4"
       })
   void a_message_that_cannot_be_read_names_its_cause(String keys, String payload, String cause) {

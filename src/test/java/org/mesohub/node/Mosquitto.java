@@ -77,7 +77,8 @@ final class Mosquitto implements AutoCloseable {
   /** Publishes each line with QoS 1; single quotes stand for double ones. */
   void publish(String topic, List<String> lines, String... options) throws Exception {
     var command =
-        new ArrayList<>(List.of("mosquitto_pub", "-h", "127.0.0.1", "-p", "" + port, "-q", "1", "-t", topic));
+        new ArrayList<>(
+            List.of("mosquitto_pub", "-h", "127.0.0.1", "-p", "" + port, "-q", "1", "-t", topic));
     command.add(lines.size() == 1 ? "-s" : "-l");
     command.addAll(List.of(options));
     run(String.join("\n", lines).replace('\'', '"'), command);

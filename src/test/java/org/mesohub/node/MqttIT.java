@@ -37,7 +37,8 @@ class MqttIT {
   }
 
   private NodeFixture node(String yaml) throws Exception {
-    return new NodeFixture(NodeFixture.config(folder.resolve("data")).toBuilder().mqtt(settings(yaml)).build());
+    return new NodeFixture(
+        NodeFixture.config(folder.resolve("data")).toBuilder().mqtt(settings(yaml)).build());
   }
 
   /** Messages without a time, which a careless redelivery would store twice. */
@@ -50,7 +51,11 @@ class MqttIT {
   }
 
   private static void awaitMetric(NodeFixture node, String pattern) throws InterruptedException {
-    eventually(pattern, () -> assertThat(node.freshMetrics()).containsPattern("(?m)^mesohub_mqtt_" + pattern + "(\\.0)?$"));
+    eventually(
+        pattern,
+        () ->
+            assertThat(node.freshMetrics())
+                .containsPattern("(?m)^mesohub_mqtt_" + pattern + "(\\.0)?$"));
   }
 
   private static void awaitConnected(NodeFixture node) throws InterruptedException {
@@ -60,7 +65,11 @@ class MqttIT {
   /** Waits for a last message, which follows every redelivery, and counts the rows before it. */
   private static long rowsAtEnd(Mosquitto broker, NodeFixture node) throws Exception {
     broker.publish("wx/END", List.of("{'time': '2024-05-01T12:00:00Z', 'temp_c': 1}"));
-    eventually("the last message", () -> assertThat(node.page("/stations.csv")).contains("END"));
+    eventually(
+        "the last message",
+        () ->
+            assertThat(node.page("/erddap/tabledap/observations.csv?station&distinct()"))
+                .contains("END"));
     return rows(node) - 1;
   }
 
@@ -77,7 +86,9 @@ class MqttIT {
         ProcessHandle.of(killed.pid()).orElseThrow().destroyForcibly();
       }
       broker.publish("wx/A", List.of("x".repeat(2 << 20)));
-      broker.publish("wx/A", List.of("{'rain_mm': 0.2, 'note': '" + "x".repeat(200) + "'" + " ".repeat(20_000) + "}"));
+      broker.publish(
+          "wx/A",
+          List.of("{'rain_mm': 0.2, 'note': '" + "x".repeat(200) + "'" + " ".repeat(20_000) + "}"));
       broker.close();
 
       try (var node = node(yaml)) {
@@ -100,7 +111,9 @@ class MqttIT {
               NodeFixture.startAll(
                   members,
                   member -> {
-                    NodeConfig config = NodeFixture.config(folder.resolve(member.id()), new Members(member.id(), members));
+                    NodeConfig config =
+                        NodeFixture.config(
+                            folder.resolve(member.id()), new Members(member.id(), members));
                     return new NodeFixture(config.toBuilder().mqtt(settings).build());
                   }));
       try {
@@ -109,7 +122,10 @@ class MqttIT {
                 "a subscriber",
                 () ->
                     nodes.stream()
-                        .filter(node -> node.freshMetrics().matches("(?s).*\nmesohub_mqtt_connected\\S+ 1.*"))
+                        .filter(
+                            node ->
+                                node.freshMetrics()
+                                    .matches("(?s).*\nmesohub_mqtt_connected\\S+ 1.*"))
                         .findFirst()
                         .orElseThrow(AssertionError::new));
         broker.publish("wx/A", untimed(1_000));
@@ -152,18 +168,18 @@ class MqttIT {
         var node = node(yaml.formatted(tlsPort))) {
       awaitConnected(node);
 
-      Mosquitto.run(
-          "",
-          List.of(
-              "rtl_433", "-c", "0", "-R", "172", "-M", "time:unix",
-              "-y", "{205}55555555545ba999263100058631fffffe66d006092bffe0cff8",
-              "-F", "mqtt://127.0.0.1:" + broker.port));
-
+      try (var receiver = new RtlReceiver(broker.port)) {
+        String rows = "/erddap/tabledap/observations.csv?station,air_temperature,relative_humidity";
+        eventually(
+            "the event",
+            () -> {
+              receiver.transmit();
+              return assertThat(node.page(rows)).containsPattern("Nexus-TH-90-1,21.5,48");
+            });
+      }
       eventually(
-          "the event",
-          () -> assertThat(node.page("/observations.csv?station,air_temperature,relative_humidity"))
-              .containsPattern("Bresser-6in1-411042499-0,3[.0]*,95"));
-      eventually("the refusals", () -> assertThat(log.text()).contains("check user, password", "TLS failed"));
+          "the refusals",
+          () -> assertThat(log.text()).contains("check user, password", "TLS failed"));
       assertThat(log.text()).doesNotContain("hunter2");
     }
   }

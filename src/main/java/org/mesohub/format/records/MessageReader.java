@@ -25,6 +25,7 @@ import org.mesohub.format.text.LineDecoder;
 /** Reads one message: a single object as one record, and any other JSON like a file. */
 public final class MessageReader {
   private static final Pattern ISO_TIME = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}[T ][0-9]{2}");
+  private static final Pattern EPOCH = Pattern.compile("[12][0-9]{9}(?:[0-9]{3}|\\.[0-9]*)?");
   private static final byte[] UTF8_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
   private MessageReader() {}
@@ -105,7 +106,14 @@ public final class MessageReader {
     String mapping = hints.mapping();
     String time = timeKey(row);
     boolean isTimeMapped = profile != null || SenderTable.mapsTime(mapping);
-    boolean usesArrival = time == null && !isTimeMapped;
+    boolean usesArrival =
+        time == null
+            && (!isTimeMapped
+                || List.of(Sender.TIME)
+                    .equals(
+                        (profile == null ? ColumnMapping.parse(mapping) : profile.mapping())
+                            .roles()
+                            .get(ColumnMapping.Role.TIME)));
     if (usesArrival) {
       row.put(Sender.TIME, new JsonRecord.Value(arrival.toString(), true));
     }
@@ -137,6 +145,7 @@ public final class MessageReader {
       String text = member.getValue().text();
       boolean isTime =
           ISO_TIME.matcher(text).lookingAt()
+              || (heading.words().contains("at") && EPOCH.matcher(text).matches())
               || (KeyHeadings.isTime(heading) && !text.matches("[0-9]{0,8}(\\.[0-9]*)?"));
       likely = likely == null && isTime ? member.getKey() : likely;
     }

@@ -39,7 +39,7 @@ final class RadioEvents {
     }
     String station =
         IDENTITY.stream()
-            .map(event::cell)
+            .map(name -> event.cell(name).replaceFirst("^([0-9]+)\\.0$", "$1"))
             .filter(part -> !part.isEmpty())
             .collect(Collectors.joining("-"))
             .replace(' ', '_');

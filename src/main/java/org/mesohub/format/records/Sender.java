@@ -49,9 +49,20 @@ enum Sender {
     if (!options.profiles().selected().isEmpty()) {
       return selected(options);
     }
-    if (SenderTable.mapsTime(options.hints().mapping())) {
-      return null;
-    }
+    return SenderTable.mapsTime(options.hints().mapping()) ? null : recognized(row);
+  }
+
+  /** Whether a record can be of this sender, which need not make it recognizable. */
+  boolean mayHaveSent(JsonRecord row) {
+    return switch (this) {
+      case TTS -> Uplinks.prefix(row) != null;
+      case RTL_433 -> row.values.containsKey("model") || isRtl433(row);
+      case WEEWX ->
+          row.values.containsKey("usUnits") || !(TTS.mayHaveSent(row) || RTL_433.mayHaveSent(row));
+    };
+  }
+
+  private static @Nullable Sender recognized(JsonRecord row) {
     if (Uplinks.prefix(row) != null) {
       return TTS;
     }
@@ -64,7 +75,11 @@ enum Sender {
 
   private static boolean namesStation(JsonRecord row) {
     return row.values.keySet().stream()
-        .anyMatch(name -> KeyHeadings.STATION.contains(Heading.of(name).key()));
+        .map(name -> Heading.of(name).key())
+        .anyMatch(
+            key ->
+                KeyHeadings.STATION.contains(key)
+                    || (KeyHeadings.STATION_FALLBACK.contains(key) && !key.equals("id")));
   }
 
   private static boolean isWeewx(JsonRecord row) {
@@ -75,14 +90,20 @@ enum Sender {
 
   private static boolean isRtl433(JsonRecord row) {
     Set<String> names = row.values.keySet();
-    if (!names.stream().dropWhile(BEFORE_MODEL::contains).findFirst().orElse("").equals("model")) {
+    if (!names.contains("model")) {
       return RECEIVER_REPORTS.stream().anyMatch(names::containsAll);
     }
-    // Any table may have a model, so without a mark of rtl_433 it must have no other names.
-    return names.contains("mic")
-        || names.contains("battery_ok")
-        || row.cell("type").equals("TPMS")
-        || (row.cell("model").contains("-") && names.stream().noneMatch(Sender::isOtherHeading));
+    if (names.contains("mic") || names.contains("battery_ok") || row.cell("type").equals("TPMS")) {
+      return true;
+    }
+    // Any table may have a model, so its keys must be rtl_433's, in its order or sorted.
+    List<String> order = List.copyOf(names);
+    boolean isInOrder =
+        BEFORE_MODEL.containsAll(order.subList(0, order.indexOf("model")))
+            || order.equals(order.stream().sorted().toList());
+    return isInOrder
+        && row.cell("model").contains("-")
+        && names.stream().noneMatch(Sender::isOtherHeading);
   }
 
   private static boolean isOtherHeading(String name) {

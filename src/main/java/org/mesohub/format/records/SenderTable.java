@@ -1,6 +1,7 @@
 package org.mesohub.format.records;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -135,6 +136,12 @@ final class SenderTable {
   }
 
   private static List<Reading> unpack(Sender sender, JsonRecord row, RowSink sink) {
+    if (!sender.mayHaveSent(row)) {
+      byte[] keys = String.join(",", row.values.keySet()).getBytes(StandardCharsets.UTF_8);
+      new RejectReporter(sink)
+          .add(row.line, "the record is not of " + sender.format, keys, 0, keys.length);
+      return List.of();
+    }
     return switch (sender) {
       case TTS -> Uplinks.unpack(row, sink);
       case RTL_433 -> RadioEvents.unpack(row);
@@ -294,7 +301,7 @@ final class SenderTable {
       sink.note("not stored: " + String.join(", ", texts));
     }
     if (skipped > 0) {
-      sink.note("%,d of the records have no weather observations".formatted(skipped));
+      sink.note("records without weather observations: %,d".formatted(skipped));
     }
   }
 }

@@ -87,16 +87,26 @@ class SenderFormatsTest {
                 "id[]", "4",
                 "latitude[deg]", "52.5",
                 "longitude[deg]", "13.4"));
-    assertThat(put.sink.warnings).singleElement().asString().contains("air_temperature[?] = temperature");
+    assertThat(put.sink.warnings)
+        .singleElement()
+        .asString()
+        .contains("air_temperature[?] = temperature");
   }
 
   @Test
   void a_mapping_without_a_time_adds_to_the_senders_names() {
-    put.mapping("air_temperature[Cel] = t\nscale t : 0.1\nwind_speed[m/s] = absent\nscale absent : 2");
+    put.mapping(
+        "air_temperature[Cel] = t\nscale t : 0.1\nwind_speed[m/s] = absent\nscale absent : 2");
 
     assertThat(read(uplink("'decoded_payload': {'t': 185, 'humidity': 60}")))
         .containsExactly(
-            Map.of("key", "roof " + NOON, "air_temperature[Cel]", "18.5", "relative_humidity[%]", "60"));
+            Map.of(
+                "key",
+                "roof " + NOON,
+                "air_temperature[Cel]",
+                "18.5",
+                "relative_humidity[%]",
+                "60"));
   }
 
   @Test
@@ -109,7 +119,8 @@ class SenderFormatsTest {
 
   @Test
   void a_join_has_no_rows_and_an_undecoded_uplink_is_rejected() {
-    String join = "{'end_device_ids': {'device_id': 'a'}, 'received_at': '" + NOON + "', 'join_accept': {}}";
+    String join =
+        "{'end_device_ids': {'device_id': 'a'}, 'received_at': '" + NOON + "', 'join_accept': {}}";
 
     assertThat(read(join + "\n" + uplink("'confirmed': true"))).isEmpty();
     assertThat(put.sink.reasons()).singleElement().asString().contains("payload formatter");
@@ -139,15 +150,28 @@ class SenderFormatsTest {
                 "air_temperature[[degF]]", "65",
                 "wind_speed[km/h]", "9",
                 "wind_from_direction[deg]", "90"),
-            Map.of("key", "Acme-TH-7-A 2024-05-01T12:02:00Z", "soil_temperature[Cel]", "11", "moisture[]", "40"));
-    assertThat(put.sink.notes).contains("3 of the records have no weather observations");
+            Map.of(
+                "key",
+                "Acme-TH-7-A 2024-05-01T12:02:00Z",
+                "soil_temperature[Cel]",
+                "11",
+                "moisture[]",
+                "40"));
+    assertThat(put.sink.notes).contains("records without weather observations: 3");
   }
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"1714564800", "1714564800.250000", "2024-05-01T14:00:00+0200", "2024-05-01 14:00:00.250000+0200", "2024-05-01 12:00:00Z"})
+      strings = {
+        "1714564800",
+        "1714564800.250000",
+        "2024-05-01T14:00:00+0200",
+        "2024-05-01 14:00:00.250000+0200",
+        "2024-05-01 12:00:00Z"
+      })
   void the_absolute_times_of_rtl_433_need_no_zone(String time) {
-    assertThat(read(event(time, "'humidity': 50")).get(0)).containsEntry("key", "Acme-TH-7-A " + NOON);
+    assertThat(read(event(time, "'humidity': 50")).get(0))
+        .containsEntry("key", "Acme-TH-7-A " + NOON);
   }
 
   @Test
@@ -157,6 +181,14 @@ class SenderFormatsTest {
     assertThatThrownBy(() -> read(local)).hasMessageContaining("--zone");
     put.zone("Europe/Berlin").station("SHED");
     assertThat(read(local).get(0)).containsEntry("key", "SHED " + NOON);
+  }
+
+  @Test
+  void events_that_a_script_has_rewritten_keep_their_station() {
+    assertThat(
+            read(
+                "{'channel': 1.0, 'humidity': 50, 'id': 7.0, 'model': 'Acme-TH', 'time': 1714564800}"))
+        .containsExactly(Map.of("key", "Acme-TH-7-1 " + NOON, "relative_humidity[%]", "50"));
   }
 
   @Test
@@ -179,15 +211,24 @@ class SenderFormatsTest {
                     .formatted(system)))
         .containsExactly(
             Map.of(
-                "key", "W " + NOON,
-                "air_temperature[" + degrees + "]", "1",
-                "indoor_temperature[" + degrees + "]", "2",
-                "surface_air_pressure[" + pressure + "]", "3",
-                "wind_speed[" + speed + "]", "4",
-                "lwe_thickness_of_precipitation_amount[" + rain + "]", "5",
-                "precipitation_since_local_midnight[" + rain + "]", "6",
-                "lwe_precipitation_rate[" + rain + "/h]", "7",
-                "surface_downwelling_shortwave_flux_in_air[W/m2]", "8"));
+                "key",
+                "W " + NOON,
+                "air_temperature[" + degrees + "]",
+                "1",
+                "indoor_temperature[" + degrees + "]",
+                "2",
+                "surface_air_pressure[" + pressure + "]",
+                "3",
+                "wind_speed[" + speed + "]",
+                "4",
+                "lwe_thickness_of_precipitation_amount[" + rain + "]",
+                "5",
+                "precipitation_since_local_midnight[" + rain + "]",
+                "6",
+                "lwe_precipitation_rate[" + rain + "/h]",
+                "7",
+                "surface_downwelling_shortwave_flux_in_air[W/m2]",
+                "8"));
   }
 
   @Test
@@ -202,10 +243,14 @@ class SenderFormatsTest {
                 """))
         .containsExactly(
             Map.of(
-                "key", "W " + NOON,
-                "air_temperature[[degF]]", "65.1",
-                "lwe_thickness_of_precipitation_amount[cm]", "0.02",
-"lwe_precipitation_rate[cm/h]", "0.5"),
+                "key",
+                "W " + NOON,
+                "air_temperature[[degF]]",
+                "65.1",
+                "lwe_thickness_of_precipitation_amount[cm]",
+                "0.02",
+                "lwe_precipitation_rate[cm/h]",
+                "0.5"),
             Map.of(
                 "key", "W 2024-05-01T12:05:00Z",
                 "lwe_thickness_of_precipitation_amount[cm]/300s", "0.04",
@@ -214,9 +259,19 @@ class SenderFormatsTest {
   }
 
   @Test
+  void the_counter_of_rtl_433_is_never_read_as_the_amount_of_weewx() {
+    put.format("weewx").station("W");
+
+    assertThat(read(event("1714564800", "'rain_mm': 100"))).isEmpty();
+    assertThat(put.sink.reasons()).containsExactly("the record is not of weewx");
+  }
+
+  @Test
   void a_selected_profile_reads_json() {
     put.profiles(
-        Profiles.SHIPPED.with("farm.map", "station = box\ntime = at\nair_temperature[Cel] = t").select("farm"));
+        Profiles.SHIPPED
+            .with("farm.map", "station = box\ntime = at\nair_temperature[Cel] = t")
+            .select("farm"));
 
     assertThat(read("{'box': 'B', 'at': '" + NOON + "', 't': 4}"))
         .containsExactly(Map.of("key", "B " + NOON, "air_temperature[Cel]", "4"));
