@@ -202,6 +202,10 @@ http:
 #   - {name: outage, when: silent, for: 2h, networks: [uni], mail: [ops@example.org]}
 # mail: {host: smtp.example.org, from: mesohub@example.org, user: mesohub, passwordFile: smtp.password}
 
+# Subscriptions to MQTT brokers: see docs/MQTT.md.
+# mqtt:
+#   - {url: "mqtt://localhost", topic: "rtl_433/+/events", network: home}
+
 metrics:
   # Whether /metrics is served.
   enabled: true
