@@ -48,10 +48,10 @@ public final class AlertService implements Alerts {
   private static final Logger LOG = LoggerFactory.getLogger(AlertService.class);
 
   private static final long PERIOD_MS = 2_000;
-  private static final long PERIOD_MAX_MS = 30_000;
+  private static final long PERIOD_MAX_MS = 10_000;
 
   /** The pause after a round, as a multiple of its duration. */
-  private static final int REST_FACTOR = 9;
+  private static final int REST_FACTOR = 4;
 
   private static final long CLOSE_WAIT_MS = 3_000;
 
@@ -373,6 +373,7 @@ public final class AlertService implements Alerts {
         evaluator.selection(rule).namedNetworks(),
         ledger.firing(),
         destinations,
-        problems);
+        problems,
+        evaluator.note(rule));
   }
 }

@@ -3,6 +3,7 @@ package org.mesohub.alerts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import io.netty.handler.ssl.NotSslRecordException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.PemTrustOptions;
@@ -138,16 +139,18 @@ final class Courier {
    * @param server null for a webhook
    */
   private static String describe(Throwable failure, @Nullable MailServer server) {
+    Throwable cause = failure;
+    while (cause.getCause() != null) {
+      cause = cause.getCause();
+    }
     String text;
     if (failure instanceof TimeoutException) {
       text = "no response within " + TIMEOUT_S + " s";
     } else if (failure instanceof UnknownHostException) {
       text = "the host name is unknown";
+    } else if (cause instanceof NotSslRecordException) {
+      text = "the server does not speak TLS on this port";
     } else if (server != null || failure instanceof IOException) {
-      Throwable cause = failure;
-      while (cause.getCause() != null) {
-        cause = cause.getCause();
-      }
       text = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
     } else {
       text = "no valid HTTP response (" + failure.getClass().getSimpleName() + ")";

@@ -45,6 +45,7 @@ final class Evaluator {
   private final String cluster;
   private final Map<String, RuleMachine> machines = new HashMap<>();
   private final Map<String, Read> reads = new HashMap<>();
+  private final Map<String, String> notes = new HashMap<>();
 
   Evaluator(Context context, NodeApi node, Supplier<Future<List<Health>>> health, String cluster) {
     this.context = context;
@@ -57,6 +58,7 @@ final class Evaluator {
   void retain(Set<String> rules) {
     machines.keySet().retainAll(rules);
     reads.keySet().retainAll(rules);
+    notes.keySet().retainAll(rules);
   }
 
   Round begin(Supplier<Renames> renames) {
@@ -64,7 +66,18 @@ final class Evaluator {
   }
 
   Ledger step(Rule rule, Ledger ledger, Round round, Timeline time) {
+    notes.remove(rule.name());
     Selection selection = selection(rule).withAllIds(round.renames());
+    List<Health> covered =
+        round.stations().stream().filter(one -> selection.covers(one.station())).toList();
+    Map<StationKey, Reading> readings = readings(rule, covered, round.version(), time.now());
+    notes.put(
+        rule.name(),
+        covered.isEmpty()
+            ? "it selects no station that has rows"
+            : rule.condition() != null && readings.isEmpty()
+                ? "no selected station has a recent value of this variable"
+                : "");
     var facts =
         new RuleMachine.Facts(
             time.now(),
@@ -73,10 +86,15 @@ final class Evaluator {
             round.stations(),
             selection::covers,
             round.renames()::current,
-            readings(rule, selection, round, time.now()));
+            readings);
     return machines
         .computeIfAbsent(rule.name(), name -> new RuleMachine(cluster))
         .step(rule, ledger, facts);
+  }
+
+  /** Why no station could fire in the last step; empty if one could. */
+  String note(Rule rule) {
+    return notes.getOrDefault(rule.name(), "");
   }
 
   /** With the stored names of networks. */
@@ -90,14 +108,13 @@ final class Evaluator {
             List.of()));
   }
 
-  private Map<StationKey, Reading> readings(Rule rule, Selection selection, Round round, long now) {
+  private Map<StationKey, Reading> readings(
+      Rule rule, List<Health> covered, long version, long now) {
     Condition condition = rule.condition();
     if (condition == null) {
       return Map.of();
     }
-    List<Health> covered =
-        round.stations().stream().filter(one -> selection.covers(one.station())).toList();
-    List<?> key = List.of(rule, round.version(), covered.size(), now / REREAD_MICROS);
+    List<?> key = List.of(rule, version, covered.size(), now / REREAD_MICROS);
     Read read = reads.get(rule.name());
     if (read == null || !read.key().equals(key)) {
       read = new Read(key, await(() -> ValueReader.read(node, rule, condition, covered, now)));

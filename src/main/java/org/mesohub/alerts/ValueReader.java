@@ -13,6 +13,7 @@ import org.mesohub.alerts.Readings.Reading;
 import org.mesohub.analysis.DerivedReads;
 import org.mesohub.analysis.StoredNames;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.Column;
@@ -23,6 +24,7 @@ import org.mesohub.overview.Health;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Condition;
 import org.mesohub.query.ConditionProbe;
+import org.mesohub.query.Conditions;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
@@ -52,42 +54,56 @@ final class ValueReader {
     }
     groups.remove(0L);
     var latest = new HashMap<StationKey, Reading>();
-    if (groups.isEmpty()) {
-      return Future.succeededFuture(latest);
-    }
-    List<Derived> derived = Derived.testedBy(condition).stream().toList();
-    Future<Condition> resolved =
-        ConditionProbe.column(condition).isPresent()
-            ? Future.succeededFuture(condition)
-            : StoredNames.resolveConditions(
-                    node, Query.of(Selection.ALL.filteredBy(null, List.of(condition))), derived)
-                .map(query -> query.selection().where().get(0));
+    Future<Void> done = Future.succeededFuture();
     for (var group : groups.entrySet()) {
       var range = new TimeRange(now - group.getKey(), now + AHEAD_MICROS);
-      resolved =
-          resolved.compose(
-              known ->
-                  DerivedReads.prepare(node, query(known, range, group.getValue()), false, derived)
-                      .compose(read -> read.begin().andThen(begun -> read.close()))
-                      .compose(rows -> fold(rule, known, rows, group.getValue(), latest))
-                      .map(known));
+      done = done.compose(previous -> read(node, rule, condition, range, group.getValue(), latest));
     }
-    return resolved.map(latest);
+    return done.map(latest);
   }
 
-  private static Query query(Condition condition, TimeRange range, Map<StationKey, ?> stations) {
+  private static Future<Void> read(
+      NodeApi node,
+      Rule rule,
+      Condition asked,
+      TimeRange range,
+      Map<StationKey, Health> stations,
+      Map<StationKey, Reading> latest) {
     List<StationSelector> named =
         stations.size() > NAMED_MAX
             ? List.of()
             : stations.keySet().stream()
                 .map(key -> new StationSelector(key.network(), key.station()))
                 .toList();
-    String variable =
-        ConditionProbe.column(condition).map(Column::variable).orElse(condition.variable());
-    return Query.builder(new Selection(range, named, Set.of(), null, List.of()))
-        .variables(List.of(variable))
-        .rules(RuleMode.WITHOUT_BAD)
-        .build();
+    var rows = new Selection(range, named, Set.of(), null, List.of());
+    List<Derived> derived = Derived.testedBy(asked).stream().toList();
+    return StoredNames.resolveConditions(
+            node, Query.of(rows.filteredBy(null, List.of(asked))), derived)
+        .transform(
+            resolved -> {
+              if (resolved.failed()) {
+                // No row of these stations has a column of that name.
+                return resolved.cause() instanceof ApiException e
+                        && e.reason() == ApiException.Reason.INVALID
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(resolved.cause());
+              }
+              Condition condition = resolved.result().selection().where().get(0);
+              Query query =
+                  Query.builder(rows)
+                      .variables(variables(condition, derived))
+                      .rules(RuleMode.WITHOUT_BAD)
+                      .build();
+              return DerivedReads.prepare(node, query, false, derived)
+                  .compose(read -> read.begin().andThen(begun -> read.close()))
+                  .compose(result -> fold(rule, condition, result, stations, latest));
+            });
+  }
+
+  private static List<String> variables(Condition condition, List<Derived> derived) {
+    return derived.isEmpty() && !Conditions.isPortable(condition)
+        ? Conditions.variables(condition).stream().distinct().toList()
+        : ConditionProbe.column(condition).map(Column::variable).stream().toList();
   }
 
   private static Future<Void> fold(

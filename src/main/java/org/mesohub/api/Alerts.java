@@ -36,6 +36,7 @@ public interface Alerts {
    * @param networks those that it is limited to; empty for all
    * @param firing the start of each station's alert, in microseconds
    * @param problems other than failed deliveries; known only to the leader
+   * @param note why no station can fire at present; empty if one can, and on a follower
    */
   @Internal(shared = true)
   record RuleState(
@@ -45,7 +46,8 @@ public interface Alerts {
       Set<String> networks,
       SortedMap<StationKey, Long> firing,
       List<DestinationState> destinations,
-      List<String> problems) {}
+      List<String> problems,
+      String note) {}
 
   /**
    * The deliveries of a rule to one destination.

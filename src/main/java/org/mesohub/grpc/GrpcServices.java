@@ -129,7 +129,7 @@ public record GrpcServices(
     var context = new ServiceContext(vertx, admission, metrics);
     var turns = new ObjectReadLimiter(objects);
     var alertApi = new AlertApi(alerts, federation == null ? null : federation.api());
-    services.add(ObservationApi.of(context, node, results, guard));
+    services.add(ObservationApi.of(context, node, results, guard, alertApi));
     services.add(StationApi.of(context, node));
     services.add(OverviewApi.of(context, node, guard));
     services.add(alertApi.service(context));

@@ -96,6 +96,9 @@ public final class AlertsCommand implements Callable<Integer> {
       console.message("there are no alert rules; add some under alerts in the configuration");
     }
     for (AlertRule rule : response.getRulesList()) {
+      if (!rule.getNote().isEmpty()) {
+        console.message(rule.getName() + ": " + rule.getNote());
+      }
       if (rule.getStationsCount() < rule.getFiring()) {
         console.message(
             "%s: %d of %d firing stations are listed%s"

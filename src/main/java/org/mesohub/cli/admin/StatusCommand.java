@@ -11,6 +11,7 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.ProtoJson;
 import org.mesohub.cli.terminal.TextTable;
+import org.mesohub.proto.v1.AlertSummary;
 import org.mesohub.proto.v1.CacheStatus;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
 import org.mesohub.proto.v1.ClusterStatusRequest;
@@ -128,6 +129,18 @@ public final class StatusCommand implements Callable<Integer> {
       table.row("damage", DamageText.summary(s.getDamage()));
     }
     s.getSetAsideList().forEach(line -> table.row("set aside", line));
+    AlertSummary alerts = s.getAlerts();
+    if (alerts.getRules() > 0) {
+      table.row(
+          "alerts",
+          "%d %s, %s firing, %s undelivered"
+              .formatted(
+                  alerts.getRules(),
+                  alerts.getRules() == 1 ? "rule" : "rules",
+                  Numbers.grouped(alerts.getFiring()),
+                  Numbers.grouped(alerts.getPending())));
+    }
+    alerts.getProblemsList().forEach(line -> table.row("alerts", line));
     table.row("on disk", Numbers.bytes(s.getDiskBytes()));
     table.row("cache", cache(s.getCache()));
     s.getListeningList().forEach(line -> table.row("listens", line));

@@ -16,8 +16,10 @@ import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.observation.StationKey;
+import org.mesohub.proto.v1.AlertDestination;
 import org.mesohub.proto.v1.AlertRule;
 import org.mesohub.proto.v1.AlertServiceGrpcService;
+import org.mesohub.proto.v1.AlertSummary;
 import org.mesohub.proto.v1.ListAlertsRequest;
 import org.mesohub.proto.v1.ListAlertsResponse;
 import org.mesohub.proto.v1.TestAlertsRequest;
@@ -56,6 +58,20 @@ public final class AlertApi {
         .build();
   }
 
+  AlertSummary summary(Principal who) {
+    ListAlertsResponse all = list(who, "", 0);
+    return AlertSummary.newBuilder()
+        .setRules(all.getRulesCount())
+        .setFiring(all.getRulesList().stream().mapToLong(AlertRule::getFiring).sum())
+        .setPending(
+            all.getRulesList().stream()
+                .flatMap(rule -> rule.getDestinationsList().stream())
+                .mapToLong(AlertDestination::getPending)
+                .sum())
+        .addAllProblems(all.getProblemsList())
+        .build();
+  }
+
   private ListAlertsResponse list(Principal who, String name, int stationsMax) {
     NetworkView view = NetworkView.of(who.caller().scope(), federation);
     boolean unlimited = view.scope().isAll();
@@ -67,6 +83,7 @@ public final class AlertApi {
               .addRulesBuilder()
               .setName(state.name())
               .setWhen(state.when())
+              .setNote(unlimited ? state.note() : "")
               .setForS(state.lasting().toSeconds());
       for (Map.Entry<StationKey, Long> firing : state.firing().entrySet()) {
         StationKey key = firing.getKey();

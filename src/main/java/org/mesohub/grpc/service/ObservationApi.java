@@ -51,7 +51,7 @@ public final class ObservationApi {
   }
 
   public static Service of(
-      ServiceContext context, NodeApi node, ResultCache results, WebGuard guard) {
+      ServiceContext context, NodeApi node, ResultCache results, WebGuard guard, AlertApi alerts) {
     var stats = new StatsCall(context.vertx(), results, guard);
     var api = new ObservationApi(node);
     var reads = new ObservationReads(node, results);
@@ -91,7 +91,12 @@ public final class ObservationApi {
                 node.calledBy(who.caller())
                     .status()
                     .map(status -> ResponseCodec.status(status, results.counts()))
-                    .map(status -> status.toBuilder().putAllProfiles(node.profiles()).build()))
+                    .map(
+                        status ->
+                            status.toBuilder()
+                                .putAllProfiles(node.profiles())
+                                .setAlerts(alerts.summary(who))
+                                .build()))
         .unary(
             "Compact",
             Right.ADMIN,

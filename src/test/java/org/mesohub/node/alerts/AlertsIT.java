@@ -7,6 +7,7 @@ import static org.mesohub.node.NodeFixture.eventually;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -15,7 +16,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -179,6 +179,7 @@ class AlertsIT {
       assertThat(farm.ok("alerts --json"))
           .contains("SHED", "\"firing\":1")
           .doesNotContain("ROOF", "dry", "127.0.0.1");
+      assertThat(farm.ok("status --json")).contains("\"alerts\":{\"rules\":1,\"firing\":1,");
       assertThat(farm.refused("alerts --test", "")).contains("admin");
 
       assertThat(ops.ok("alerts --test dry")).contains("dry,webhook 127.0.0.1:", ",delivered,");
@@ -186,6 +187,33 @@ class AlertsIT {
       hook.status = 500;
       ops.refused("alerts --test", "");
       assertThat(ops.refused("alerts --test wet", "")).contains("the rules are [frost, dry]");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void a_condition_finds_the_columns_that_where_finds() throws Exception {
+    try (NodeFixture node =
+        start(
+            """
+            alerts:
+              - {name: word, when: "temp > 30", webhook: "HOOK"}
+              - {name: shadow, when: "precipitation > 5 mm", webhook: "HOOK"}
+              - {name: heading, when: "'Door state' = open", webhook: "HOOK"}
+              - {name: component, when: "eastward_wind > 5", webhook: "HOOK"}
+              - {name: absent, when: "'stake' > 5", webhook: "HOOK"}
+            """)) {
+      Client client = client(node.port(), "");
+      client.ok(
+          "put -",
+          "network,station,time,TMPF,precipitation[mm],Door state,wind_speed[m/s],DRCT\n"
+              + "uni,A,%s,95,7,open,10,270\n".formatted(Timestamps.format(now())));
+
+      assertThat(List.of(subject(), subject(), subject(), subject()))
+          .map(subject -> subject.replace(" firing: uni/A", ""))
+          .containsExactlyInAnyOrder("word", "shadow", "heading", "component");
+      assertThat(client.ok("alerts absent --json"))
+          .contains("no selected station has a recent value", "\"problems\":[]");
     }
   }
 
@@ -212,6 +240,8 @@ class AlertsIT {
           () ->
               assertThat(node.page("/metrics"))
                   .contains("mesohub_alerts_failing_destinations 1", "mesohub_alerts_pending 1"));
+      assertThat(client(node.port(), "").ok("status"))
+          .contains("2 rules, 1 firing, 1 undelivered", "dry: delivery to webhook 127.0.0.1:");
       String key = hook.refusedKey;
 
       node.stop();
@@ -308,15 +338,8 @@ class AlertsIT {
             "the refusal",
             () -> assertThat(client.ok("alerts")).endsWith(",2,mail nobody@example.org\n"));
       }
-      for (String wrong :
-          Stream.of("authority: ca.pem,", "SECRET")
-              .map(part -> yaml.replace(part, part.equals("SECRET") ? "wrong" : ""))
-              .map(text -> text.replace(", nobody@example.org", ""))
-              .toList()) {
-        try (NodeFixture node = start(wrong)) {
-          client(node.port(), "").refused("alerts --test", "");
-        }
-      }
+      assertThat(testResult(yaml.replace("authority: ca.pem,", ""))).contains("certification path");
+      assertThat(testResult(yaml.replace("SECRET", "wrong"))).contains("535");
     } finally {
       smtp.destroy();
     }
@@ -351,6 +374,17 @@ class AlertsIT {
       eventually("one rule", () -> assertThat(client.ok("alerts")).hasLineCount(2));
       put(client, "uni,A,0,50,20");
       assertThat(second.next(() -> {}).getString("text")).startsWith("frost resolved: uni/A");
+    }
+  }
+
+  private String testResult(String yaml) {
+    try (NodeFixture node = start(yaml)) {
+      var http = new HttpProbe(node.port());
+      return http.send(
+              http.request("/mesohub.v1.AlertService/Test", "content-type", "application/json")
+                  .POST(BodyPublishers.ofString("{}")))
+          .expect(200)
+          .text();
     }
   }
 
