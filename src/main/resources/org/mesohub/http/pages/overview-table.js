@@ -46,6 +46,7 @@ function valueText(row, name, code) {
   if (typeof row[name] !== "number") return "";
   const digits = code === "[in_i]" ? 2 : COLUMNS[name].digits;
   const text = Number(row[name].toFixed(digits)).toFixed(digits).replace("-", "−");
+  if (name === "battery") return `${text} ${row.battery_unit ?? ""}`.trim();
   const direction = name === "wind_speed" && row[name] > 0 ? row.wind_from_direction : null;
   return typeof direction === "number" ? `${COMPASS[Math.round(direction / 45) % 8]} ${text}` : text;
 }

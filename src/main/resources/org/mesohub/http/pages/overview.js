@@ -32,7 +32,7 @@ const networks = new Set();
 const table = new StationTable((column) => go({ sort: (view.sort || "state") === column ? `-${column}` : column }));
 const chips = ["", ...Object.keys(STATES)].map((state) => h("button", { type: "button", value: state, title: state ? `A station that ${STATES[state].meaning}` : null, onclick: () => go({ state: view.state === state ? "" : state }) },
   h("b", {}, "–"), state ? stateLabel(state) : h("span", {}, "All")));
-const search = h("input", { type: "search", id: "stations-search", placeholder: "Search by name or id", ariaLabel: "Search by name or id", oninput: () => go({ search: search.value }, TYPING_MS) });
+const search = h("input", { type: "search", id: "stations-search", placeholder: "Name or id", ariaLabel: "Search by name or id", oninput: () => go({ search: search.value }, TYPING_MS) });
 const network = h("select", { id: "stations-network", ariaLabel: "Network", onchange: () => go({ network: network.value }) });
 const order = h("select", { id: "stations-sort", ariaLabel: "Sort by", onchange: () => go({ sort: order.value }) }, Object.entries(COLUMNS).flatMap(([name, { label }]) =>
   [h("option", { value: name }, `Sort: ${label} ↑`), h("option", { value: `-${name}` }, `Sort: ${label} ↓`)]));
@@ -80,6 +80,13 @@ function showView(delay = 0) {
   schedule(delay);
 }
 
+/** The Mesonet API gives a network whose id is a name a number of ten digits, and the id as its short name. */
+async function listNetworks() {
+  /** @type {{MNET: {ID: string, SHORTNAME: string}[]}} */
+  const { MNET } = await ask("v2/networks", { scope: "local" });
+  return MNET.map(({ ID, SHORTNAME }) => (ID.length < 10 ? ID : SHORTNAME));
+}
+
 /** @param {string[]} ids */
 function offerNetworks(ids) {
   const known = networks.size;
@@ -96,7 +103,7 @@ function offerNetworks(ids) {
 function schedule(delay) {
   requests.abort();
   clearTimeout(timer);
-  if (isShown && !document.hidden) timer = setTimeout(refresh, delay);
+  if (isShown && !document.hidden) timer = window.setTimeout(refresh, delay);
 }
 
 async function refresh() {
@@ -107,7 +114,7 @@ async function refresh() {
     if (rendered.view !== asked) results.hidden = empty.hidden = true;
     setText(failure, `${message}${results.hidden ? "" : ` The table shows the state of ${rendered.time}.`}`);
   };
-  timer = setTimeout(() => fail("This node has not responded yet."), TIMEOUT_MS);
+  timer = window.setTimeout(() => fail("This node has not responded yet."), TIMEOUT_MS);
   try {
     /** @type {Overview} */
     const overview = await ask("overview.json", { ...view, units, limit: PAGE_ROWS, wait: 0 }, signal);
@@ -146,7 +153,7 @@ function render({ total, counts, notices: sentences, units: codes, stations }) {
   results.hidden = !total;
   empty.hidden = total > 0;
   const advice = isEmptyNode
-    ? h("p", {}, "This node has no stations yet. ", h("a", { href: "#/upload" }, "Upload a file"), ", or try it with generated data: ", h("code", {}, "mesohub generate --mesonet | mesohub put -"))
+    ? h("p", {}, "This node has no stations yet. ", h("a", { href: "#/upload" }, "Upload a file"), ", or try it with generated data: ", h("code", {}, "mesohub generate --mesonet --output demo && mesohub put demo"))
     : h("p", {}, "No station matches. ", h("a", { href: "#/stations" }, "Show all stations"));
   if (empty.textContent !== advice.textContent) empty.replaceChildren(advice);
 }
@@ -158,10 +165,7 @@ function render({ total, counts, notices: sentences, units: codes, stations }) {
 export function show(page, shown) {
   document.title = "Stations · Mesohub";
   if (!page.contains(results)) page.append(h("h1", {}, "Stations ", updated), controls, failure, notices, results, empty);
-  if (!isShown) {
-    // Without this list, the networks of the rows seen so far are offered.
-    ask("v2/networks", { scope: "local" }).then(({ MNET }) => offerNetworks(MNET.map((/** @type {{ID: string}} */ { ID }) => ID))).catch(() => {});
-  }
+  if (!isShown) listNetworks().then(offerNetworks, () => {}); // else those of the rows seen so far are offered
   isShown = true;
   const { state = "", search: text = "", network: id = "", sort = "", offset = "" } = shown;
   view = { state, search: text, network: id, sort, offset };

@@ -6,7 +6,7 @@ import { VARIABLES, h, span, unit, variable } from "./words.js";
 /** @typedef {import("./upload-request.js").Column} Column */
 /** @typedef {import("./upload-request.js").Source} Source */
 /** @typedef {import("./upload-request.js").Variable} Variable */
-/** @typedef {{variables: Variable[], correct: (column: Source, change: import("./upload-mapping.js").Correction) => void}} Editor */
+/** @typedef {{variables: Variable[], isLong: boolean, correct: (column: Source, change: import("./upload-mapping.js").Correction) => void}} Editor */
 
 /** @type {Record<string, string>} */
 const ROLES = { time: "Time", station: "Station id", network: "Network", variable: "Name of the variable", value: "Value of the variable", unit: "Unit of the variable" };
@@ -42,15 +42,19 @@ function meaningSelect(column, editor, id) {
   const chosen = role ? `role:${role}` : known?.id ?? (target ? "own:" : "");
   /** @type {(variables: Variable[]) => string[][]} */
   const named = (variables) => variables.map((one) => [one.id, variable(one.id)]).sort((a, b) => a[1].localeCompare(b[1]));
+  // The variables of a long or wide table are no columns, and the other columns of a long one hold no variables.
+  const isColumn = !(editor.isLong && target) && !column.reference.startsWith("*");
+  const holdsValues = !editor.isLong || !isColumn;
+  const offered = holdsValues ? editor.variables : [];
   const groups = {
-    "Identifies the row": Object.entries(ROLES).map(([name, text]) => [`role:${name}`, text]),
-    "Common variables": named(editor.variables.filter((one) => one.id in VARIABLES)),
-    "Other variables": named(editor.variables.filter((one) => !(one.id in VARIABLES))),
+    "Identifies the row": isColumn ? Object.entries(ROLES).map(([name, text]) => [`role:${name}`, text]) : [],
+    "Common variables": named(offered.filter((one) => one.id in VARIABLES)),
+    "Other variables": named(offered.filter((one) => !(one.id in VARIABLES))),
   };
   const kept = target && !known ? target : { ...own, intervalS: own.kind === "TEXT" ? 0 : target?.intervalS ?? 0 };
   const select = h("select", { id, ariaLabel: `Meaning of ${column.heading}`, onchange: choose },
-    options([["", "Not stored"], ["own:", `Kept as ${kept.variable}`]], chosen),
-    Object.entries(groups).map(([label, entries]) => h("optgroup", { label }, options(entries, chosen))));
+    options([...(isColumn ? [["", "Not stored"]] : []), ...(holdsValues ? [["own:", `Kept as ${kept.variable}`]] : [])], chosen),
+    Object.entries(groups).filter(([, entries]) => entries.length).map(([label, entries]) => h("optgroup", { label }, options(entries, chosen))));
   function choose() {
     const picked = editor.variables.find((one) => one.id === select.value);
     if (!picked) {

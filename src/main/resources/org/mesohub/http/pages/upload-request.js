@@ -94,6 +94,7 @@ export const mappingName = (name) => `${name.replace(/\.[^.]*$/, "")}.map`;
  */
 export function command(name, options) {
   const flags = Object.entries(options).map(([option, value]) => `--${option}=${shellWord(option === "mapping" ? mappingName(name) : value)}`);
-  const node = `${location.protocol === "https:" ? "https://" : ""}${location.host}`;
-  return ["mesohub put", `--node=${shellWord(node)}`, ...flags, shellWord(name.startsWith("-") ? `./${name}` : name)].join(" ");
+  const isTls = location.protocol === "https:";
+  const node = `${location.hostname}:${location.port || (isTls ? 443 : 80)}`;
+  return ["mesohub put", `--node=${shellWord(node)}`, ...(isTls ? ["--ca=system"] : []), ...flags, shellWord(name.startsWith("-") ? `./${name}` : name)].join(" ");
 }

@@ -92,16 +92,17 @@ class Upload {
 
   preview() {
     const options = this.form.values();
+    const typed = options.mapping ?? "";
     // A mapping without a time would describe a station list.
     if (this.table && this.corrections.size && !gaps(this.corrected()).length) {
-      options.mapping = [options.mapping, mappingText(this.table, this.corrections)].filter(Boolean).join("\n");
+      options.mapping = [typed, mappingText(this.table, this.corrections)].filter(Boolean).join("\n");
     }
     this.ready = null;
     this.showNextTime(options);
     return this.run("Reading the file…", async (how) => {
       const report = await send(this.file, options, how);
       const { tables, variables } = report.preview;
-      const isCorrectable = tables.length === 1 && tables[0].settings.length > 0;
+      const isCorrectable = tables.length === 1 && tables[0].settings.length > 0 && !/^\s*columns\s*:/im.test(typed);
       if (isCorrectable || !this.corrections.size) this.table = isCorrectable ? tables[0] : null;
       if (variables.length) this.variables = variables;
       const columns = this.corrected();
@@ -124,7 +125,7 @@ class Upload {
    */
   showColumns({ preview: { tables, sheets } }, columns) {
     const { table, variables } = this;
-    const editor = { variables, correct: this.correct.bind(this) };
+    const editor = { variables, isLong: ["variable", "value"].every((name) => columns.some(({ role }) => role === name)), correct: this.correct.bind(this) };
     const focused = document.activeElement?.id ?? "";
     const shown = table ? [table] : tables.filter((one) => one.columns.length);
     const advice = table ? "Correct any column that was understood wrongly."
@@ -148,7 +149,7 @@ class Upload {
    */
   correct({ reference }, change) {
     if (change.role && change.role !== "time") {
-      for (const other of this.corrected()) if (other.role === change.role) this.corrections.set(other.reference, { target: other.own });
+      for (const other of this.corrected()) if (other.role === change.role) this.corrections.set(other.reference, {});
     }
     this.corrections.set(reference, change);
     if (change.role === "station" || change.role === "network") this.form.set(change.role, "");

@@ -1,0 +1,196 @@
+package org.mesohub.node.web;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import io.vertx.core.json.JsonObject;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.config.ConfigFile;
+import org.mesohub.node.NodeFixture;
+
+/** Pages that write: their tokens, and that no other origin can drive them. */
+@Tag("long")
+class WritingPagesIT {
+  private static final String TOKENS =
+      """
+      security:
+        tokens:
+          - {principal: reader, token: reader-secret, rights: [read]}
+          - {principal: farm, token: farm-secret, rights: [put], networks: [farm]}
+          - {principal: admin, token: admin-secret, rights: [read, put, delete, curate]}
+      """;
+
+  /**
+   * Makes each writing call in each way that a page can, with the administrator's token, and counts
+   * the accepted calls. A response may be opaque, so the node's commit must be checked too.
+   */
+  private static final String WRITES =
+      """
+      (async (node, network) => {
+        const rows = `network,station,time,air_temperature[Cel]\\n${network},B,2024-01-01T00:00Z,1\\n`;
+        const calls = [
+          ['observations', rows],
+          ['mesohub.v1.ObservationService/Put', '{"header": {}}\\n' + JSON.stringify({data: btoa(rows.replace(',B,', ',C,'))})],
+          ['mesohub.v1.StationService/Edit', JSON.stringify({edits: [{network, station: 'A', note: 'cleaned'}]})],
+          ['mesohub.v1.ObservationService/Revert', '{"source": "own"}'],
+          ['mesohub.v1.ObservationService/Delete', JSON.stringify({selection: {networks: [network]}})],
+        ];
+        const accepted = new Set();
+        for (const [path, body] of calls) {
+          for (const type of ['application/json', 'application/grpc-web', 'text/plain', 'application/x-www-form-urlencoded']) {
+            for (const mode of ['cors', 'no-cors']) {
+              const headers = {'content-type': type, authorization: 'Bearer admin-secret'};
+              const request = {method: 'POST', mode, headers, credentials: 'omit', body: new Blob([body])};
+              if (!accepted.has(path) && (await fetch(node + path, request).catch(() => ({}))).ok) accepted.add(path);
+            }
+          }
+        }
+        return accepted.size;
+      })('%s', 'own')""";
+
+  @RegisterExtension static final Chromium CHROMIUM = new Chromium();
+  @TempDir static Path folder;
+  private static NodeFixture open;
+  private static NodeFixture guarded;
+
+  @BeforeAll
+  static void start() throws Exception {
+    open = new NodeFixture(folder.resolve("open"));
+    String base = "data: %s\nlisten: 127.0.0.1:0\n".formatted(folder.resolve("guarded"));
+    guarded = new NodeFixture(ConfigFile.parse("node", base + TOKENS, folder));
+  }
+
+  @AfterAll
+  static void stop() {
+    open.close();
+    guarded.close();
+  }
+
+  private static String root(NodeFixture node) {
+    return "http://127.0.0.1:" + node.port() + "/";
+  }
+
+  private static String send(NodeFixture node, String path, String body) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create(root(node) + path))
+            .headers("authorization", "Bearer admin-secret", "content-type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(body))
+            .build();
+    return HttpClient.newHttpClient().send(request, BodyHandlers.ofString()).body();
+  }
+
+  private static long commit(NodeFixture node) throws Exception {
+    return Long.parseLong(
+        new JsonObject(send(node, "mesohub.v1.ObservationService/Status", "{}"))
+            .getString("commit"));
+  }
+
+  private static void enterToken(Browser browser, String token) throws Exception {
+    browser.fill("#token-text", token);
+    browser.press("Enter");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anotherOriginCanNeitherWriteNorFrameThePages(boolean hasTokens) throws Exception {
+    NodeFixture node = hasTokens ? guarded : open;
+    send(
+        node,
+        "observations/own",
+        "network,station,time,air_temperature[Cel]\nown,A,2024-01-01T00:00Z,1\n");
+    long before = commit(node);
+    HttpServer other = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    other.createContext(
+        "/",
+        exchange -> {
+          byte[] page =
+              "<!doctype html><iframe src='%s#/upload'></iframe>"
+                  .formatted(root(node))
+                  .getBytes(UTF_8);
+          exchange.getResponseHeaders().add("content-type", "text/html");
+          exchange.sendResponseHeaders(200, page.length);
+          exchange.getResponseBody().write(page);
+          exchange.close();
+        });
+    other.start();
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.open("http://127.0.0.1:" + other.getAddress().getPort() + "/");
+      browser.eventually(
+          () ->
+              assertThat(browser.complaints()).anyMatch(text -> text.contains("frame-ancestors")));
+      assertThat(browser.value(WRITES.formatted(root(node)))).isEqualTo("0");
+      assertThat(commit(node)).isEqualTo(before);
+
+      browser.open(root(node) + "#/upload");
+      assertThat(browser.value(WRITES.formatted(root(node))))
+          .as("from its own origin")
+          .isEqualTo("5");
+      assertThat(commit(node)).isEqualTo(before + 5);
+    } finally {
+      other.stop(0);
+    }
+  }
+
+  @Test
+  void anUploadAsksForTheRightsThatItNeedsAndKeepsTheTokenForReads() throws Exception {
+    Path file = Files.writeString(folder.resolve("roof.csv"), "Time,Temp\n2024-02-01 10:00,41.5\n");
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.open(root(guarded) + "#/stations?network=farm");
+      browser.awaitText("#token[open]", "read access");
+      enterToken(browser, "reader-secret");
+      browser.awaitText("#stations-page", "No station matches");
+
+      browser.click("nav a[href='#/upload']");
+      browser.chooseFile("#upload-file", file);
+      browser.awaitText("#token[open]", "“put”");
+      browser.click("#token-cancel");
+      browser.awaitText("#upload-problems", "needs a token with the right “put”");
+      browser.click("#upload-retry");
+      browser.awaitText("#token[open]", "“put”");
+      enterToken(browser, "farm-secret");
+
+      browser.awaitText("#upload-page", "No column names the station", "Unit of Temp");
+      browser.assertAccessible();
+      browser.fill("#upload-station", "ROOF");
+      browser.fill("#upload-zone", "+01:00");
+      browser.press("Enter");
+      browser.select("#question-1", "[degF]");
+      browser.awaitText("#upload-problems", "limited to the networks [farm]");
+      assertThat(browser.value("document.getElementById('token').open")).isEqualTo("false");
+
+      browser.fill("#upload-network", "farm");
+      browser.press("Enter");
+      browser.awaitText("#token[open]", "“put”");
+      enterToken(browser, "farm-secret");
+      browser.awaitText("#upload-preview", "New 1", "farm/ROOF 2024-02-01 09:00:00");
+      browser.click("#upload-store");
+      browser.awaitText(".receipt", "Stored roof.csv", "New 1");
+
+      browser.click("nav a[href='#/stations']");
+      browser.awaitText("tr[data-station='farm/ROOF']", "Silent", "5.3");
+      browser.assertAccessible();
+
+      browser.click("nav a[href='#/upload']");
+      browser.click(".receipt .undo");
+      browser.awaitText("#token[open]", "“delete”");
+      enterToken(browser, "admin-secret");
+      browser.awaitText(".receipt", "1 row removed");
+      assertThat(browser.value("sessionStorage['mesohub-token']")).isEqualTo("reader-secret");
+    }
+  }
+}
