@@ -32,7 +32,8 @@ export const sentence = (text) => `${text[0].toUpperCase()}${text.slice(1)}${/[.
  * @returns {(string | HTMLElement)[]}
  */
 export function withFieldLinks(text) {
-  return text.replace(/\b(?:pass|give) (?=--)/g, "set ").split(/(?<![\w-])--([a-z][a-z-]*)=?/).map((part, i) => {
+  const plain = text.replace(/\b(?:pass|give) (?=--)/g, "set ").replace(/(--[a-z-]+) (?:NAME|ID)\b( (?=--))?/g, (_, flag, more) => (more ? `${flag} and ` : flag));
+  return plain.split(/(?<![\w-])--([a-z][a-z-]*)=?/).map((part, i) => {
     if (i % 2 === 0) return /^[\w+-]/.test(part) && i > 0 ? ` ${part}` : part;
     return FIELDS[part] ? h("button", { type: "button", className: "link", onclick: () => reveal(part) }, FIELDS[part].label) : h("code", {}, `--${part}`);
   });
