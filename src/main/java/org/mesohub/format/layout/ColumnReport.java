@@ -27,7 +27,7 @@ public final class ColumnReport {
 
   /** Columns that identify the row, such as "the time". */
   public void role(String role, int... indexes) {
-    uses.role(role.replaceFirst("^the ", ""), indexes);
+    uses.role(role.startsWith("the ") ? role.substring("the ".length()) : role, indexes);
     note(role, indexes);
   }
 

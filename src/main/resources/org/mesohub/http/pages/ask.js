@@ -68,6 +68,15 @@ export function missingRight({ status, message }, needed) {
 let login = null;
 
 /**
+ * Asks for the token for reads, and keeps it.
+ * @param {string} problem why the previous one failed; empty if there was none
+ */
+export const logIn = (problem) => (login ??= askToken("read", problem).then((entered) => {
+  sessionStorage.setItem(KEY, entered ?? "");
+  login = null;
+}));
+
+/**
  * GETs a path, and asks for a token where one is needed. Throws Refused.
  * @param {string} path
  * @param {Params} [params]
@@ -84,11 +93,7 @@ export async function fetched(path, params, signal) {
     const refused = await refusal(response);
     if (missingRight(refused, "read") !== "read") throw refused;
     if (sent !== token()) continue;
-    login ??= askToken("read", sent ? "This token is invalid or has no read access." : "").then((entered) => {
-      sessionStorage.setItem(KEY, entered ?? "");
-      login = null;
-    });
-    await login;
+    await logIn(sent ? "This token is invalid or has no read access." : "");
   }
 }
 

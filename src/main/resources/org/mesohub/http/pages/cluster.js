@@ -53,7 +53,7 @@ const badge = (good, text) => h("span", { className: `badge ${good ? "good" : "b
 
 function table(headings, rows) {
   const cell = (value, i) => h("td", { className: headings[i].startsWith("#") ? "n" : "" }, value);
-  return h("div", { className: "scroll" }, h("table", {},
+  return h("div", { className: "scroll", tabIndex: 0 }, h("table", {},
     h("thead", {}, h("tr", {}, ...headings.map((text) => h("th", { scope: "col", className: text.startsWith("#") ? "n" : "" }, text.replace("#", ""))))),
     h("tbody", {}, ...rows.map((row) => h("tr", {}, ...row.map(cell))))));
 }
@@ -139,7 +139,7 @@ function calendar(days) {
     const months = Array.from({ length: 12 }, (_, m) => h("text", { x: 42 + size * Math.floor((Date.UTC(year, m, 1) / 1000 / DAY - first + offset) / 7), y: 10 }, new Date(Date.UTC(year, m, 1)).toLocaleString("en", { month: "short", timeZone: "UTC" })));
     return h("svg", { viewBox: `0 0 ${42 + 54 * size} ${18 + 7 * size}`, role: "img", "aria-label": `${year}: rows on ${held.size} days` }, h("text", { class: "year", x: 0, y: 27 }, String(year)), ...months, ...squares);
   });
-  return [h("h2", {}, "Days"), h("p", { className: "fine" }, `Rows on each UTC day, up to ${count(most)}; a click opens the map of that day.`), h("div", { className: "scroll calendar" }, ...pictures)];
+  return [h("h2", {}, "Days"), h("p", { className: "fine" }, `Rows on each UTC day, up to ${count(most)}; a click opens the map of that day.`), h("div", { className: "scroll calendar", tabIndex: 0 }, ...pictures)];
 }
 
 /** How far a narrow page is scrolled to the latest day that has rows. */
@@ -158,13 +158,13 @@ function networks({ networks: all, stations, time }) {
     h("span", { className: "room" }, network.median < DAY ? h("meter", { min: 0, max: slowest, value: Math.max(0, network.median) }) : null, ` ${span(network.median)}`),
     span(network.slow),
   ]);
-  return [h("h2", {}, "Arrival by network"), h("p", { className: "fine" }, `Delay from observation to arrival, for the latest row of each of ${count(stations)} stations. The latest map is of ${utc(time)} UTC.`), h("div", { className: "scroll tall" }, table(["Network", "#Stations", "Latest row, UTC", "Median delay", "#95th percentile"], rows)), all.length > 60 ? h("p", { className: "fine" }, `and ${all.length - 60} smaller ones`) : null].filter(Boolean);
+  return [h("h2", {}, "Arrival by network"), h("p", { className: "fine" }, `Delay from observation to arrival, for the latest row of each of ${count(stations)} stations. The latest map is of ${utc(time)} UTC.`), h("div", { className: "scroll tall", tabIndex: 0 }, table(["Network", "#Stations", "Latest row, UTC", "Median delay", "#95th percentile"], rows)), all.length > 60 ? h("p", { className: "fine" }, `and ${all.length - 60} smaller ones`) : null].filter(Boolean);
 }
 
 function rejects(all) {
   if (!all.length) return [h("h2", {}, "Rejected rows"), h("p", {}, "None.")];
   return [h("h2", {}, "Rejected rows"), h("p", { className: "fine" }, "The latest rows that could not be stored, with the reason. ", h("code", {}, "mesohub get --rejects"), " lists all."),
-    h("div", { className: "scroll tall" }, table(["Source", "#Line", "Reason", "Row"], all.map((one) => [one.source, count(one.line), one.reason, h("code", {}, one.text)])))];
+    h("div", { className: "scroll tall", tabIndex: 0 }, table(["Source", "#Line", "Reason", "Row"], all.map((one) => [one.source, count(one.line), one.reason, h("code", {}, one.text)])))];
 }
 
 async function openDay(day) {

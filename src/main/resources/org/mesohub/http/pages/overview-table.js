@@ -1,6 +1,6 @@
 /** The table of the Stations page. An update changes only the cells that differ, which keeps the focus and the scroll position. */
 
-import { h, span, unit } from "./words.js";
+import { h, reading, span, unit } from "./words.js";
 
 /**
  * A row of /overview.json; the current values and today's figures are keyed by their column.
@@ -45,7 +45,8 @@ export const stateLabel = (state) => h("span", { className: `state ${state}` }, 
 function valueText(row, name, code) {
   if (typeof row[name] !== "number") return "";
   const digits = code === "[in_i]" ? 2 : COLUMNS[name].digits;
-  const text = Number(row[name].toFixed(digits)).toFixed(digits).replace("-", "−");
+  const rounded = row[name].toFixed(digits);
+  const text = row[name] && !Number(rounded) ? reading(row[name], code, digits) : rounded.replace("-", "−");
   if (name === "battery") return `${text} ${row.battery_unit ?? ""}`.trim();
   const direction = name === "wind_speed" && row[name] > 0 ? row.wind_from_direction : null;
   return typeof direction === "number" ? `${COMPASS[Math.round(direction / 45) % 8]} ${text}` : text;
