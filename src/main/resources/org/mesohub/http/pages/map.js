@@ -87,13 +87,21 @@ export class StationMap extends EventTarget {
     this.#zoom(factor);
   }
 
-  /** Shows the stations that are drawn; of very many, nearly all of those that have a value. */
+  /** Shows the stations that have a value and their neighbours, or else all that are drawn; of very many, nearly all. */
   fit() {
     const s = this.#stations;
     if (!s) return;
     this.#resize();
-    const reporting = s.shown.reduce((sum, one) => sum + one, 0) > 100 && s.value.some((value, i) => s.shown[i] && value !== null);
-    const of = (column) => column.filter((_, i) => s.shown[i] && (!reporting || s.value[i] !== null)).sort();
+    const drawn = [...s.shown.keys()].filter((i) => s.shown[i]);
+    const valued = drawn.filter((i) => s.value[i] !== null);
+    let fitted = valued.length ? valued : drawn;
+    if (valued.length && valued.length <= 100) {
+      const [x, y] = [s.x, s.y].map((column) => valued.map((i) => column[i])).map((all) => [Math.min(...all), Math.max(...all)]);
+      const margin = Math.max(x[1] - x[0], y[1] - y[0]) / 2;
+      const near = (at, [low, high]) => at >= low - margin && at <= high + margin;
+      fitted = drawn.filter((i) => near(s.x[i], x) && near(s.y[i], y));
+    }
+    const of = (column) => new Float64Array(fitted.map((i) => column[i])).sort();
     const [xs, ys] = [of(s.x), of(s.y)];
     if (!xs.length) return;
     const at = (sorted, share) => sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))];
@@ -101,7 +109,7 @@ export class StationMap extends EventTarget {
     const [west, east, north, south] = [at(xs, outliers), at(xs, 1 - outliers), at(ys, outliers), at(ys, 1 - outliers)];
     const { width: w, height: h } = this.#size;
     const [across, down] = outliers ? [0.9 * w, 0.9 * h] : [w <= 640 ? w - 100 : Math.max(w - CARDS, 0.4 * w), 0.78 * h];
-    const width = east === west && south === north ? across / 0.004 : Math.min(across / (east - west), down / (south - north), ZOOM_MAX / 2);
+    const width = east === west && south === north ? 0.55 * Math.min(w / 0.004, h / 0.003) : Math.min(across / (east - west), down / (south - north), ZOOM_MAX / 2);
     this.#view = { x: (west + east) / 2, y: (north + south) / 2, width };
     this.dispatchEvent(new Event("fit"));
     this.redraw();
