@@ -1,6 +1,6 @@
 /** Finds the station that an address names, and says so when there is none. */
 
-import { Refused, fetched } from "./ask.js";
+import { fetched } from "./ask.js";
 import { h } from "./words.js";
 
 /** @typedef {import("./search.js").Station} Station */
@@ -42,7 +42,7 @@ const unlisted = (key) => ({
  */
 async function nearMatches(text, get) {
   const id = idIn(text);
-  for (const length of new Set([id.length, id.length - 1, Math.ceil(id.length / 2), 2].filter((one) => one > 0))) {
+  for (const length of new Set([id.length, id.length - 1, Math.ceil(id.length / 2), 2].filter((one) => one >= Math.min(2, id.length)))) {
     const { stations } = await get("pages/stations", { q: id.slice(0, length) });
     if (stations.length) return stations.slice(0, OFFERED_MAX);
   }
@@ -62,15 +62,6 @@ export class NotFound extends Error {
 }
 
 /**
- * A station of a network that the reader may not see is unknown, as it is in lists.
- * @param {unknown} failure
- */
-function unlessHidden(failure) {
-  if (failure instanceof Refused && failure.status === 403) return false;
-  throw failure;
-}
-
-/**
  * The station that a text names. One that is not listed exists if it has reports.
  * @type {(text: string, signal: AbortSignal, hasReports: (station: Station) => Promise<boolean>) => Promise<Station>}
  */
@@ -86,7 +77,7 @@ export async function findStation(text, signal, hasReports) {
   const found = await stationsNamed(text, get);
   if (found.length > 1) throw new NotFound(`Several networks have a station ${text}.`, found);
   if (found.length) return found[0];
-  if (/^[^/]+\/./.test(text) && await hasReports(unlisted(text)).catch(unlessHidden)) return unlisted(text);
+  if (/^[^/]+\/./.test(text) && await hasReports(unlisted(text))) return unlisted(text);
   throw new NotFound(`Station ${text} is unknown${incomplete ? " here, and another cluster did not respond" : ""}.`, await nearMatches(text, get));
 }
 

@@ -51,7 +51,8 @@ export function statusLine(station, health, zone) {
   return h("p", { className: "status" },
     health && h("strong", { className: "health", "data-state": health.state }, health.state),
     last === null ? " No report is known." : ` Last report ${ageText(last)}, at ${localTime(last, zone)} ${zone.label}.`,
-    health?.interval ? ` It usually reports every ${span(health.interval)}.` : null);
+    health?.interval ? ` It usually reports every ${span(health.interval)}.` : null,
+    health?.state === "ok" && !health.findings && " Its values have not been checked yet.");
 }
 
 /** @type {(health: Health | null, zone: Zone) => HTMLElement | ""} */

@@ -1,6 +1,6 @@
 /** The body of the station panel and of the station page: turns the address into a context, and shows one view of it. */
 
-import { askPartial, showPartial } from "./ask.js";
+import { Refused, askPartial, logIn, showPartial } from "./ask.js";
 import { availability } from "./availability.js";
 import { climate } from "./climate.js";
 import { listEdits } from "./edits.js";
@@ -92,6 +92,7 @@ export function stationView(id, go, onUpdate) {
   /** @type {Record<string, string>} */
   let state = {};
   let [requested, rendered, loading] = ["", "", false];
+  let denied = false; // the node audits each refusal, so it is not polled
   let pending = new AbortController();
   /** @type {((health: import("./station-summary.js").Health | null) => void) | undefined} */
   let showSummary;
@@ -158,10 +159,12 @@ export function stationView(id, go, onUpdate) {
   /** @param {unknown} failure */
   function fail(failure) {
     rendered = "";
-    if (failure instanceof NotFound) {
-      const page = id === "station" ? "map" : "station";
+    denied = failure instanceof Refused && failure.status === 403;
+    if (failure instanceof NotFound || denied) {
+      const href = (/** @type {string} */ key) => stationAddress(id === "station" ? "map" : "station", { ...state, station: key, compare: "" });
+      const enter = h("button", { type: "button", onclick: () => logIn("").then(load) }, "Enter a token");
       body.classList.add("unknown");
-      replaceContent(content, [notFound(failure, (key) => stationAddress(page, { ...state, station: key, compare: "" }))]);
+      replaceContent(content, [failure instanceof NotFound ? notFound(failure, href) : h("div", { className: "not-found" }, errorMessage(failure), h("p", {}, enter))]);
       onUpdate(null);
       return;
     }
@@ -172,7 +175,7 @@ export function stationView(id, go, onUpdate) {
   async function load() {
     pending.abort();
     const { signal } = (pending = new AbortController());
-    loading = true;
+    [loading, denied] = [true, false];
     try {
       await update(signal);
     } catch (failure) {
@@ -193,7 +196,7 @@ export function stationView(id, go, onUpdate) {
      */
     show(shown, refresh) {
       const wanted = JSON.stringify([...PARAMETERS, "units"].map((name) => shown[name]));
-      if (wanted === requested && (!refresh || loading)) return;
+      if (wanted === requested && (!refresh || loading || denied)) return;
       if (wanted !== requested) {
         body.ariaBusy = "true";
         editor.close();
