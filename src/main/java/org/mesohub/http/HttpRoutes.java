@@ -58,6 +58,7 @@ public final class HttpRoutes {
                grpc.health.v1.Health, grpc.reflection.v1 and v1alpha
         HTTP   %s
                /observations    POST or PUT a file to store it
+               /write?db=...    InfluxDB's line protocol; also /api/v2/write
                /openapi.json    the OpenAPI description
                /mesohub.v1.ObservationService/Days   and other calls, POSTed as JSON or gRPC-Web
                /health/live     200 unless the node has stopped for good

@@ -89,24 +89,24 @@ final class Track {
   /** Takes rows that were stored or corrected since the last version, in time order. */
   void add(ObservationBatch batch, int from, int to, long horizonMicros, long version) {
     long[] times = batch.timeMicros();
-    if (times[to - 1] < Math.min(recent.neededFromMicros(), today.neededFromMicros())) {
-      return; // a backfill, which changes nothing that is shown
-    }
-    if (stale
-        || recent.isEmpty()
-        || times[from] <= recent.lastMicros()
-        || times[to - 1] >= horizonMicros
-        || listing.lastMicros() >= horizonMicros) {
-      revise(version);
-      return;
-    }
-    recent.add(batch, from, to);
-    today.append(batch, from, to);
-    if (rules.stream().anyMatch(this::affectsRain)) {
-      today.invalidate(Today.Part.RAIN);
-    }
     changed = version;
     status = null;
+    if (times[to - 1] < Math.min(recent.neededFromMicros(), today.neededFromMicros())) {
+      return; // a backfill, which matters only as history for the checks
+    }
+    if (times[from] <= recent.lastMicros()) {
+      revise(version);
+    } else if (stale
+        || recent.isEmpty()
+        || Math.max(times[to - 1], listing.lastMicros()) >= horizonMicros) {
+      touch(version);
+    } else {
+      recent.add(batch, from, to);
+      today.append(batch, from, to);
+      if (rules.stream().anyMatch(this::affectsRain)) {
+        today.invalidate(Today.Part.RAIN);
+      }
+    }
   }
 
   /** Totals apply a rule to the time that a report covers, and not only to its row. */

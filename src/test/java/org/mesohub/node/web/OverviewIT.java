@@ -1,0 +1,255 @@
+package org.mesohub.node.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.vertx.core.json.JsonObject;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.FreePorts;
+import org.mesohub.config.ConfigFile;
+import org.mesohub.grpc.OverviewCodec;
+import org.mesohub.node.HttpProbe;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.OverviewRequest;
+import org.mesohub.proto.v1.OverviewResponse;
+import org.mesohub.proto.v1.OverviewServiceGrpcClient;
+
+/** The overview of one node whose clock stands still. Each test has its own network. */
+class OverviewIT {
+  private static final String CONFIG =
+      """
+      data: '%s'
+      listen: 127.0.0.1:%d
+      security:
+        tokens:
+          - {principal: ops, token: ops-token, rights: [read, put, curate]}
+          - {principal: guest, token: guest-token, rights: [read], networks: [open]}
+      """;
+  private static final String OPS = "Bearer ops-token";
+  private static final Instant NOW = Instant.parse("2024-03-10T12:00:00Z");
+  private static final long HOUR = 3_600;
+  private static final long DAY = 24 * HOUR;
+
+  @TempDir static Path folder;
+  private static NodeFixture node;
+  private static HttpProbe http;
+
+  @BeforeAll
+  static void start() throws Exception {
+    String yaml = CONFIG.formatted(folder.resolve("data"), FreePorts.some(1).get(0));
+    node =
+        new NodeFixture(
+            ConfigFile.parse("test", yaml, folder), () -> NOW.getEpochSecond() * 1_000_000);
+    http = new HttpProbe(node.port());
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private static void put(String csv) {
+    http.send(
+            http.request("/observations", "authorization", OPS, "content-type", "text/csv")
+                .POST(HttpRequest.BodyPublishers.ofString(csv)))
+        .expect(200);
+  }
+
+  /** Rows whose cells are a function of the number of later ones. */
+  private static String rows(
+      String station, long age, long interval, int count, IntFunction<Object> cells) {
+    return IntStream.range(0, count)
+        .mapToObj(
+            i ->
+                "%s,%s,%s\n"
+                    .formatted(
+                        station.replace('/', ','),
+                        NOW.minusSeconds(age + i * interval),
+                        cells.apply(i)))
+        .collect(Collectors.joining());
+  }
+
+  private static void temperatures(String station, long age, long interval, int count) {
+    put(
+        "network,station,time,air_temperature[Cel]\n"
+            + rows(station, age, interval, count, i -> 5 + i % 3));
+  }
+
+  private static void edit(String station, String change) {
+    String[] key = station.split("/", -1);
+    String body =
+        "{\"edits\":[{\"network\":\"%s\",\"station\":\"%s\",\"reason\":\"visit\",%s}]}"
+            .formatted(key[0], key[1], change.replace('\'', '"'));
+    http.send(
+            http.request(
+                    "/mesohub.v1.StationService/Edit",
+                    "authorization",
+                    OPS,
+                    "content-type",
+                    "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body)))
+        .expect(200);
+  }
+
+  private static JsonObject overview(String query) {
+    return new JsonObject(
+        http.get("/overview.json?wait=600&" + query, "authorization", OPS).expect(200).text());
+  }
+
+  private static List<JsonObject> stations(String query) {
+    return overview(query).getJsonArray("stations").stream().map(JsonObject.class::cast).toList();
+  }
+
+  private static List<String> column(String query, String name) {
+    return stations(query).stream().map(row -> String.valueOf(row.getValue(name))).toList();
+  }
+
+  @Test
+  void judgesEachStationByTheClockAndItsOwnInterval() {
+    temperatures("age/OK", 60, 300, 50);
+    temperatures("age/LATE", 1_200, 300, 50);
+    temperatures("age/DAILY", 36 * HOUR, DAY, 50);
+    temperatures("age/WEEKS", 40 * DAY, 600, 50);
+    temperatures("age/YEARS", 1_826 * DAY, HOUR, 50);
+    temperatures("age/AHEAD", 2 * DAY, HOUR, 50);
+    temperatures("age/AHEAD", -400 * DAY, HOUR, 1);
+    temperatures("age/GONE", 9 * DAY, HOUR, 5);
+    edit("age/GONE", "'describe':{'status':'INACTIVE'}");
+    edit("age/NEW", "'describe':{'name':'Peñón'}");
+
+    assertThat(stations("network=age"))
+        .map(
+            row ->
+                tuple(
+                    row.getString("station"),
+                    row.getString("state"),
+                    row.getLong("age"),
+                    row.getLong("interval")))
+        .containsExactly(
+            tuple("AHEAD", "silent", 2 * DAY, HOUR),
+            tuple("WEEKS", "silent", 40 * DAY, 600L),
+            tuple("YEARS", "silent", 1_826 * DAY, HOUR),
+            tuple("LATE", "late", 1_200L, 300L),
+            tuple("DAILY", "ok", 36 * HOUR, DAY),
+            tuple("OK", "ok", 60L, 300L),
+            tuple("NEW", "silent", null, null));
+    assertThat(column("network=age&search=penon", "station")).containsExactly("NEW");
+    assertThat(column("network=age&sort=-age&offset=1&limit=2", "station"))
+        .containsExactly("WEEKS", "AHEAD");
+    JsonObject counted = overview("network=age&state=late,ok&limit=0");
+    assertThat(counted.getInteger("total")).isEqualTo(3);
+    assertThat(counted.getJsonObject("counts").encode())
+        .isEqualTo("{\"ok\":2,\"late\":1,\"silent\":4,\"suspect\":0}");
+    assertThat(
+            new JsonObject(http.get("/pages/holdings", "authorization", OPS).text())
+                .getJsonArray("silent")
+                .encode())
+        .contains("age/WEEKS", "age/YEARS")
+        .doesNotContain("age/DAILY", "age/GONE");
+
+    edit("age/LATE", "'describe':{'attributes':{'interval':'1h'}}");
+    assertThat(column("station=age/LATE", "state")).containsExactly("ok");
+  }
+
+  @Test
+  void showsTheValuesOfAlternatingRowsButNoOldOnes() {
+    put(
+        "network,station,time,air_temperature[[degF]],wind_speed[m/s],relative_humidity[%],BattV[V]\n"
+            + rows(
+                "mix/A",
+                0,
+                300,
+                40,
+                i -> i == 39 ? ",,80," : i % 2 == 0 ? (50 + i) + ",,," : ",3.5,,12.4"));
+    assertThat(
+            http.get(
+                    "/overview.csv?network=mix&wait=600&var=temp,wind_speed,RELH",
+                    "authorization",
+                    OPS)
+                .text())
+        .isEqualTo(
+            """
+            network,station,name,state,time,age[s],interval[s],air_temperature[[degF]],wind_speed[m/s],relative_humidity[%],\
+            today_min[[degF]],today_max[[degF]],today_rain[mm],zone,battery,battery_unit,findings,latitude[deg],longitude[deg],elevation[m]
+            mix,A,,ok,2024-03-10T12:00:00Z,0,300,50,3.5,,50,88,,UTC,12.4,V,,,,
+            """);
+    assertThat(column("network=mix&units=metric", "air_temperature")).containsExactly("10");
+  }
+
+  @Test
+  void aStuckSensorIsSuspectUntilItIsFlagged() {
+    put(
+        "network,station,time,air_temperature[Cel]\n"
+            + rows("stuck/NOW", 0, HOUR, 120, i -> i < 30 ? 4.3 : 3 + i % 7 / 10.0)
+            + rows("stuck/PAST", 0, HOUR, 120, i -> i > 20 && i < 50 ? 4.3 : 3 + i % 7 / 10.0));
+    assertThat(column("network=stuck", "state")).containsExactly("suspect", "ok");
+    assertThat(column("station=stuck/NOW", "findings").get(0))
+        .contains("air_temperature: persistence since 2024-03-09T07:00:00Z");
+
+    String period = "'fromUs':" + NOW.minusSeconds(30 * HOUR).getEpochSecond() * 1_000_000;
+    edit("stuck/NOW", period + ",'flag':{'variable':'air_temperature','grade':'SUSPECT'}");
+    assertThat(column("network=stuck", "state")).containsExactly("ok", "ok");
+    edit("stuck/NOW", period + ",'flag':{'variable':'air_temperature','grade':'BAD'}");
+    assertThat(stations("station=stuck/NOW"))
+        .map(
+            row ->
+                tuple(
+                    row.getString("state"),
+                    row.getValue("air_temperature"),
+                    row.getValue("today_max")))
+        .containsExactly(tuple("ok", null, null));
+  }
+
+  @Test
+  void aRenamedStationContinuesUnderEitherId() {
+    temperatures("moved/OLD", 2 * HOUR, 600, 40);
+    assertThat(column("network=moved", "state")).containsExactly("silent");
+    edit("moved/OLD", "'rename':'NEW'");
+    assertThat(column("station=moved/OLD", "station")).containsExactly("NEW");
+    temperatures("moved/OLD", 0, 600, 1);
+    assertThat(column("station=moved/NEW", "age")).containsExactly("0");
+  }
+
+  @Test
+  void aLimitedTokenSeesOnlyItsNetworks() {
+    temperatures("open/A", 0, 600, 5);
+    put("network,station,time,hidden_depth[m]\n" + rows("secret/B", 0, 600, 5, i -> i));
+    var guest = Map.of("authorization", "Bearer guest-token");
+    List<OverviewResponse> pages =
+        NodeFixture.await(
+            node.call(
+                OverviewServiceGrpcClient.List,
+                List.of(OverviewRequest.getDefaultInstance()),
+                guest));
+    assertThat(pages.get(0).getHeader().getCountsMap())
+        .containsEntry("ok", 1)
+        .containsEntry("silent", 0);
+    assertThat(pages.get(0).getRowsList())
+        .map(row -> OverviewCodec.cells(row).subList(0, 4))
+        .containsExactly(List.of("open", "A", "", "ok"));
+    http.get("/overview.csv?network=secret", "authorization", "Bearer guest-token").expect(403);
+    http.get("/overview.csv?var=hidden_depth", "authorization", "Bearer guest-token").expect(400);
+    assertThat(column("network=secret&var=hidden_depth", "hidden_depth")).containsExactly("0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"state=dead", "sort=colour", "limit=-1", "wait=601", "units=furlong", "from=2024"})
+  void namesAnInvalidParameter(String parameter) {
+    assertThat(http.get("/overview.csv?" + parameter, "authorization", OPS).expect(400).text())
+        .contains(parameter.startsWith("units") ? "furlong" : parameter.split("=", -1)[0]);
+  }
+}
