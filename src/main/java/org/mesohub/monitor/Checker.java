@@ -77,7 +77,7 @@ final class Checker implements AutoCloseable {
   /** Completes when some stations of a followed board are checked, or that fails or times out. */
   CompletableFuture<Void> await(List<Status> stations, long nowMicros, long timeoutMillis) {
     var waiter = new Waiter(due(stations, nowMicros), new CompletableFuture<>());
-    if (waiter.stations.isEmpty() || timeoutMillis == 0) {
+    if (waiter.stations.isEmpty()) {
       return CompletableFuture.completedFuture(null);
     }
     waiters.add(waiter);
@@ -151,7 +151,8 @@ final class Checker implements AutoCloseable {
     return due.stream().filter(one -> keys.contains(one.key())).toList();
   }
 
-  private boolean isUrgent(Status station) {
+  /** Whether its check is missing or outdated. */
+  boolean isUrgent(Status station) {
     Checked last = results.get(station.key());
     return last == null || last.isOutdatedFor(station);
   }

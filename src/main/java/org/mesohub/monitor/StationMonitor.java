@@ -115,7 +115,14 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       OverviewRequest request, Board board, List<Status> selected, Predicate<String> networks) {
     Predicate<String> stored = name -> visible(board, networks).anyMatch(one -> one.has(name));
     long now = board.timeMicros();
-    return onContext(checker.await(selected, now, request.waitMillis(selected.size())))
+    long waitMillis = request.waitMillis(selected.size());
+    List<Status> awaited =
+        waitMillis == 0
+            ? List.of()
+            : request.waitsForEveryRow(board.stations().size())
+                ? selected
+                : selected.stream().filter(checker::isUrgent).toList();
+    return onContext(checker.await(awaited, now, waitMillis))
         .compose(
             waited ->
                 onWorker(

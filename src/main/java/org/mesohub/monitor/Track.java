@@ -1,11 +1,11 @@
 package org.mesohub.monitor;
 
-import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.overview.Current;
 import org.mesohub.overview.Listing;
 import org.mesohub.overview.Recent;
 import org.mesohub.overview.Status;
@@ -27,12 +27,14 @@ final class Track {
   /** Whether {@link #recent} must be read again. */
   boolean stale = true;
 
+  private String recordedZone;
   private long changed;
   private long revised;
   private @Nullable Status status;
 
   Track(Listing listing, long nowMicros, long version) {
     this.listing = listing;
+    this.recordedZone = listing.recordedZoneAt(nowMicros);
     this.today = new Today(listing.zoneAt(nowMicros), nowMicros);
     revise(version);
   }
@@ -67,9 +69,10 @@ final class Track {
 
   /** Starts another day at midnight, or if the zone has changed. */
   void turnDay(long nowMicros) {
-    ZoneId zone = listing.zoneAt(nowMicros);
-    if (!today.range().contains(nowMicros) || !zone.equals(today.zone())) {
-      today = new Today(zone, nowMicros);
+    String recorded = listing.recordedZoneAt(nowMicros);
+    if (!today.range().contains(nowMicros) || !recorded.equals(recordedZone)) {
+      recordedZone = recorded;
+      today = new Today(listing.zoneAt(nowMicros), nowMicros);
       status = null;
     }
   }
@@ -118,14 +121,14 @@ final class Track {
                 .anyMatch(id -> target.overlaps(new Target(id, null, Target.ANY, Target.ANY))));
   }
 
-  Status status() {
+  Status status(Current.Factory values) {
     if (status == null) {
       status =
           new Status(
               listing,
               recent.lastMicros(),
               recent.intervalMicros(),
-              recent.current(),
+              values.of(recent.current()),
               today.figures(),
               rules.stream().filter(rule -> rule.change() instanceof Change.Flag).toList(),
               changed,

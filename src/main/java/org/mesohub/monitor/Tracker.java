@@ -11,6 +11,7 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.overview.Current;
 import org.mesohub.overview.Listing;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Selection;
@@ -52,14 +53,15 @@ final class Tracker {
         applyRules(state);
       }
       crossHorizon(horizon);
-      tracks.values().forEach(track -> track.turnDay(nowMicros));
       addRows(snapshot, before.commit(), nowMicros);
     }
     tracks.values().forEach(track -> track.turnDay(nowMicros));
     TrackReads.refresh(snapshot, tracks.values(), nowMicros);
     horizonMicros = horizon;
     basis = state;
-    return new Board(tracks.values().stream().map(Track::status).toList(), nowMicros);
+    var values = new Current.Factory();
+    return new Board(
+        tracks.values().stream().map(track -> track.status(values)).toList(), nowMicros);
   }
 
   /** Frees the state; the next update reads everything. */

@@ -54,8 +54,13 @@ public record Listing(
 
   /** The zone of the statistics of a day: the recorded one, else UTC. */
   public ZoneId zoneAt(long timeMicros) {
-    String recorded = history.at(timeMicros).timeZone();
-    return Today.ZONES.of(key, recorded.isEmpty() ? timeZone() : recorded, Double.NaN);
+    return Today.ZONES.of(key, recordedZoneAt(timeMicros), Double.NaN);
+  }
+
+  /** Empty if unknown. */
+  public String recordedZoneAt(long timeMicros) {
+    String dated = history.at(timeMicros).timeZone();
+    return dated.isEmpty() ? timeZone() : dated;
   }
 
   /** The attribute {@code interval}, such as {@code 10min}; 0 unless it is a duration. */

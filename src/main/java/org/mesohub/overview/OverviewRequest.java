@@ -45,6 +45,9 @@ public record OverviewRequest(
 
   private static final int WAITED_STATIONS_MAX = 1_000;
 
+  /** With more stations in the cluster, a check of every new row takes too long to wait for. */
+  private static final int FEW_STATIONS_MAX = 100;
+
   public OverviewRequest {
     refuse(variables.size() > VARIABLES_MAX, "var: name at most " + VARIABLES_MAX + " variables");
     refuse(
@@ -91,6 +94,11 @@ public record OverviewRequest(
   /** The time to wait for the checks of some stations. */
   public long waitMillis(int stations) {
     return waitMillis >= 0 ? waitMillis : stations <= WAITED_STATIONS_MAX ? WAIT_MS : 0;
+  }
+
+  /** Whether it also waits for checks that lag by only a few appended rows. */
+  public boolean waitsForEveryRow(int allStations) {
+    return waitMillis >= 0 || allStations <= FEW_STATIONS_MAX;
   }
 
   /** The test of all filters but the state. A station is also found by its former ids. */

@@ -8,18 +8,14 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.observation.Column;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.PlainNames;
@@ -52,9 +48,6 @@ public final class OverviewTable {
   private static final List<State> URGENCY =
       List.of(State.SILENT, State.SUSPECT, State.LATE, State.OK);
 
-  /** The names that loggers and consoles give a battery's column. */
-  private static final Pattern BATTERY = Pattern.compile("(?i).*batt.*|v_?bat.*|bat(_.*|v)?|volt");
-
   private record Field(Heading heading, Function<Report, @Nullable Object> cell) {}
 
   private record Keyed(Report report, @Nullable Object key) {}
@@ -63,7 +56,6 @@ public final class OverviewTable {
   private final List<Report> selected;
   private final long nowMicros;
   private final List<Field> fields = new ArrayList<>();
-  private final Map<String, Boolean> batteries = new ConcurrentHashMap<>();
 
   /**
    * Throws {@link InvalidQueryException} for an unknown variable or column.
@@ -156,9 +148,11 @@ public final class OverviewTable {
         row -> {
           double value = number.applyAsDouble(row.status().today());
           String stored = storedUnit.apply(row.status().today());
-          return Double.isNaN(value) || !Units.convertible(stored, unit)
-              ? Double.NaN
-              : Math.rint(Units.convert(value, stored, unit) * 1e6) / 1e6;
+          if (!stored.equals(unit)) {
+            value =
+                Units.convertible(stored, unit) ? Units.convert(value, stored, unit) : Double.NaN;
+          }
+          return Math.rint(value * 1e6) / 1e6;
         });
   }
 
@@ -176,12 +170,8 @@ public final class OverviewTable {
                 .orElse(null));
   }
 
-  /** A voltage says more than a level or a warning bit. */
-  private Optional<Value> battery(Report row) {
-    Predicate<Column> named =
-        column -> batteries.computeIfAbsent(column.variable(), BATTERY.asMatchPredicate()::test);
-    Value volts = row.status().value(column -> column.unit().endsWith("V") && named.test(column));
-    return Optional.ofNullable(volts != null ? volts : row.status().value(named));
+  private static Optional<Value> battery(Report row) {
+    return Optional.ofNullable(row.status().current().battery());
   }
 
   /** The names of the columns for a requested name. */
@@ -209,14 +199,9 @@ public final class OverviewTable {
    * @param name a variable, or one of its columns as tables name it
    */
   private Field current(String name) {
-    var matches = new ConcurrentHashMap<Column, Boolean>();
-    Function<Column, Boolean> test =
-        column -> column.variable().equals(name) || VariableNames.of(column).equals(name);
-    Predicate<Column> columns =
-        column -> name.startsWith(column.variable()) && matches.computeIfAbsent(column, test);
     Function<Report, String> storedUnit =
         row -> {
-          Value value = row.status().value(columns);
+          Value value = row.status().current().get(name);
           return value == null ? "" : value.column().unit();
         };
     String unit =
@@ -224,7 +209,7 @@ public final class OverviewTable {
     return new Field(
         new Heading(name, Kind.NUMBER, unit),
         row -> {
-          Value value = row.status().value(columns);
+          Value value = row.status().current().get(name);
           return value == null ? null : known(value.in(unit));
         });
   }

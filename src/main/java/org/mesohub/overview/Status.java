@@ -2,12 +2,8 @@ package org.mesohub.overview;
 
 import java.util.List;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
-import org.mesohub.query.VariableNames;
 import org.mesohub.station.Edit;
 
 /**
@@ -15,7 +11,6 @@ import org.mesohub.station.Edit;
  *
  * @param lastMicros of its last row before the horizon; Long.MIN_VALUE for none
  * @param gapMicros its observed interval; 0 if unknown
- * @param current the preferred columns first
  * @param flags those in force
  * @param changed the version of its last change
  * @param revised the version of its last change that did more than append rows
@@ -25,7 +20,7 @@ public record Status(
     Listing listing,
     long lastMicros,
     long gapMicros,
-    List<Value> current,
+    Current current,
     Today.Figures today,
     List<Edit> flags,
     long changed,
@@ -40,12 +35,7 @@ public record Status(
 
   /** Whether it has values of a variable, or a current one in a column of that name. */
   public boolean has(String name) {
-    return listing.variables().contains(name)
-        || value(
-                column ->
-                    name.startsWith(column.variable()) && VariableNames.of(column).equals(name))
-            != null
-        || value(column -> column.variable().equals(name)) != null;
+    return listing.variables().contains(name) || current.get(name) != null;
   }
 
   /** The recorded interval, else the observed one. */
@@ -54,19 +44,9 @@ public record Status(
     return recorded > 0 ? recorded : gapMicros;
   }
 
-  /** The preferred current value in some columns. */
-  @Nullable Value value(Predicate<Column> columns) {
-    for (Value value : current) {
-      if (columns.test(value.column())) {
-        return value;
-      }
-    }
-    return null;
-  }
-
   /** A coordinate: that of its last rows, else the listed one; NaN if unknown. */
   double coordinate(String variable, String unit, String listed) {
-    Value own = value(column -> column.variable().equals(variable));
+    Value own = current.get(variable);
     return own == null ? Listing.number(listed) : own.in(unit);
   }
 
@@ -81,7 +61,7 @@ public record Status(
   /** Its listing, extended to the rows that were appended since. */
   public Listing extendedListing() {
     var variables = new TreeSet<>(listing.variables());
-    current.forEach(value -> variables.add(value.column().variable()));
+    current.variables().forEach(variables::add);
     long end = Math.max(lastMicros, listing.lastMicros());
     return new Listing(
         key(),

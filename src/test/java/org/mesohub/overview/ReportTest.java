@@ -22,7 +22,7 @@ class ReportTest {
         new Listing(KEY, Description.NONE, 0, lastMicros, 9, List.of(), List.of(), History.NONE),
         lastMicros,
         300_000_000,
-        List.of(),
+        new Current.Factory().of(List.of()),
         new Today(ZoneOffset.UTC, NOW).figures(),
         List.of(),
         changed,
