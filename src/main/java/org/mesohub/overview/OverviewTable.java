@@ -84,7 +84,7 @@ public final class OverviewTable {
     int values = fields.size();
     addToday();
     addBattery();
-    add("findings", Kind.PHRASES, "", Report::findings);
+    add("findings", Kind.PHRASES, "", OverviewTable::findings);
     number("latitude", "deg", row -> row.status().latitude());
     number("longitude", "deg", row -> row.status().longitude());
     number(
@@ -99,6 +99,11 @@ public final class OverviewTable {
         }
       }
     }
+  }
+
+  /** An outdated check that found nothing must not look like a passed one. */
+  private static @Nullable List<String> findings(Report row) {
+    return row.unchecked() && List.of().equals(row.findings()) ? null : row.findings();
   }
 
   /** Rows that are stamped ahead of the clock, as those of a daily table are, have no age yet. */
