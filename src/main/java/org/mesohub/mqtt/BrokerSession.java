@@ -176,16 +176,15 @@ final class BrokerSession {
     return opened
         .subscribe(filters)
         .compose(sent -> granted.future())
-        .andThen(
-            levels -> {
-              if (levels.succeeded()) {
-                checkGranted(levels.result());
-              }
-            })
-        .compose(levels -> unsubscribeOthers(opened, List.copyOf(filters.keySet())));
+        .compose(this::checkGranted)
+        .compose(checked -> unsubscribeOthers(opened, List.copyOf(filters.keySet())));
   }
 
-  private void checkGranted(List<Integer> levels) {
+  /** Fails if no subscription was granted. */
+  private Future<Void> checkGranted(List<Integer> levels) {
+    if (levels.stream().allMatch(level -> level >= SUBSCRIPTION_REFUSED)) {
+      return Future.failedFuture("the broker refused every topic; check the user's rights there");
+    }
     for (int i = 0; i < Math.min(levels.size(), broker.subscriptions().size()); i++) {
       String topic = broker.subscriptions().get(i).topic();
       if (levels.get(i) >= SUBSCRIPTION_REFUSED) {
@@ -200,6 +199,7 @@ final class BrokerSession {
                 .formatted(topic));
       }
     }
+    return Future.succeededFuture();
   }
 
   /** Removes the filters of an earlier configuration from the session, as far as possible. */
