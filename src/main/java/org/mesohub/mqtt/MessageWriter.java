@@ -59,7 +59,7 @@ final class MessageWriter {
   /** Halves a put that is refused, until the messages at fault are alone. */
   private Future<?> write(Subscription subscription, List<Decoded> messages) {
     return put(subscription, messages)
-        .map(outcome -> outcome.rejected() == 0 ? "" : rejection(outcome))
+        .map(outcome -> outcome.rejected() == 0 ? "" : "a row was rejected; see mesohub rejects")
         .transform(
             result -> {
               if (result.succeeded() && result.result().isEmpty()) {
@@ -84,13 +84,6 @@ final class MessageWriter {
                   .compose(done -> write(subscription, messages.subList(half, messages.size())))
                   .mapEmpty();
             });
-  }
-
-  private static String rejection(PutOutcome outcome) {
-    return outcome.firstRejects().stream()
-        .map(reject -> reject.reason())
-        .findFirst()
-        .orElse("a row was rejected");
   }
 
   private Future<PutOutcome> put(Subscription subscription, List<Decoded> messages) {
