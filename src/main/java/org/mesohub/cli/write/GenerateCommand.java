@@ -18,10 +18,9 @@ import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.cli.terminal.QuietOption;
 import org.mesohub.format.GeneratedParts;
 import org.mesohub.format.MesoWestGenerator;
-import org.mesohub.format.generate.Mesonet;
-import org.mesohub.format.generate.PlantedFault;
+import org.mesohub.format.MesonetGenerator;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.TimeRange;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -161,11 +160,10 @@ public final class GenerateCommand implements Callable<Integer> {
       throw CliException.usage(
           "--mesonet cannot begin before 1970; use a later --to or fewer --days");
     }
-    Mesonet network;
+    int count = given("--stations") ? stations : MESONET_STATIONS;
+    MesonetGenerator network;
     try {
-      network =
-          new Mesonet(
-              seed, given("--stations") ? stations : MESONET_STATIONS, intervalMinutes, end);
+      network = new MesonetGenerator(seed, count, intervalMinutes, new TimeRange(start, end));
     } catch (IllegalArgumentException e) {
       throw CliException.usage("--interval " + intervalMinutes + ": " + e.getMessage());
     }
@@ -174,9 +172,9 @@ public final class GenerateCommand implements Callable<Integer> {
     for (int minutes : network.intervals()) {
       write(
           "weather-" + minutes + "min.csv",
-          out -> rowsWritten += network.writeReports(minutes, start, out));
+          out -> rowsWritten += network.writeReports(minutes, out));
     }
-    report(network.faultsSince(start));
+    report(network.faults());
   }
 
   private void createFolder() {
@@ -187,7 +185,7 @@ public final class GenerateCommand implements Callable<Integer> {
     }
   }
 
-  private void report(List<PlantedFault> faults) {
+  private void report(List<String> faults) {
     if (!quiet.quiet) {
       console.line(
           Numbers.grouped(rowsWritten)
@@ -198,16 +196,7 @@ public final class GenerateCommand implements Callable<Integer> {
       if (!faults.isEmpty()) {
         console.line("Planted faults:");
       }
-      for (PlantedFault fault : faults) {
-        console.line(
-            "  %s/%s  %-12s  %s %s"
-                .formatted(
-                    Mesonet.NETWORK,
-                    fault.station().id(),
-                    fault.station().name(),
-                    fault.kind().phrase,
-                    Timestamps.format(fault.fromMicros())));
-      }
+      faults.forEach(fault -> console.line("  " + fault));
     }
   }
 
