@@ -16,6 +16,7 @@ import org.mesohub.station.Description;
 import org.mesohub.station.History;
 import org.mesohub.station.Located;
 import org.mesohub.station.Period;
+import org.mesohub.statistics.StationZones;
 
 /**
  * A station as a listing describes it.
@@ -54,7 +55,7 @@ public record Listing(
 
   /** The zone of the statistics of a day: the recorded one, else UTC. */
   public ZoneId zoneAt(long timeMicros) {
-    return Today.ZONES.of(key, recordedZoneAt(timeMicros), Double.NaN);
+    return StationZones.recordedOrUtc(key, recordedZoneAt(timeMicros));
   }
 
   /** Empty if unknown. */

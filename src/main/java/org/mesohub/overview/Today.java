@@ -20,11 +20,11 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VariableNames;
+import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.precipitation.Reports;
-import org.mesohub.statistics.time.ZoneChoice;
 
 /**
  * The extremes and the rain of a station's local day. They are results of statistics. Later rows
@@ -32,8 +32,6 @@ import org.mesohub.statistics.time.ZoneChoice;
  */
 @Internal(shared = true)
 public final class Today {
-  private static final String ZONE_RULE = "station,UTC";
-  static final ZoneChoice ZONES = ZoneChoice.parse(ZONE_RULE);
   static final String TEMPERATURE = "air_temperature";
   private static final List<String> EXTREMES = Subject.extremes(TEMPERATURE);
 
@@ -57,7 +55,7 @@ public final class Today {
       options.selection = selection;
       options.variables = List.of(variable);
       options.statistics = statistics;
-      options.zone = ZONE_RULE;
+      options.zone = StationZones.RECORDED_OR_UTC;
       return options;
     }
   }

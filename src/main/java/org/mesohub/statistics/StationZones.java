@@ -1,5 +1,6 @@
 package org.mesohub.statistics;
 
+import java.time.ZoneId;
 import java.util.List;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
@@ -12,7 +13,17 @@ import org.mesohub.statistics.time.ZoneChoice;
 /** Finds the zone and longitude that a station had in the range of a request. */
 @Internal(shared = true)
 public final class StationZones {
+  /** The option {@code zone} that chooses as {@link #recordedOrUtc} does. */
+  public static final String RECORDED_OR_UTC = "station,UTC";
+
+  private static final ZoneChoice CHOICE = ZoneChoice.parse(RECORDED_OR_UTC);
+
   private StationZones() {}
+
+  /** The zone that a station's records name; UTC for an empty or invalid name. */
+  public static ZoneId recordedOrUtc(StationKey key, String recorded) {
+    return CHOICE.of(key, recorded, Double.NaN);
+  }
 
   /**
    * Throws {@link InvalidQueryException} if the requested zone of the station changed in the range.
