@@ -30,13 +30,14 @@ for path, calls in description["paths"].items():
         request = requests.Request(method.upper(), base + path.format(**examples(call, "path")), params=examples(call, "query"), json=body)
         if "$ref" in call.get("requestBody", {}):
             content = description["components"]["requestBodies"][call["requestBody"]["$ref"].split("/")[-1]]["content"]
-            request.data = content["text/csv"]["example"].encode()
-            request.headers["content-type"] = "text/csv"
+            kind = next(iter(content))
+            request.data = content[kind]["example"].encode()
+            request.headers["content-type"] = kind
         prepared = request.prepare()
         api.validate_request(RequestsOpenAPIRequest(prepared))
         with requests.Session() as session, session.send(prepared, stream=True, timeout=60) as answer:
-            assert answer.status_code == 200, (prepared.url, answer.text)
-            if not answer.headers["content-type"].startswith("text/event-stream"):  # that has no end
+            assert answer.status_code == (204 if "204" in call["responses"] else 200), (prepared.url, answer.text)
+            if not answer.headers.get("content-type", "").startswith("text/event-stream"):  # that has no end
                 api.validate_response(RequestsOpenAPIRequest(prepared), RequestsOpenAPIResponse(answer))
         made += 1
 print(f"openapi-core: {made} calls")
