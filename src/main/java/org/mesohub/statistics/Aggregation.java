@@ -48,7 +48,7 @@ public final class Aggregation {
   private final AdjustedPeriods adjusted;
   private final Map<StationKey, StationFacts> facts = new HashMap<>();
   private final Map<StationKey, @Nullable Series[]> stations = new HashMap<>();
-  private final Map<ZoneId, Periods> calendars = new HashMap<>();
+  private final Map<Calendar, Periods> calendars = new HashMap<>();
   private final Deque<Supplier<Iterator<StatisticsRow>>> pending = new ArrayDeque<>();
   private @Nullable Iterator<StationKey> remaining;
   private Iterator<StatisticsRow> current = Collections.emptyIterator();
@@ -125,14 +125,16 @@ public final class Aggregation {
     }
   }
 
+  private record Calendar(ZoneId zone, boolean isFallback) {}
+
   private Periods periods(StationKey station) {
     StationFacts known = facts.get(station);
     ZoneChoice choice = request.timing().zone();
+    String listed = known == null ? "" : known.zone();
+    double longitude = known == null ? Double.NaN : known.longitude();
     return calendars.computeIfAbsent(
-        known == null
-            ? choice.of(station, "", Double.NaN)
-            : choice.of(station, known.zone(), known.longitude()),
-        request.timing()::in);
+        new Calendar(choice.of(station, listed, longitude), choice.fallsBack(listed, longitude)),
+        key -> request.timing().in(key.zone, key.isFallback));
   }
 
   /** The next result rows, once all input was added; fewer than {@code count} only at the end. */

@@ -30,10 +30,17 @@ record Timing(
   private static final TimeRange NONE = new TimeRange(0, 0);
 
   Periods in(ZoneId chosen) {
+    return in(chosen, false);
+  }
+
+  /**
+   * @param isFallback whether the zone stands in for one that the station lacks
+   */
+  Periods in(ZoneId chosen, boolean isFallback) {
     // A spreadsheet takes a bare -07:00 for a formula.
     ZoneId named = chosen instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : chosen;
     return new Periods(every, named, dayStart, range(chosen, chosen), fromStart)
-        .asRequested(zoneStated, now);
+        .asRequested(zoneStated && !isFallback, now);
   }
 
   /** The clock is rounded down, so that results can be cached. */

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.Seeds;
+import org.mesohub.observation.Timestamps;
 
 /** Each kind of report is simulated from known rain, which the totals must recover. */
 class PrecipitationTest {
@@ -236,6 +238,86 @@ class PrecipitationTest {
     StatisticsRow row = data.run("var=precipitation&every=all&zone=UTC").get(0);
     assertThat(row.values()[0]).as(name).isEqualTo(millimetres);
     assertThat(row.coverage() == 1).as(name + ": " + row.coverage()).isEqualTo(certain);
+  }
+
+  /** The counter resets at 07 UTC, and then regains its level in one step. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "&zone=UTC", "&zone=station,UTC", "&zone=-07:00"})
+  void aResetIsNoOutageWhereTheRunningTotalRises(String zone) {
+    for (int minute = 0; minute <= DAY; minute += 20) {
+      long time = START + minute * 60_000_000L;
+      boolean wet = minute >= 120 && minute != 440;
+      data.add(Observations.STATION, time, LOCAL, wet ? "7.6" : "0");
+      data.add(
+          Observations.STATION,
+          time,
+          GAUGE,
+          minute < 120 ? "100" : minute < 460 ? "107.6" : "115.2");
+    }
+    assertThat(data.run("var=precipitation&every=all" + zone).get(0).values()[0]).isEqualTo(15.2);
+  }
+
+  @Test
+  void aFallThatMayBeTheResetIsNotCovered() {
+    data.add(LOCAL, "1T05:00=0 1T06:00=8 1T07:00=8 1T08:00=0 1T09:00=8 1T10:00=8");
+    assertThat(
+            data.lines(
+                "var=precipitation&stat=sum&from=2020-03-01T06:00Z&to=2020-03-01T10:00Z&every=all"))
+        .singleElement()
+        .asString()
+        .endsWith("[0.0] 0.5");
+  }
+
+  /** As the overview asks, before the day's reset has been seen. */
+  @Test
+  void aFallbackZoneIsNotTheZoneOfTheReset() {
+    data.add(LOCAL, "1T20:00=0 1T21:00=8 1T22:00=8 1T23:00=8 2T00:00=8 2T01:00=9");
+    assertThat(data.run("var=precipitation&zone=station,UTC"))
+        .map(row -> row.values()[0])
+        .containsExactly(8d, 1d);
+  }
+
+  /**
+   * Both counters of a console in any zone, which is not recorded, with an outage across one reset.
+   * Only a regular step in which the counter resets without halving may lose rain.
+   */
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void consolesOfAnUnknownZone(int seed) {
+    Random random = rain(seed);
+    for (int reset : new int[] {0, 420, 600, 840, 1_110, 1_380}) {
+      int step = 5 + random.nextInt(16);
+      int outage = reset + (3 + random.nextInt(6)) * DAY - random.nextInt(200);
+      int from = 2 * DAY / step * step;
+      int to = 10 * DAY / step * step;
+      int hidden = 0;
+      for (int minute = step, last = 0, level = 0; minute <= DAYS * DAY; minute += step) {
+        if (minute < outage || minute > outage + 240) {
+          int since = Math.max(0, minute - 1 - Math.floorMod(minute - 1 - reset, DAY));
+          report(LOCAL, minute, since);
+          report(GAUGE, minute, 0);
+          int today = fallen[minute] - fallen[since];
+          if (since >= last && 2 * today >= level && minute > from && minute <= to) {
+            int lost = fallen[minute] - fallen[last] - (today - level);
+            hidden += minute - last == step || lost <= 5 ? lost : 0;
+          }
+          last = minute;
+          level = today;
+        }
+      }
+      String range =
+          "&from=%s&to=%s"
+              .formatted(
+                  Timestamps.format(START + from * 60_000_000L),
+                  Timestamps.format(START + to * 60_000_000L));
+      for (String zone : List.of("", "&zone=station,UTC", "&zone=UTC")) {
+        assertThat(data.run("var=precipitation&every=all" + range + zone).get(0).values()[0])
+            .as("reset at minute %s, step %s, %s", reset, step, zone)
+            .isBetween(
+                (fallen[to] - fallen[from] - hidden) / 10.0, (fallen[to] - fallen[from]) / 10.0);
+      }
+      data.rows.clear();
+    }
   }
 
   @Test

@@ -10,6 +10,12 @@ import org.mesohub.statistics.time.Micros;
  * wetter than the old one ended, is the reset assumed.
  */
 final class DailyCounter extends Counter {
+  /**
+   * Microseconds that a reset leaves uncovered at least. Rain between the last reading and the
+   * reset is in no reading, and another kind of report can supply it only into a gap.
+   */
+  static final long RESET_GAP = 1;
+
   private final ZoneId zone;
   private final boolean stated;
 
@@ -54,10 +60,12 @@ final class DailyCounter extends Counter {
     }
     boolean newDay = last <= midnight;
     if (isFall(mark, value) || (newDay && value < mark && (zoneKnown || value < mark - JITTER))) {
-      boolean expected = newDay || time == nextMidnight;
+      // A reset that was seen is known only to within a step.
+      boolean expected =
+          newDay || time == nextMidnight || (lag != 0 && last - midnight <= time - last);
       int change = nextChange(JITTER);
       if (!expected && isOutage(change)) {
-        return skipTo(change, stated || isSoon(change));
+        return skipTo(change, stated || (isSoon(change) && !mayReset(time)));
       }
       if (!expected
           && zoneKnown
@@ -72,6 +80,9 @@ final class DailyCounter extends Counter {
           && last - midnight > Micros.LAG
           && nextMidnight - time > Micros.LAG) {
         doubt(); // the zeros may be an outage that lasts until the reset
+      }
+      if (!stated && time - last > Micros.LAG && last != midnight && !(expected && zoneKnown)) {
+        doubt(); // what fell between the last reading and the reset is unknown
       }
       // Away from midnight, a fall that ends above zero may be a correction.
       boolean ambiguous = !expected && value > JITTER && time - last <= Micros.HOUR;
@@ -102,10 +113,19 @@ final class DailyCounter extends Counter {
   /** Whether a fall is taken back in one step, at this position, before the day ends. */
   private boolean isOutage(int change) {
     double next = readings.value(change);
-    if (change == 0 || (!isSoon(change) && readings.time(change) > nextMidnight)) {
+    if (change == 0
+        || (!isSoon(change) && readings.time(change) > nextMidnight)
+        || readings.value(change - 1) > readings.value(0)) {
       return false;
     }
     return isResetTimeKnown() ? next >= mark : isBack(next, mark);
+  }
+
+  /** Whether the step that ends at a time may contain the reset. */
+  private boolean mayReset(long time) {
+    return !(zoneKnown || isResetTimeKnown())
+        || last - midnight <= Micros.LAG
+        || nextMidnight - time <= Micros.LAG;
   }
 
   /** A fall to zero disproves a rise only where it cannot be the reset. */
@@ -147,11 +167,17 @@ final class DailyCounter extends Counter {
 
   private void restart() {
     mark = 0;
-    last = zoneKnown ? Math.max(last, midnight) : last;
+    last = Math.max(stated ? last : last + RESET_GAP, zoneKnown ? midnight : last);
   }
 
   private static boolean isFall(double before, double after) {
     return after < Math.min(before - JITTER, 0.75 * before) || after < before / 2;
+  }
+
+  /** Whether a fall at this position would not be the next midnight's. */
+  private boolean isOtherReset(int index) {
+    return readings.time(index - 1) <= midnight + window
+        || readings.time(index) < nextMidnight - Micros.HOUR / 2;
   }
 
   private boolean hasHiddenReset(double value) {
@@ -161,8 +187,10 @@ final class DailyCounter extends Counter {
     if (lastFall > midnight - window) {
       return false;
     }
-    for (int i = 1; i < readings.size() && readings.time(i - 1) <= midnight + window; i++) {
-      if ((!stated || readings.time(i) < nextMidnight)
+    // In another zone, the counter may reset at any time of this day.
+    long until = stated ? midnight + window : nextMidnight;
+    for (int i = 1; i < readings.size() && readings.time(i - 1) <= until; i++) {
+      if ((stated ? readings.time(i) < nextMidnight : isOtherReset(i))
           && isFall(readings.value(i - 1), readings.value(i))) {
         return false;
       }

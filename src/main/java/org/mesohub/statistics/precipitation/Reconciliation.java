@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Micros;
@@ -168,6 +169,16 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     if (!gaps.isEmpty() && remainder >= -ROUNDING) {
       return filled(over, inside, gaps, remainder > ROUNDING ? remainder : 0);
     }
+    // A daily counter loses rain in a step that hides its reset, which a running total does not.
+    if (remainder < 0 && inside.stream().allMatch(one -> isTotalOf(one, over))) {
+      return inside;
+    }
+    if (whole
+        && remainder > Counter.JITTER
+        && over.length() > Micros.LAG
+        && inside.stream().allMatch(one -> isTotalOf(over, one))) {
+      return List.of(whole(over, start, end));
+    }
     if (!corrects || Math.abs(remainder) <= ROUNDING) {
       return inside;
     }
@@ -193,6 +204,15 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     return Reports.AUTHORITY.compare(kinds.get(first.kind()), kinds.get(second.kind()));
   }
 
+  /** Whether two amounts are of one gauge: of its running total, and of its daily counter. */
+  private boolean isTotalOf(Amount total, Amount daily) {
+    Column first = kinds.get(total.kind());
+    Column second = kinds.get(daily.kind());
+    return first.variable().equals(Reports.GAUGE)
+        && second.variable().equals(PlainNames.SINCE_LOCAL_MIDNIGHT)
+        && first.sensor() == second.sensor();
+  }
+
   /** Observers and archives correct these, and leave the hours as they were reported. */
   private boolean isDailySummary(Amount amount) {
     return !longer.rolling
@@ -211,8 +231,8 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
   private Amount whole(Amount over, long start, long end) {
     long early = Math.min(EARLY, over.length() / 100);
     long to = next != null && next.start() <= end + early ? next.start() : end;
-    long from =
-        lastEnd >= start - early ? lastEnd : start - Math.min(early, Math.max(0, over.end() - to));
+    boolean joins = lastEnd >= start - early && lastEnd != start - DailyCounter.RESET_GAP;
+    long from = joins ? lastEnd : start - Math.min(early, Math.max(0, over.end() - to));
     if (isDailySummary(over) && fitsDay(over)) {
       from = Math.min(from, to - over.length()); // whatever the minutes of the reports beside it
     }

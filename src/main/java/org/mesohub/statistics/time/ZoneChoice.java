@@ -77,6 +77,13 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
     return fixed;
   }
 
+  /** Whether {@link #of} gives the fixed zone because the station has none of its own. */
+  public boolean fallsBack(String listedZone, double longitude) {
+    return dependsOnStation()
+        && !(listed && valid(listedZone) != null)
+        && !(solar && Math.abs(longitude) <= 180);
+  }
+
   private static @Nullable ZoneId valid(String name) {
     try {
       return name.isEmpty() ? null : ZoneId.of(name);
