@@ -115,7 +115,11 @@ public final class ConfigFile {
       root = masked == null ? null : variables.expand(masked);
     } catch (MarkedYAMLException e) {
       int line = e.getProblemMark() == null ? 0 : e.getProblemMark().getLine() + 1;
-      problems.add(new ConfigProblem(line, "", "not valid YAML: " + e.getProblem()));
+      // An unquoted secret that begins with * or ! is taken for an alias or a tag.
+      String problem =
+          String.valueOf(e.getProblem())
+              .replaceFirst("(undefined alias|undefined tag handle|tag is not allowed).*", "$1");
+      problems.add(new ConfigProblem(line, "", "not valid YAML: " + problem));
     } catch (YAMLException e) {
       problems.add(new ConfigProblem(0, "", "not valid YAML: " + e.getMessage()));
     }
@@ -125,6 +129,7 @@ public final class ConfigFile {
     }
     T config = read.apply(new Section("", root, problems));
     if (!problems.isEmpty()) {
+      problems.replaceAll(SenderReader::withoutKey);
       problems.sort(Comparator.comparingInt(ConfigProblem::line));
       throw new ConfigException(source, problems);
     }

@@ -92,13 +92,27 @@ final class SenderReader {
     try {
       Optional<String> key = KEY.parse().apply(Files.readString(folder.resolve(file)).strip());
       if (key.isEmpty()) {
-        item.problem("keyFile", file + " does not hold a key; expected " + KEY.expected());
+        item.problem("keyFile", "the file does not hold a key; expected " + KEY.expected());
       }
       return key.orElse(null);
     } catch (IOException e) {
-      item.problem("keyFile", "cannot be read (" + e + "); expected a readable file");
+      String cause = e.getClass().getSimpleName(); // its message has the name, which may be the key
+      item.problem("keyFile", "cannot be read (" + cause + "); expected a readable file");
       return null;
     }
+  }
+
+  /**
+   * Hides what a problem quotes of {@code senders.stations}. A slip such as {@code key:KEY} makes a
+   * key a name or another value; no valid name is as long as a key.
+   */
+  static ConfigProblem withoutKey(ConfigProblem problem) {
+    return !problem.key().startsWith("senders.stations")
+        ? problem
+        : new ConfigProblem(
+            problem.line(),
+            problem.key().replaceFirst("(?s)]\\..{8,}", "].(name not shown)"),
+            problem.message().replaceFirst("(?s)^'.*'; ", "a value that is not shown; "));
   }
 
   static void render(StringBuilder out, SenderSettings settings) {

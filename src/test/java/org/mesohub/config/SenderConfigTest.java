@@ -32,7 +32,11 @@ class SenderConfigTest {
           network: n, station: B, key: XX3 | 8 to 128
           network: n, station: B, key: XX34&5678 | other than &
           network: n, station: B | exactly one of key and keyFile
-          network: n, station: B, keyFile: none | cannot be read
+          network: n, station: B, keyFile: XX345679 | cannot be read
+          network: n, station: B, key:XX345679 | senders.stations[1].(name not shown): unknown key
+          network: n, station: B key XX345679 | senders.stations[1].station: a value that is not shown
+          network: n, station: B, key: *XX345679 | undefined alias
+          network: n, station: B, key: XX345679}, XX345670, { | expected keys with values
           station: B, key: XX3456789 | senders.stations[1].network
           """)
   void errors_never_show_a_key(String entry, String message) {
