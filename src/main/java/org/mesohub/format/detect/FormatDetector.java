@@ -60,7 +60,7 @@ final class FormatDetector {
             .limit(LINES_MAX)
             .map(String::stripTrailing)
             .toList();
-    if (options.profiles().select(LineProtocolReader.FORMAT).equals(options.profiles())
+    if (options.profiles().selected().equals(LineProtocolReader.FORMAT)
         || LineProtocolReader.recognizes(lines)) {
       return new LineProtocolReader(options, sink);
     }

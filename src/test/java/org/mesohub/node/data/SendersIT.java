@@ -28,6 +28,7 @@ import org.mesohub.config.SenderSettings;
 import org.mesohub.format.BadInputTest;
 import org.mesohub.node.CapturedLog;
 import org.mesohub.node.HttpProbe;
+import org.mesohub.node.Logging;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.observation.StationKey;
 import org.mesohub.placement.Member;
@@ -50,7 +51,7 @@ class SendersIT {
     var senders =
         new SenderSettings(
             new HostPort("127.0.0.1", 0),
-            Stream.of("ANY", "INDOOR", "RAIN", "REAL")
+            Stream.of("ANY", "INDOOR", "RAIN", "REAL", "UNDO")
                 .map(id -> new SenderSettings.Console(new StationKey("home", id), "secret-" + id))
                 .toList(),
             "station | id + channel");
@@ -129,6 +130,8 @@ class SendersIT {
   @Test
   void nothingElseIsServedAndNoKeyIsShown() throws Exception {
     try (var log = new CapturedLog()) {
+      Logging.apply("trace", false);
+      http.get("/data/report/secret-ANY?PASSWORD=secret-ANY").expect(404);
       String responses =
           console(follower, "GET /metrics?ID=secret-ANY&PASSKEY=secret-ANY HTTP/1.1\r\n\r\n")
               + console(follower, "GET /?PASSWORD=secret-wrong&tempf=1 HTTP/1.1\r\n\r\n")
@@ -168,6 +171,21 @@ class SendersIT {
             follower.page(
                 "/stats.csv?var=precipitation&station=home/RAIN&every=day&zone=UTC&units=english"))
         .contains("2020-12-31,precipitation,[in_i],0.25,", "2021-01-01,precipitation,[in_i],0.45,");
+  }
+
+  @Test
+  void aReportIsRevertedLikeAnyPut() throws Exception {
+    assertThat(ecowitt("UNDO", "dateutc=2020-01-03+10:00:00&tempf=50")).endsWith("OK");
+    assertThat(ecowitt("UNDO", "dateutc=2020-01-03+10:00:00&tempf=90")).endsWith("OK");
+    JsonObject last =
+        new JsonObject(http.send(http.json("Commits", "{}")).expect(200).text())
+            .getJsonArray("commits")
+            .getJsonObject(0);
+    assertThat(last.getString("principal")).isEqualTo("console:home/UNDO");
+
+    http.send(http.json("Revert", "{\"commit\":" + last.getString("commit") + "}")).expect(200);
+
+    assertThat(rows("home/UNDO")).singleElement().asString().contains("TMPF=50");
   }
 
   @Test
@@ -249,6 +267,7 @@ class SendersIT {
             .formatted(folder.resolve("tokens")));
     try (var node = new NodeFixture(ConfigFile.read(file));
         var log = new CapturedLog()) {
+      Logging.apply("trace", false);
       var probe = new HttpProbe(node.port());
       String line = LINE.formatted("A");
       for (String header :
