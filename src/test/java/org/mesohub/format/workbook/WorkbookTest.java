@@ -74,7 +74,7 @@ public class WorkbookTest {
     return HEADING + row("farm", station, "2024-05-01T12:00:00Z", number(0, "18.5"));
   }
 
-  static String row(String... cells) {
+  public static String row(String... cells) {
     return Stream.of(cells)
         .map(c -> c.startsWith("<") ? c : "<c t='inlineStr'><is><t>" + c + "</t></is></c>")
         .collect(Collectors.joining("", "<row>", "</row>"));
