@@ -202,9 +202,9 @@ http:
 #   - {name: outage, when: silent, for: 2h, networks: [uni], mail: [ops@example.org]}
 # mail: {host: smtp.example.org, from: mesohub@example.org, user: mesohub, passwordFile: smtp.password}
 
-# Subscriptions to MQTT brokers: see docs/MQTT.md.
-# mqtt:
+# Subscriptions to MQTT brokers: see docs/MQTT.md. For example:
 #   - {url: "mqtt://localhost", topic: "rtl_433/+/events", network: home}
+mqtt: []
 
 metrics:
   # Whether /metrics is served.

@@ -31,7 +31,7 @@ final class ConfigReload {
             String.join(", ", change.needRestart()),
             file);
       }
-      LOG.info("reloaded tokens, certificates and log settings from {}", file);
+      LOG.info("reloaded tokens, certificates, alerts, senders and log settings from {}", file);
       Audit.record(
           "reload",
           Audit.SYSTEM,
