@@ -197,12 +197,14 @@ http:
   # mapAttribution: "Example Maps"
 
 # Messages about stations, by webhook or mail: see docs/ALERTS.md.
+alerts: []
 # alerts:
 #   - {name: frost, when: "air_temperature < 0 Cel", webhook: "https://chat.example.org/hooks/abc123"}
 #   - {name: outage, when: silent, for: 2h, networks: [uni], mail: [ops@example.org]}
 # mail: {host: smtp.example.org, from: mesohub@example.org, user: mesohub, passwordFile: smtp.password}
 
 # Subscriptions to MQTT brokers: see docs/MQTT.md. For example:
+mqtt: []
 #   - {url: "mqtt://localhost", topic: "rtl_433/+/events", network: home}
 mqtt: []
 

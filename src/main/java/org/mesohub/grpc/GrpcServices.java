@@ -131,7 +131,7 @@ public record GrpcServices(
     var alertApi = new AlertApi(alerts, federation == null ? null : federation.api());
     services.add(ObservationApi.of(context, node, results, guard, alertApi));
     services.add(StationApi.of(context, node));
-    services.add(OverviewApi.of(context, node, guard));
+    services.add(OverviewApi.of(context, node));
     services.add(alertApi.service(context));
     services.add(ObjectCalls.of(context, node, turns));
     services.add(BackupApi.of(context, node));

@@ -17,7 +17,6 @@ import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ReadCalls;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.RequestCodec;
-import org.mesohub.http.WebGuard;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.OverviewRequest;
 import org.mesohub.proto.v1.OverviewResponse;
@@ -29,7 +28,7 @@ public final class OverviewApi {
 
   private OverviewApi() {}
 
-  public static Service of(ServiceContext context, NodeApi node, WebGuard guard) {
+  public static Service of(ServiceContext context, NodeApi node) {
     return context
         .service(OverviewServiceGrpcService.SERVICE_DESCRIPTOR)
         .serverStream(
