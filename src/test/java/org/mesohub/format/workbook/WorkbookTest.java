@@ -343,6 +343,16 @@ public class WorkbookTest {
   }
 
   @Test
+  void an_offered_mapping_does_not_give_one_sheets_name_to_all() {
+    String sheet = readings("1.5").replace("temp_c", "temp");
+    byte[] book = book(List.of("name='North'", "name='South'"), sheet, sheet);
+
+    assertThatThrownBy(() -> read(book, "", ""))
+        .hasMessageContaining("air_temperature[?] = temp")
+        .hasMessageNotContaining("station :");
+  }
+
+  @Test
   void periods_and_default_names_are_no_stations() {
     for (String name : List.of("Sheet2", "2024", "May 24", "Raw Data Config 1", "Daily", "07")) {
       List<String> names = List.of("name='North'", "name='" + name + "'");
