@@ -2,6 +2,7 @@ package org.mesohub.format.layout;
 
 import java.util.Optional;
 import java.util.Set;
+import org.mesohub.format.MappedVariables;
 import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.HeadingVocabulary;
@@ -84,6 +85,15 @@ record ColumnGuess(Column column, Basis basis) {
       custom = ColumnNames.custom(custom.variable() + "_column", heading.unit(), ValueKind.DECIMAL);
     }
     return new ColumnGuess(custom, Basis.NONE);
+  }
+
+  /** Whether a mapping would take the label of a column for another one, as Visibility[]. */
+  static boolean isAlias(Column column) {
+    try {
+      return !MappedVariables.column(ColumnNames.describe(column)).equals(Optional.of(column));
+    } catch (IllegalArgumentException e) {
+      return true;
+    }
   }
 
   boolean lacksUnit() {

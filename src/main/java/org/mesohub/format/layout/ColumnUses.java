@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.InputTable;
+import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.heading.Heading;
 import org.mesohub.format.mapping.ColumnMapping;
 import org.mesohub.format.table.CellKinds;
@@ -104,6 +105,10 @@ final class ColumnUses {
   private static InputTable.Source source(
       String name, String reference, Heading heading, List<String> cells, Use use) {
     boolean isText = CellKinds.content(cells) == CellKinds.Content.TEXT;
+    Column own = ColumnGuess.unknown(heading).column();
+    if (ColumnGuess.isAlias(own)) {
+      own = ColumnNames.custom(own.variable() + "_column", heading.unit(), ValueKind.DECIMAL);
+    }
     return new InputTable.Source(
         name,
         reference,
@@ -111,8 +116,7 @@ final class ColumnUses {
         use.role,
         use.part,
         use.target,
-        ColumnGuess.ofKind(
-            ColumnGuess.unknown(heading).column(), isText ? ValueKind.TEXT : ValueKind.DECIMAL),
+        ColumnGuess.ofKind(own, isText ? ValueKind.TEXT : ValueKind.DECIMAL),
         use.doubt);
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.format.layout;
 
+import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -7,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.mapping.ColumnMapping;
@@ -24,6 +27,8 @@ final class Corrections {
   private final Map<Integer, Column> targets = new HashMap<>();
   private final Set<Integer> ignored = new HashSet<>();
   private final Set<Integer> named = new HashSet<>();
+  private final Map<Integer, List<String>> missing = new HashMap<>();
+  private final Map<Integer, BigDecimal> scales = new HashMap<>();
 
   Corrections(Table table, ColumnMapping mapping) {
     this.table = table;
@@ -37,10 +42,19 @@ final class Corrections {
                 targets.put(index, target);
               }
             });
-    mapping.source().ignored().forEach(name -> ignored.addAll(MappedPlanner.findAll(table, name)));
+    for (String name : mapping.source().ignored()) {
+      ignored.addAll(MappedPlanner.findAll(table, name));
+      targets.remove(MappedPlanner.findExact(table, name)); // a pattern spares those with a target
+    }
     named.addAll(targets.keySet());
     named.addAll(ignored);
-    mapping.roles().values().forEach(names -> names.forEach(name -> named.add(index(name))));
+    mapping.roles().values().stream()
+        .flatMap(List::stream)
+        .filter(name -> !name.equals(ColumnMapping.WILDCARD))
+        .forEach(name -> named.add(index(name)));
+    mapping.filters().keySet().forEach(this::index);
+    mapping.columnMissing().forEach((name, codes) -> missing.put(index(name), codes));
+    mapping.scales().forEach((name, factor) -> scales.put(index(name), factor));
   }
 
   private int index(String reference) {
@@ -59,8 +73,28 @@ final class Corrections {
     mapping.values().keySet().forEach(this::index);
   }
 
+  /** Refuses 'missing COLUMN' and 'scale' for all but the columns that they can apply to. */
+  void requireNumbers(IntPredicate applies) {
+    Stream.concat(missing.keySet().stream(), scales.keySet().stream())
+        .filter(index -> !applies.test(index))
+        .findFirst()
+        .ifPresent(
+            index -> {
+              throw new FormatException(
+                  "beside 'columns : detected', 'missing' and 'scale' do not apply to '%s'; nothing was stored: correct the name, or remove 'columns : detected' and name all columns"
+                      .formatted(table.name(index)),
+                  0);
+            });
+  }
+
   /** Refuses all roles but the time in its own column, for a format that defines the others. */
   void requireOnlyTime(int index) {
+    requireNumbers(any -> false);
+    if (!mapping.filters().isEmpty() || !mapping.constants().isEmpty()) {
+      throw new FormatException(
+          "this format takes no 'where', 'require' or constant beside 'columns : detected'; nothing was stored: remove that line and name all columns",
+          0);
+    }
     if (!Set.of(Role.TIME).containsAll(mapping.roles().keySet())
         || !Arrays.equals(role(Role.TIME, index), new int[] {index})) {
       throw new FormatException(
@@ -105,6 +139,20 @@ final class Corrections {
   /** The target of a variable of a long or wide table. */
   @Nullable Column target(String reference) {
     return mapping.values().get(reference);
+  }
+
+  /** A column's own missing codes; null for none. */
+  @Nullable List<String> missing(int index) {
+    return missing.get(index);
+  }
+
+  @Nullable BigDecimal scale(int index) {
+    return scales.get(index);
+  }
+
+  /** Whether the mapping names any variable. */
+  boolean hasTargets() {
+    return !mapping.values().isEmpty();
   }
 
   boolean isIgnored(int index) {

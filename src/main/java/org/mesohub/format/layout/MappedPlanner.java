@@ -224,7 +224,7 @@ final class MappedPlanner {
               .limit(1)
               .allMatch(
                   time -> row.cell(find(candidate, time)).chars().anyMatch(Character::isDigit))
-          && filter(candidate, false).test(row)) {
+          && filter(mapping, candidate, false).test(row)) {
         return candidate;
       }
     }
@@ -323,7 +323,7 @@ final class MappedPlanner {
   }
 
   /** The conditions of the {@code require} lines, or else of the {@code where} lines. */
-  private Predicate<TableRow> filter(Table of, boolean required) {
+  static Predicate<TableRow> filter(ColumnMapping mapping, Table of, boolean required) {
     Predicate<TableRow> all = row -> true;
     for (Map.Entry<String, List<String>> filter : mapping.filters().entrySet()) {
       if (mapping.required().contains(filter.getKey()) == required) {
@@ -380,7 +380,7 @@ final class MappedPlanner {
         new TablePlan(profile.isEmpty() ? "mapped" : profile, table, clock.field)
             .network(KeyField.network(context, indexes(Role.NETWORK)));
     if (!mapping.filters().isEmpty()) {
-      plan.only(filter(table, false)).require(filter(table, true));
+      plan.only(filter(mapping, table, false)).require(filter(mapping, table, true));
       mapping.filters().keySet().forEach(name -> used.add(find(table, name)));
     }
     if (!mapping.source().emptyAfter().isEmpty()) {

@@ -1,5 +1,6 @@
 package org.mesohub.format.layout;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -59,6 +60,7 @@ final class PlainColumns {
   private final boolean hasNaN;
 
   private RowPeriod period = RowPeriod.INSTANT;
+  private boolean isPeriodCertain = true;
   private PlainHeadings headings;
 
   /** The columns that only a synonym identifies. */
@@ -72,6 +74,9 @@ final class PlainColumns {
 
   /** The columns that are stored under their own names, because they have no unit. */
   private final Set<Integer> unitless = new HashSet<>();
+
+  /** The columns for which the mapping repeats what was detected. */
+  private final Set<Integer> confirmed = new HashSet<>();
 
   PlainColumns(
       Table table,
@@ -101,8 +106,13 @@ final class PlainColumns {
                 || table.names().stream().anyMatch(name -> ColumnNames.label(name).isPresent()));
   }
 
-  /** Sets what the rows cover; before any guess. */
-  void cover(RowPeriod covered) {
+  /**
+   * Sets what the rows cover; before any guess.
+   *
+   * @param isCertain false while the answer to a question about the times may change it
+   */
+  void cover(RowPeriod covered, boolean isCertain) {
+    isPeriodCertain = isCertain;
     period = covered;
     headings = new PlainHeadings(table, covered);
   }
@@ -153,7 +163,12 @@ final class PlainColumns {
     }
     assignFlags(guesses, inexact);
     Map<Integer, String> doubts = isOwn || isOwnTable ? Map.of() : ColumnDoubts.of(table, guesses);
-    guesses.forEach((index, guess) -> draftColumn(index, guess, doubts.get(index)));
+    guesses.forEach(
+        (index, guess) ->
+            draftColumn(index, guess, confirmed.contains(index) ? null : doubts.get(index)));
+    if (corrections.hasTargets()) {
+      return guesses;
+    }
     if (guesses.values().stream().noneMatch(PlainColumns::hasMeaning) && !hasOwnKeys) {
       draft.open(
           "no heading names a known variable",
@@ -175,8 +190,29 @@ final class PlainColumns {
       guesses.remove(index);
       report.skipped(index);
     } else {
-      guesses.put(index, inPeriod(new ColumnGuess(target, Basis.NAME)));
+      ColumnGuess detected = Objects.requireNonNull(guesses.get(index));
+      ColumnGuess stated = inPeriod(new ColumnGuess(target, Basis.NAME));
+      // The basis decides how cells are read, which a repetition must not change.
+      if (detected
+          .column()
+          .equals(ColumnNames.withSensor(stated.column(), detected.column().sensor()))) {
+        confirmed.add(index);
+        stated = detected.with(stated.column());
+      }
+      guesses.put(index, stated);
     }
+  }
+
+  /** A target as a form shows it: without a period that an answer may still change. */
+  Column shown(Column column) {
+    return isPeriodCertain ? column : period.removed(column);
+  }
+
+  boolean holdsNumbers(int index, Map<Integer, ColumnGuess> guesses) {
+    ColumnGuess guess = Objects.requireNonNull(guesses.get(index));
+    return guess.basis() == Basis.NONE
+        ? !isText(index, guess.column())
+        : guess.column().kind() != ValueKind.TEXT;
   }
 
   private static boolean hasMeaning(ColumnGuess guess) {
@@ -420,10 +456,10 @@ final class PlainColumns {
   private void draftColumn(int index, ColumnGuess guess, @Nullable String doubt) {
     String reference = draft.reference(index);
     Column column = guess.column();
-    int seconds = column.intervalSeconds();
+    int seconds = period.removed(column).intervalSeconds();
     String undecided = "?[?]" + (seconds == 0 ? "" : "/" + seconds + "s") + " = " + reference;
     ColumnUses.Use use = draft.uses.of(index);
-    use.target = column;
+    use.target = shown(column);
     if (unitless.contains(index)) {
       use.doubt = "it has no unit, so it is not stored as a known variable";
     }
@@ -438,15 +474,29 @@ final class PlainColumns {
           "'" + table.name(index) + "' has no unit",
           "surface_air_pressure or air_pressure_at_mean_sea_level, in Pa, hPa, kPa or inHg.",
           undecided);
+    } else if (corrections.target(index) == null && needsDetection(guess)) {
+      draft.known("# " + ColumnNames.describe(column) + " = " + reference);
     } else if (guess.basis() == Basis.NONE && !unitless.contains(index) && isText(index, column)) {
       use.target = ownColumn(column, ValueKind.TEXT);
-      draft.known(ColumnNames.describe(use.target) + " = " + reference);
+      boolean isUnknown = CellKinds.content(table.values(index)) == CellKinds.Content.UNKNOWN;
+      // The kind of a column that begins empty is decided by its first value.
+      draft.known(
+          ColumnNames.describe(isUnknown ? period.removed(column) : use.target)
+              + " = "
+              + reference);
     } else {
       draftColumn(guess, reference, table.name(index));
     }
-    if (isScaled(index, guess)) {
-      draft.known("scale " + reference + " : " + PlainHeadings.factor(table.heading(index)));
+    BigDecimal factor = factor(index, isScaled(index, guess));
+    if (factor != null) {
+      draft.known("scale " + reference + " : " + factor);
     }
+  }
+
+  /** Detected flags follow their values, and no line can keep an alias as a name of its own. */
+  private static boolean needsDetection(ColumnGuess guess) {
+    return FlagFields.holdsFlags(guess.column())
+        || (guess.basis() == Basis.NONE && ColumnGuess.isAlias(guess.column()));
   }
 
   /** Text rejects no cell, so it also suits a column of which nothing is known. */
@@ -464,6 +514,12 @@ final class PlainColumns {
     return guess.basis() == Basis.NAME && PlainHeadings.isScaled(table.heading(index));
   }
 
+  /** The mapping's factor, or else the heading's; null for none. */
+  private @Nullable BigDecimal factor(int index, boolean isScaled) {
+    BigDecimal stated = corrections.scale(index);
+    return stated == null && isScaled ? PlainHeadings.factor(table.heading(index)) : stated;
+  }
+
   /** A column under its own name, once its kind is known. Text does not cover the rows' period. */
   private Column ownColumn(Column column, ValueKind kind) {
     boolean isTimeless =
@@ -472,7 +528,7 @@ final class PlainColumns {
   }
 
   void draftColumn(ColumnGuess guess, String reference, String name) {
-    String line = ColumnNames.describe(guess.column()) + " = " + reference;
+    String line = ColumnNames.describe(period.removed(guess.column())) + " = " + reference;
     if (guess.lacksUnit()) {
       String unit =
           VariableDictionary.variable(guess.column().variable()).map(Variable::unit).orElse("");
@@ -544,8 +600,16 @@ final class PlainColumns {
     if (hasOwnKeys && !isOwn) {
       numbers.missingAsAbsent();
     }
-    if (isScaled) {
-      return numbers.scale(PlainHeadings.factor(table.heading(index)));
+    List<String> missing = corrections.missing(index);
+    if (missing != null) {
+      numbers.missing(missing);
+    }
+    BigDecimal factor = factor(index, isScaled);
+    if (factor != null) {
+      numbers.scale(factor);
+    }
+    if (missing != null || factor != null) {
+      return numbers;
     }
     if (verbatim) {
       return numbers.verbatim();

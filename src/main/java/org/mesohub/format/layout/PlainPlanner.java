@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
@@ -56,6 +55,7 @@ final class PlainPlanner {
   private final MappingDraft draft;
   private final ColumnReport report;
   private final Set<Integer> used = new HashSet<>();
+  private final ColumnMapping mapping;
   private final Corrections corrections;
   private final int networkIndex;
   private final KeyField network;
@@ -71,6 +71,7 @@ final class PlainPlanner {
     this.context = table.context();
     this.draft = new MappingDraft(table);
     this.report = new ColumnReport(table);
+    this.mapping = mapping;
     this.corrections = new Corrections(table, mapping);
     this.networkIndex = corrections.column(Role.NETWORK, table.indexOfKey(KeyHeadings.NETWORK));
     this.network =
@@ -128,7 +129,11 @@ final class PlainPlanner {
     if (!table.hasHeading()) {
       throw HeadlessDraft.refusal(table);
     }
-    draft.uses.setting(ColumnUses.DETECTED);
+    draft.known("# Columns without a line are detected. To omit one, add: ignore : COLUMN");
+    draft.setting(ColumnUses.DETECTED);
+    if (!mapping.source().ignored().isEmpty()) {
+      draft.known("ignore : " + String.join(" | ", mapping.source().ignored()));
+    }
     TimeColumns times = times();
     used.addAll(times.indexes());
     claimNetwork();
@@ -145,11 +150,16 @@ final class PlainPlanner {
             table.indexOfKey(
                 List.of("variable", "parameter", "element", "metric", "variablename")));
     int value = corrections.column(Role.VALUE, table.indexOfKey(List.of("value")));
+    if (plan != null && !mapping.filters().isEmpty()) {
+      plan.only(MappedPlanner.filter(mapping, table, false))
+          .require(MappedPlanner.filter(mapping, table, true));
+    }
     if (time != null && !columns.isOwn) {
       cover(times, time, value < 0 ? -1 : variable);
     }
     List<Runnable> steps = new ArrayList<>();
     if (station == null) {
+      corrections.requireNumbers(any -> false);
       draft.known("station = *");
       context
           .sink()
@@ -157,6 +167,7 @@ final class PlainPlanner {
       Set<String> drafted = new HashSet<>();
       stationColumns.forEach((id, indexes) -> steps.add(stationStep(plan, id, indexes, drafted)));
     } else if (variable >= 0 && value >= 0) {
+      corrections.requireNumbers(any -> false);
       steps.add(longStep(plan, station, variable, value));
       if (time != null) {
         checkRepeats(time, station, variable);
@@ -164,10 +175,12 @@ final class PlainPlanner {
     } else {
       corrections.requireColumns();
       Map<Integer, ColumnGuess> guesses = columns.guesses(used);
+      corrections.requireNumbers(
+          index -> guesses.containsKey(index) && columns.holdsNumbers(index, guesses));
       if (time != null) {
         checkRepeats(time, station, -1);
       }
-      steps.add(() -> require(plan).rows(station, dated(columns.fields(guesses))));
+      steps.add(() -> require(plan).rows(station, completed(columns.fields(guesses))));
     }
     if (draft.hasQuestions()) {
       throw draft.refusal();
@@ -188,17 +201,24 @@ final class PlainPlanner {
             ? table.headings()
             : table.values(variable).stream().distinct().map(Heading::of).toList();
     RowPeriod period = RowPeriod.of(table, times, time, values);
-    columns.cover(period);
+    columns.cover(period, time.questions().isEmpty());
     summaryDate = period == RowPeriod.INSTANT ? null : new SummaryDate(time);
     if (period == RowPeriod.DAY || (period == RowPeriod.MONTH && !times.isMonthly(table))) {
-      draft.known("interval : day");
+      draft.known("# Summaries are detected. Without the line 'columns', add: interval : day");
     }
   }
 
-  private List<Field> dated(List<Field> fields) {
-    return summaryDate == null
-        ? fields
-        : Stream.concat(fields.stream(), Stream.of(summaryDate)).toList();
+  /** The fields of the columns, with the date of a summary and the mapping's constants. */
+  private List<Field> completed(List<Field> fields) {
+    List<Field> all = new ArrayList<>(fields);
+    if (summaryDate != null) {
+      all.add(summaryDate);
+    }
+    mapping
+        .constants()
+        .forEach(
+            (column, text) -> all.add(Fields.constant(context, column.variable(), column, text)));
+    return all;
   }
 
   private static TablePlan require(@Nullable TablePlan plan) {
@@ -220,6 +240,13 @@ final class PlainPlanner {
   }
 
   private KeyField station() {
+    int[] joined = corrections.role(Role.STATION);
+    if (joined.length > 1) {
+      IntStream.of(joined).forEach(used::add);
+      draft.role("station", joined);
+      role("the station", joined);
+      return KeyField.station(context, joined);
+    }
     boolean isGiven = !context.settings().station().isEmpty();
     stationIndex = table.indexOfKey(KeyHeadings.STATION);
     boolean isNamedById = stationIndex >= 0;
@@ -352,7 +379,8 @@ final class PlainPlanner {
     if (columns.hasOwnKeys) {
       return;
     }
-    for (TableRow row : table.rows()) {
+    for (TableRow row :
+        table.rows().stream().filter(MappedPlanner.filter(mapping, table, false)).toList()) {
       keys.add(List.of(network.id(row), station.id(row), time.text(row), row.cell(variable)));
       distinctRows.add(row.cells());
     }
@@ -405,13 +433,14 @@ final class PlainPlanner {
       guess = guess.with(sensors.distinct(guess.column()));
       guesses.put(index, guess);
       if (drafted.add(heading.text())) {
-        draft.uses.ofName(reference).target = guess.column();
+        draft.uses.ofName(reference).target = columns.shown(guess.column());
         columns.draftColumn(guess, reference, heading.text());
       }
     }
     return () ->
         require(plan)
-            .stationColumns(KeyField.station(context, id), dated(columns.fields(guesses)), indexes);
+            .stationColumns(
+                KeyField.station(context, id), completed(columns.fields(guesses)), indexes);
   }
 
   private Runnable longStep(@Nullable TablePlan plan, KeyField station, int variable, int value) {
@@ -428,7 +457,7 @@ final class PlainPlanner {
       if (!name.isEmpty() && seen.add(List.of(name, row.cell(unit)))) {
         ColumnGuess guess = columns.guess(Heading.of(name, row.cell(unit)));
         if (row.cell(unit).isEmpty() || guess.lacksUnit()) {
-          draft.uses.ofName(name).target = guess.column();
+          draft.uses.ofName(name).target = columns.shown(guess.column());
         }
         if (guess.lacksUnit() && drafted.add(name)) {
           columns.draftColumn(guess, name, name);
@@ -443,7 +472,7 @@ final class PlainPlanner {
             .variableColumn(variable)
             .rows(
                 station,
-                dated(
+                completed(
                     List.of(
                         new LongField(
                             table,

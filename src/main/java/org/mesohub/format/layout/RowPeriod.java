@@ -193,6 +193,12 @@ enum RowPeriod {
     return this;
   }
 
+  /** The inverse of {@link #applied}, for a mapping that leaves the period to detection. */
+  Column removed(Column column) {
+    Column without = ColumnNames.withInterval(column, 0);
+    return applied(without).equals(column) ? without : column;
+  }
+
   /** The column with this period, unless it has one, or is a position or text. */
   Column applied(Column column) {
     boolean keeps =

@@ -233,20 +233,21 @@ final class MappingParser {
     }
     if (!mapping.describesColumns()) {
       boolean corrects = mapping.source().detectsColumns();
-      if (constants.isEmpty()
-          && !(corrects ? rules.needsAllColumns : rules.needsColumns)
+      boolean hasColumnLines =
+          !constants.isEmpty()
+              || !columnMissing.isEmpty()
+              || !scales.isEmpty()
+              || !filters.isEmpty();
+      if (!(corrects ? rules.needsAllColumns : rules.needsColumns || hasColumnLines)
           && rules.periodic.isEmpty()
           && roles.keySet().stream().allMatch(role -> role.compareTo(Role.NAME) < 0)
           && listed.isEmpty()
-          && columnMissing.isEmpty()
-          && scales.isEmpty()
-          && filters.isEmpty()
           && mapping.settings().hasHeading()) {
         return;
       }
       throw corrects
           ? invalid(
-              "beside 'columns : detected' a mapping takes only the columns of keys and variables, 'ignore' and table-wide settings; remove the other lines, or name all columns")
+              "beside 'columns : detected' a mapping takes only keys, variables, 'ignore', 'missing', 'scale', 'where', 'require' and table-wide settings; remove the other lines, or remove that one and name all columns")
           : needsTimeAndVariable();
     }
     if (roles.containsKey(Role.VARIABLE) != mapping.isLong()) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.InputTable;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
@@ -134,6 +135,8 @@ public final class Workbook {
       refusal = tryRead(sheet, merges.rewound(), options.withHints(hints.withSettings(named)));
       if (refusal == null) {
         stationSheets.add(sheet);
+      } else {
+        refusal = withoutLine(refusal, "station : " + named.station());
       }
     }
     if (refusal != null) {
@@ -142,6 +145,19 @@ public final class Workbook {
       }
       refusals.put(sheet, refusal);
     }
+  }
+
+  /** Removes a line from an offered mapping, which would apply it to all sheets. */
+  private static FormatException withoutLine(FormatException refusal, String line) {
+    InputTable table = refusal.table();
+    if (table == null) {
+      return refusal;
+    }
+    String whole = "\n" + line + "\n";
+    return FormatException.asking(
+        String.valueOf(refusal.getMessage()).replace(whole, "\n"),
+        refusal.questions(),
+        new InputTable(table.settings(), table.columns(), table.draft().replace(whole, "\n")));
   }
 
   /** Returns why the sheet was refused before any of its rows was read, else null. */

@@ -22,6 +22,12 @@ export class Refused extends Error {
   }
 }
 
+/**
+ * A message of the node as a sentence.
+ * @type {(text: string) => string}
+ */
+export const sentence = (text) => `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.?]$/.test(text) ? "" : "."}`;
+
 export const unreachable = () => new Refused(0, "This node does not respond. Is it running?");
 
 /**

@@ -1,6 +1,6 @@
 /** The Stations page: the state of every station, filtered and sorted by the node and polled while it is visible. */
 
-import { ask, url } from "./ask.js";
+import { ask, sentence, url } from "./ask.js";
 import { COLUMNS, STATES, StationTable, stateLabel } from "./overview-table.js";
 import { downloadLink } from "./snippets.js";
 import { count, h } from "./words.js";
@@ -128,7 +128,7 @@ async function refresh() {
     schedule(overview.unchecked ? UNCHECKED_POLL_MS : POLL_MS);
   } catch (error) {
     if (signal.aborted) return;
-    fail(/** @type {Error} */ (error).message.replace(/[^.?]$/, "$&."));
+    fail(sentence(/** @type {Error} */ (error).message));
     schedule(POLL_MS);
   }
 }
@@ -139,7 +139,7 @@ function render({ total, counts, notices: sentences, units: codes, stations }) {
   const offset = Number(view.offset);
   const isEmptyNode = !all && !view.search && !view.network;
   setText(failure, "");
-  setText(notices, sentences.join(" "));
+  setText(notices, sentences.map(sentence).join(" "));
   setText(updated, `as of ${rendered.time}`);
   for (const chip of chips) setText(chip.firstChild, count(chip.value ? counts[chip.value] ?? 0 : all));
   offerNetworks(stations.map((row) => row.network));

@@ -1,5 +1,6 @@
 /** The options of an upload. Those that the node has asked for are shown as questions. */
 
+import { sentence } from "./ask.js";
 import { h } from "./words.js";
 
 /** @typedef {import("./upload-request.js").Options} Options */
@@ -22,9 +23,6 @@ const FIELDS = {
   licence: { label: "Licence", hint: "Such as CC-BY-4.0." },
   mapping: { label: "Mapping", hint: "One that you saved earlier, or lines such as “missing : -99”." },
 };
-
-/** @type {(text: string) => string} */
-export const sentence = (text) => `${text[0].toUpperCase()}${text.slice(1)}${/[.?]$/.test(text) ? "" : "."}`;
 
 /**
  * A message of the node, in which each flag has become a link to its field.

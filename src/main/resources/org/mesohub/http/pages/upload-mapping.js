@@ -36,6 +36,15 @@ export function corrected({ columns }, corrections) {
   });
 }
 
+/**
+ * The corrected columns with the period that the node gives to the values of daily and monthly rows.
+ * @param {Source[]} columns
+ * @param {Table} understood with the corrections
+ * @returns {Source[]}
+ */
+export const withPeriods = (columns, understood) => columns.map((column, i) => (column.target && !column.target.intervalS && column.target.unit !== OPEN
+  ? { ...column, target: { ...column.target, intervalS: understood.columns[i].target?.intervalS ?? 0 } } : column));
+
 /** @type {(columns: Source[]) => Source[]} */
 export const withOpenUnit = (columns) => columns.filter(({ target }) => target?.unit === OPEN);
 

@@ -15,19 +15,21 @@ const counted = (n, noun) => `${count(n)} ${noun}${n === 1 ? "" : "s"}`;
 
 /** @type {(label: string, headings: unknown[], rows: unknown[][]) => HTMLElement} */
 const grid = (label, headings, rows) => h("div", { className: "grid", tabIndex: 0, role: "region", "aria-label": label }, h("table", {},
+  h("caption", {}, label),
   h("thead", {}, h("tr", {}, headings.map((heading) => h("th", { scope: "col" }, heading)))),
   h("tbody", {}, rows.map((cells) => h("tr", {}, cells.map((cell) => h("td", {}, cell)))))));
 
 /** @param {Report} report */
 export const counts = (report) => figures([
-  ["New", count(report.stored)], ["Corrected", count(report.corrected)], ["Unchanged", count(report.unchanged)],
-  ["Rejected", count(report.rejected), report.rejectedCells ? `and ${counted(report.rejectedCells, "cell")}` : ""],
+  ["New", count(report.stored)], ["Corrected", count(report.corrected), report.corrected ? "change stored rows" : ""], ["Unchanged", count(report.unchanged)],
+  ["Rejected", count(report.rejected), report.rejectedCells ? `rows, and ${counted(report.rejectedCells, "cell")}` : ""],
 ]);
 
 /** @param {Report} report */
-export function extent({ format, stations, firstDay, lastDay }) {
+export function extent({ format, stations, firstDay, lastDay, preview }) {
+  const names = stations > 0 && stations <= LINKS_MAX ? ` (${preview.stations.join(", ")})` : "";
   const days = firstDay === lastDay ? firstDay : `${firstDay} to ${lastDay}`;
-  return `${counted(stations, "station")}${days && `, ${days} UTC`}. Format: ${format}.`;
+  return `${counted(stations, "station")}${names}${days && `, ${days} UTC`}. Format: ${format}.`;
 }
 
 /**
@@ -51,9 +53,11 @@ export function firstRows({ preview: { columns, rows, listed } }, zone) {
     return grid("First stations", ["Station", "Name", "Latitude", "Longitude", "Elevation, m"], listed.map((one) => [one.station, one.name, one.latitude, one.longitude, one.elevation]));
   }
   const clock = clockOf(zone);
+  /** @type {(text: string) => string} */
+  const short = (text) => (rows.every(({ time }) => time.endsWith(":00Z")) ? text.replace(/:00$/, "") : text);
   const headings = columns.map((column) => [variable(column.variable), h("small", {}, columnDetail(column))]);
   return rows.length ? grid("First rows", ["Station", "Time, UTC", ...(clock ? [`Time, ${zone}`] : []), ...headings], rows.map(({ station, time, cells }) =>
-    [station, time.replace("T", " ").replace("Z", ""), ...(clock ? [clock.format(new Date(time))] : []), ...cells])) : null;
+    [station, short(time.replace("T", " ").replace("Z", "")), ...(clock ? [short(clock.format(new Date(time)))] : []), ...cells])) : null;
 }
 
 /** @type {(warnings: string[]) => HTMLElement | null} */

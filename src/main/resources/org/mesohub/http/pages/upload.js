@@ -1,10 +1,10 @@
 /** The Upload page. Each change is followed by a preview, which is a dry run of the whole file, and Store repeats the last one. */
 
-import { Refused } from "./ask.js";
+import { Refused, sentence } from "./ask.js";
 import { codeBlock } from "./snippets.js";
 import { columnTable, unitSelect } from "./upload-columns.js";
-import { OptionForm, sentence, withFieldLinks } from "./upload-form.js";
-import { corrected, gaps, mappingText, stationListMapping, withOpenUnit } from "./upload-mapping.js";
+import { OptionForm, withFieldLinks } from "./upload-form.js";
+import { corrected, gaps, mappingText, stationListMapping, withOpenUnit, withPeriods } from "./upload-mapping.js";
 import { counts, extent, firstRows, noteList, receipt, rejectList, warningList } from "./upload-report.js";
 import { command, mappingName, newKey, send } from "./upload-request.js";
 import { bytes, h, variable } from "./words.js";
@@ -24,7 +24,7 @@ class Upload {
   table = null;
   /** @type {import("./upload-request.js").Variable[]} */
   variables = [];
-  /** @type {{options: Options, report: Report, key: string} | null} What Store sends; a retry has the same key. */
+  /** @type {{answers: string, options: Options, report: Report, key: string} | null} What Store sends; a retry has the same key. */
   ready = null;
   /** @type {Set<string>} The columns whose unit has been asked for. */
   unitsAsked = new Set();
@@ -90,26 +90,29 @@ class Upload {
     return this.table ? corrected(this.table, this.corrections) : [];
   }
 
-  preview() {
+  async preview() {
+    if (this.inputs.inert) return;
     const options = this.form.values();
+    const answers = JSON.stringify(options);
     const typed = options.mapping ?? "";
     // A mapping without a time would describe a station list.
-    if (this.table && this.corrections.size && !gaps(this.corrected()).length) {
-      options.mapping = [typed, mappingText(this.table, this.corrections)].filter(Boolean).join("\n");
-    }
+    const mapping = () => (this.table && this.corrections.size && !gaps(this.corrected()).length ? mappingText(this.table, this.corrections) : "");
+    const sent = mapping();
+    if (sent) options.mapping = [typed, sent].filter(Boolean).join("\n");
     this.ready = null;
     this.showNextTime(options);
-    return this.run("Reading the file…", async (how) => {
+    await this.run("Reading the file…", async (how) => {
       const report = await send(this.file, options, how);
       const { tables, variables } = report.preview;
       const isCorrectable = tables.length === 1 && tables[0].settings.length > 0 && !/^\s*columns\s*:/im.test(typed);
       if (isCorrectable || !this.corrections.size) this.table = isCorrectable ? tables[0] : null;
       if (variables.length) this.variables = variables;
+      if (!sent && mapping()) return this.preview(); // detection has filled a gap, so the corrections apply now
       const columns = this.corrected();
       const lacking = this.table ? gaps(columns) : [];
       const isComplete = !lacking.length && !withOpenUnit(columns).length;
-      if (isComplete && !report.error) this.ready = { options, report, key: newKey() };
-      this.showColumns(report, columns);
+      if (isComplete && !report.error) this.ready = { answers, options, report, key: newKey() };
+      this.showColumns(report, sent && isCorrectable ? withPeriods(columns, tables[0]) : columns);
       this.showReport(report, isComplete ? null : lacking, columns, options);
     }, (failure, cancelled) => {
       fill(this.problems, !cancelled && h("p", { className: "bad" }, withFieldLinks(failure.message)));
@@ -173,6 +176,8 @@ class Upload {
     this.form.ask(questions);
     fill(this.problems,
       unanswerable && h("p", { className: "bad" }, refusal ? withFieldLinks(sentence(refusal)) : "No row of this file can be read. The reasons are listed below."),
+      unanswerable && this.corrections.size > 0 && report.preview.sheets.length > 1 && !given.sheet
+        && h("p", { className: "open" }, withFieldLinks("Corrections apply to all sheets. If their columns differ, choose a --sheet and store them one by one.")),
       reasons.length > 0 && h("p", { className: "open" }, withFieldLinks(reasons.map(sentence).join(" ")),
         list && [" ", h("button", { type: "button", className: "link", onclick: () => this.form.set("mapping", list) }, "Or read it as a list of stations.")],
         !lacking && draft && [" ", h("button", { type: "button", className: "link", onclick: () => this.form.editMapping(draft) }, "Or write a mapping.")]));
@@ -202,18 +207,22 @@ class Upload {
 
   async store() {
     if (!this.ready) return;
-    const { options, report: previewed, key } = this.ready;
+    const { answers, options, report: previewed, key } = this.ready;
+    // A tap on the button does not end the editing of a field in every browser.
+    if (!this.inputs.inert && answers !== JSON.stringify(this.form.values())) return this.preview();
+    let isUnknown = false;
     this.storing = this.inputs.inert = true;
     await this.run("Storing…", async (how) => {
       const report = await send(this.file, options, { ...how, key });
       if (report.error) throw new Refused(422, report.error);
       this.onStored(receipt(this.file.name, report, previewed, this.nextTime));
     }, (failure, cancelled) => {
-      const isUnknown = cancelled || (failure instanceof Refused && (failure.status === 0 || failure.status >= 500));
+      isUnknown = cancelled || (failure instanceof Refused && (failure.status === 0 || failure.status >= 500));
       fill(this.status, h("span", { className: "bad" }, cancelled ? "Cancelled." : sentence(failure.message)),
-        isUnknown && " The file was stored either wholly or not at all. Storing it again is safe, and shows the outcome.");
+        isUnknown && " The file was stored either wholly or not at all. Store it again to see the outcome; that stores nothing twice.");
     });
-    this.storing = this.inputs.inert = false;
+    this.storing = false;
+    this.inputs.inert = isUnknown; // other answers could store a second version beside one without a receipt
   }
 }
 

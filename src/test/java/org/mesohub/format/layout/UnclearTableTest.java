@@ -247,12 +247,6 @@ class UnclearTableTest {
   }
 
   @Test
-  void the_draft_of_a_daily_table_states_its_interval() {
-    assertThat(draft(local("date,temp", "7/13/2023,21.5")))
-        .contains("interval : day", "air_temperature[?]/86400s = temp");
-  }
-
-  @Test
   void a_past_day_that_may_begin_with_its_year_is_a_question() {
     assertThat(local("time,temp_c", "21.04.08 12:00,1", "21.04.08 12:15,2").refusal())
         .contains("d.M.yy", "yy.M.d");

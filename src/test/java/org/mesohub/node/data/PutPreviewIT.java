@@ -108,6 +108,24 @@ class PutPreviewIT {
   }
 
   @Test
+  void aTargetHasNoPeriodUntilTheTimesAreKnown() throws Exception {
+    String file = "station,date,Rain\nA,2023-01-31,40\nA,2023-02-28,30\nA,2023-03-31,20\n";
+
+    assertThat(preview(file).getTables(0).getColumns(2).getTarget().getIntervalS()).isZero();
+    assertThat(preview(file, "zone=UTC").getTables(0).getColumns(2).getTarget().getIntervalS())
+        .isEqualTo(30 * 86_400);
+  }
+
+  @Test
+  void theOwnNameOfAColumnIsNoAliasOfAVariable() throws Exception {
+    String file = "station,time,Visibility (km)\nA,2024-02-01T10:00Z,4\n";
+    String own = name(preview(file).getTables(0).getColumns(2).getOwn());
+
+    assertThat(rows(preview(file, DETECTED + own + " = Visibility (km)")))
+        .containsExactly("default/A 2024-02-01T10:00:00Z Visibility_column[km]=4");
+  }
+
+  @Test
   void otherColumnsCanBeTheStationAndTheTime() throws Exception {
     String file = "station,plot,time,read,Temp (°C)\nA,P7,2024-02-01T10:00Z,2024-02-01T09:00Z,4\n";
 
@@ -147,8 +165,8 @@ class PutPreviewIT {
   void aCorrectionThatCannotApplyIsRefused() throws Exception {
     assertThat(preview(ROOF, DETECTED + "air_temperature[Cel] = Tmp").getRefusal())
         .contains("no column 'Tmp'");
-    assertThat(preview(ROOF, DETECTED + "scale Temp : 0.1").getRefusal())
-        .contains("remove the other lines");
+    assertThat(preview(ROOF, DETECTED + "scale Date : 0.1").getRefusal())
+        .contains("do not apply to 'Date'");
     assertThat(preview(ROOF, DETECTED + "interval : day").getRefusal())
         .contains("remove the other lines");
   }

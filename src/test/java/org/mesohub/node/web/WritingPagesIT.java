@@ -177,7 +177,11 @@ class WritingPagesIT {
       browser.press("Enter");
       browser.awaitText("#token[open]", "“put”");
       enterToken(browser, "farm-secret");
-      browser.awaitText("#upload-preview", "New 1", "farm/ROOF 2024-02-01 09:00:00");
+      browser.awaitText("#upload-preview", "New 1", "farm/ROOF 2024-02-01 09:00");
+      // An answer whose field has not been left yet is previewed before it is stored.
+      browser.value("document.getElementById('upload-zone').value = '+02:00'");
+      browser.click("#upload-store");
+      browser.awaitText("#upload-preview", "farm/ROOF 2024-02-01 08:00");
       browser.click("#upload-store");
       browser.awaitText(".receipt", "Stored roof.csv", "New 1");
 
