@@ -76,9 +76,10 @@ let login = null;
 /**
  * Asks for the token for reads, and keeps it.
  * @param {string} problem why the previous one failed; empty if there was none
+ * @param {boolean} [required] whether nothing can be read without one; else cancelling only drops a token that failed
  */
-export const logIn = (problem) => (login ??= askToken("read", problem).then((entered) => {
-  sessionStorage.setItem(KEY, entered ?? "");
+export const logIn = (problem, required = false) => (login ??= askToken("read", problem, required).then((entered) => {
+  sessionStorage.setItem(KEY, entered ?? (problem ? "" : token()));
   login = null;
 }));
 
@@ -99,7 +100,7 @@ export async function fetched(path, params, signal) {
     const refused = await refusal(response);
     if (missingRight(refused, "read") !== "read") throw refused;
     if (sent !== token()) continue;
-    await logIn(sent ? "This token is invalid or has no read access." : "");
+    await logIn(sent ? "This token is invalid or has no read access." : "", !sent);
   }
 }
 
@@ -141,12 +142,13 @@ export function updateBanner() {
 let dialogFree = Promise.resolve();
 
 /**
- * Shows the token dialog. It can be cancelled unless the right is `read`, without which no page works.
+ * Shows the token dialog.
  * @param {string} right
  * @param {string} problem why the previous token failed; empty if there was none
+ * @param {boolean} [required] whether it cannot be cancelled
  * @returns {Promise<string | null>} null if cancelled
  */
-export function askToken(right, problem) {
+export function askToken(right, problem, required = false) {
   const entered = dialogFree.then(() => new Promise((resolve) => {
     const dialog = /** @type {HTMLDialogElement} */ (element("token"));
     const input = /** @type {HTMLInputElement} */ (element("token-text"));
@@ -156,13 +158,13 @@ export function askToken(right, problem) {
     advice.textContent = `Ask the node's operator for a token with ${isRead ? "read access" : "that right"}. It is kept until this tab is closed.`;
     element("token-wrong").textContent = problem;
     const cancel = Object.assign(document.createElement("input"), { type: "button", id: "token-cancel", value: "Cancel", onclick: () => dialog.close() });
-    if (!isRead) form.append(cancel);
+    if (!required) form.append(cancel);
     /** @type {string | null} */
     let submitted = null;
     input.value = "";
     input.pattern = "[ -~]+"; // anything else cannot be sent in a header
     form.onsubmit = () => { submitted = input.value.trim(); };
-    dialog.oncancel = (event) => { if (isRead) event.preventDefault(); };
+    dialog.oncancel = (event) => { if (required) event.preventDefault(); };
     dialog.onclose = () => {
       cancel.remove();
       input.value = "";
