@@ -29,6 +29,7 @@ import org.mesohub.Internal;
 import org.mesohub.alerts.Outbox.Attempt;
 import org.mesohub.api.Alerts;
 import org.mesohub.api.NodeApi;
+import org.mesohub.catalog.Retention;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Threads;
@@ -104,7 +105,7 @@ public final class AlertService implements Alerts {
     this.parts = parts;
     this.settings = settings;
     this.context = parts.vertx().getOrCreateContext();
-    this.time = new Timeline(parts.clockMicros(), System::nanoTime, catalogue.state().timeMicros());
+    this.time = new Timeline(parts.clockMicros(), System::nanoTime, this::lastCommitBefore);
     this.store = new LedgerStore(() -> catalogue.state().registers(), catalogue::propose);
     this.evaluator = new Evaluator(context, parts.node(), parts.health(), parts.cluster());
     this.courier = new Courier(parts.vertx(), parts.cluster());
@@ -112,7 +113,17 @@ public final class AlertService implements Alerts {
     publish();
   }
 
+  /** 0 if there is none. Other entries do not count, as a starting node writes some. */
+  private long lastCommitBefore(long timeMicros) {
+    return parts.catalogue().state().retention().marks().stream()
+        .mapToLong(Retention.Mark::timeMicros)
+        .filter(commit -> commit < timeMicros)
+        .max()
+        .orElse(0);
+  }
+
   public void start() {
+    settings.warning().ifPresent(LOG::warn);
     thread.execute(this::tick);
   }
 
@@ -122,6 +133,7 @@ public final class AlertService implements Alerts {
         () -> {
           removed.addAll(names());
           settings = next;
+          next.warning().ifPresent(LOG::warn);
           removed.removeAll(names());
           dropped.clear();
           outbox.retryNow();
@@ -358,6 +370,11 @@ public final class AlertService implements Alerts {
     if (errors.containsKey(name)) {
       problems.add(errors.get(name));
     }
+    if (settings.lacksServer(rule)
+        && destinations.stream()
+            .noneMatch(to -> to.failure().equals(AlertSettings.NO_MAIL_SERVER))) {
+      problems.add(AlertSettings.NO_MAIL_SERVER);
+    }
     if (store.isUnstored(name)) {
       problems.add(TOO_LARGE);
     }
@@ -374,6 +391,6 @@ public final class AlertService implements Alerts {
         ledger.firing(),
         destinations,
         problems,
-        evaluator.note(rule));
+        errors.containsKey(name) ? Evaluation.UNKNOWN : evaluator.evaluation(rule));
   }
 }

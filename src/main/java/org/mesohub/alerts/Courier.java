@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.alerts.Outbox.Attempt;
 import org.mesohub.concurrent.Futures;
+import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.MailServer;
 import org.mesohub.config.AlertSettings.Webhook;
 import org.mesohub.proto.internal.v1.AlertMessage;
@@ -54,7 +55,9 @@ final class Courier {
             () ->
                 webhook != null
                     ? post(attempt.message(), webhook.url())
-                    : mail(attempt.message(), all, Objects.requireNonNull(server)));
+                    : server != null
+                        ? mail(attempt.message(), all, server)
+                        : Future.succeededFuture(to -> AlertSettings.NO_MAIL_SERVER));
     return sent.recover(
             e -> Future.succeededFuture(to -> describe(e, webhook == null ? server : null)))
         .map(failure -> all.stream().collect(Collectors.toMap(to -> to, failure)));

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.mesohub.alerts.Readings.Reading;
+import org.mesohub.api.Alerts.Evaluation;
 import org.mesohub.api.NodeApi;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.config.AlertSettings.Rule;
@@ -33,9 +34,9 @@ final class Evaluator {
   /**
    * What all rules of one round observe.
    *
-   * @param version changes with the stored data
+   * @param version changes with the rows, flags and adjustments
    */
-  record Round(long version, List<Health> stations, Renames renames) {}
+  record Round(NodeApi.Version version, List<Health> stations, Renames renames) {}
 
   private record Read(List<?> key, Map<StationKey, Reading> readings) {}
 
@@ -45,7 +46,7 @@ final class Evaluator {
   private final String cluster;
   private final Map<String, RuleMachine> machines = new HashMap<>();
   private final Map<String, Read> reads = new HashMap<>();
-  private final Map<String, String> notes = new HashMap<>();
+  private final Map<String, Evaluation> evaluations = new HashMap<>();
 
   Evaluator(Context context, NodeApi node, Supplier<Future<List<Health>>> health, String cluster) {
     this.context = context;
@@ -58,26 +59,19 @@ final class Evaluator {
   void retain(Set<String> rules) {
     machines.keySet().retainAll(rules);
     reads.keySet().retainAll(rules);
-    notes.keySet().retainAll(rules);
+    evaluations.keySet().retainAll(rules);
   }
 
   Round begin(Supplier<Renames> renames) {
-    return new Round(await(node::version).epoch(), await(health), renames.get());
+    return new Round(await(node::version), await(health), renames.get());
   }
 
   Ledger step(Rule rule, Ledger ledger, Round round, Timeline time) {
-    notes.remove(rule.name());
-    Selection selection = selection(rule).withAllIds(round.renames());
+    Selection asked = selection(rule);
+    Selection selection = asked.withAllIds(round.renames());
     List<Health> covered =
         round.stations().stream().filter(one -> selection.covers(one.station())).toList();
     Map<StationKey, Reading> readings = readings(rule, covered, round.version(), time.now());
-    notes.put(
-        rule.name(),
-        covered.isEmpty()
-            ? "it selects no station that has rows"
-            : rule.condition() != null && readings.isEmpty()
-                ? "no selected station has a recent value of this variable"
-                : "");
     var facts =
         new RuleMachine.Facts(
             time.now(),
@@ -87,14 +81,18 @@ final class Evaluator {
             selection::covers,
             round.renames()::current,
             readings);
-    return machines
-        .computeIfAbsent(rule.name(), name -> new RuleMachine(cluster))
-        .step(rule, ledger, facts);
+    Ledger next =
+        machines
+            .computeIfAbsent(rule.name(), name -> new RuleMachine(cluster))
+            .step(rule, ledger, facts);
+    List<String> unmatched = Coverage.unmatched(asked, covered, round.renames()::idsOf);
+    evaluations.put(rule.name(), Coverage.of(rule, next.firing().keySet(), facts, unmatched));
+    return next;
   }
 
-  /** Why no station could fire in the last step; empty if one could. */
-  String note(Rule rule) {
-    return notes.getOrDefault(rule.name(), "");
+  /** Of the last step that succeeded. */
+  Evaluation evaluation(Rule rule) {
+    return evaluations.getOrDefault(rule.name(), Evaluation.UNKNOWN);
   }
 
   /** With the stored names of networks. */
@@ -109,7 +107,7 @@ final class Evaluator {
   }
 
   private Map<StationKey, Reading> readings(
-      Rule rule, List<Health> covered, long version, long now) {
+      Rule rule, List<Health> covered, NodeApi.Version version, long now) {
     Condition condition = rule.condition();
     if (condition == null) {
       return Map.of();

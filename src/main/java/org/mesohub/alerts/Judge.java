@@ -43,9 +43,11 @@ final class Judge {
   record Outage(long length, long ago) {
     static final Outage NONE = new Outage(0, 0);
 
-    boolean excuses(Health station) {
+    /** Whether a station may be silent only because it could not report. */
+    boolean excuses(Rule rule, Health station, long now) {
       long interval = station.intervalMicros() > 0 ? station.intervalMicros() : Long.MAX_VALUE;
-      return ago < Math.min(length, Math.min(interval, HOURS.toMicros(1)) + SECONDS.toMicros(30));
+      return ago < Math.min(length, Math.min(interval, HOURS.toMicros(1)) + SECONDS.toMicros(30))
+          && !isSilent(rule, station, now - ago - length);
     }
   }
 
@@ -97,12 +99,12 @@ final class Judge {
       Rule rule, Health station, @Nullable Long since, long now, Outage outage) {
     long age = now - station.lastMicros();
     long lasting = MICROSECONDS.convert(rule.lasting());
-    if (age <= Math.max(ARCHIVE_AGE, lasting + DAYS.toMicros(1))) {
+    if (!isArchive(rule, station, now)) {
       watched.add(station.station());
     }
     boolean silent = isSilent(rule, station, now);
     if (since == null) {
-      return silent && watched.contains(station.station()) && !outage.excuses(station)
+      return silent && watched.contains(station.station()) && !outage.excuses(rule, station, now)
           ? change(station, 0, station.lastMicros(), "silent for " + MessageText.span(age))
           : null;
     }
@@ -133,7 +135,12 @@ final class Judge {
             > Math.max(MICROSECONDS.convert(rule.lasting()), 2 * station.intervalMicros());
   }
 
-  private static boolean isCurrent(long age, Health station) {
+  static boolean isArchive(Rule rule, Health station, long now) {
+    return now - station.lastMicros()
+        > Math.max(ARCHIVE_AGE, MICROSECONDS.convert(rule.lasting()) + DAYS.toMicros(1));
+  }
+
+  static boolean isCurrent(long age, Health station) {
     return age <= CURRENT_MAX && State.of(age, station.intervalMicros(), false) != State.SILENT;
   }
 

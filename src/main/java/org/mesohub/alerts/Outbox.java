@@ -24,7 +24,7 @@ final class Outbox {
 
   private static final int STATIONS_MAX = 4 * Ledger.LISTED_MAX;
   private static final long BACK_OFF_MIN = SECONDS.toMicros(2);
-  private static final long BACK_OFF_MAX = MINUTES.toMicros(5);
+  private static final long BACK_OFF_MAX = MINUTES.toMicros(1);
 
   /** One request, or one mail to all its recipients. */
   record Attempt(AlertMessage message, List<Destination> destinations) {}

@@ -171,19 +171,27 @@ final class RuleMachine {
       return waited >= BATCH_MAX
           || pause >= Math.min(PAUSE_MAX, PAUSE_MIN + times.getMax() - times.getMin());
     }
-    if (waited >= SILENT_BATCH_MAX) {
+    LongSummaryStatistics reports =
+        due.values().stream().mapToLong(one -> one.change().since()).summaryStatistics();
+    // The wait at most doubles the time from the first station's last report to its message.
+    long waitMax =
+        Math.min(SILENT_BATCH_MAX, Math.max(PAUSE_MIN, facts.now() - waited - reports.getMin()));
+    if (waited >= waitMax) {
       return true;
     }
-    // Stations that fail at one moment sent their last reports within one interval.
-    long lastReport = due.values().stream().mapToLong(one -> one.change().since()).max().orElse(0);
-    long deadline = facts.now() + SILENT_BATCH_MAX - waited;
+    // Stations that fail at one moment sent their last reports within one interval, and so have
+    // been quiet for at least half as long.
+    long lastReport = reports.getMax();
+    long quietMin = (facts.now() - lastReport) / 2;
+    long deadline = facts.now() + waitMax - waited;
     return pause >= PAUSE_MIN
         && facts.stations().stream()
             .noneMatch(
                 other ->
                     Math.abs(other.lastMicros() - lastReport)
                             <= Math.max(other.intervalMicros(), PAUSE_MAX)
-                        && facts.now() - other.lastMicros() > other.intervalMicros()
+                        && facts.now() - other.lastMicros()
+                            > Math.max(other.intervalMicros(), quietMin)
                         && !Judge.isSilent(rule, other, facts.now())
                         && Judge.isSilent(rule, other, deadline)
                         && !ledger.firing().containsKey(other.station())

@@ -3,6 +3,7 @@ package org.mesohub.alerts;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 
 /** The clock, the elapsed time and the cluster's last outage, in microseconds. Not thread-safe. */
 final class Timeline {
@@ -11,23 +12,29 @@ final class Timeline {
 
   private final LongSupplier clockMicros;
   private final LongSupplier steadyNanos;
+  private final LongUnaryOperator lastCommitBefore;
+  private final long startedAt;
   private long now;
   private long nanos;
   private long elapsed;
-  private long ledAt;
+  private long ledAt = -1;
   private boolean led;
-  private long outageLength;
+
+  /** Negative for the outage that ended with this start, until its length is looked up. */
+  private long outageLength = -1;
+
   private long outageEnd;
 
   /**
-   * @param lastEntryMicros when the cluster last changed before this node started; 0 for never
+   * @param lastCommitBefore the time of the last commit before a time; 0 if there is none
    */
-  Timeline(LongSupplier clockMicros, LongSupplier steadyNanos, long lastEntryMicros) {
+  Timeline(LongSupplier clockMicros, LongSupplier steadyNanos, LongUnaryOperator lastCommitBefore) {
     this.clockMicros = clockMicros;
     this.steadyNanos = steadyNanos;
     this.now = clockMicros.getAsLong();
     this.nanos = steadyNanos.getAsLong();
-    this.ledAt = lastEntryMicros == 0 ? 0 : Math.min(0, lastEntryMicros - now);
+    this.lastCommitBefore = lastCommitBefore;
+    this.startedAt = now;
   }
 
   /** Reads the clocks. The elapsed time follows whichever has advanced more. */
@@ -38,7 +45,9 @@ final class Timeline {
     now = nextNow;
     nanos = nextNanos;
     if (hasLeader) {
-      if (!led && elapsed - ledAt > OUTAGE_MIN) {
+      if (ledAt < 0) {
+        outageEnd = elapsed;
+      } else if (!led && elapsed - ledAt > OUTAGE_MIN) {
         outageLength = elapsed - ledAt;
         outageEnd = elapsed;
       }
@@ -55,7 +64,13 @@ final class Timeline {
     return elapsed;
   }
 
+  /** Call it only once this node has applied the whole log. */
   Judge.Outage outage() {
+    if (outageLength < 0) {
+      long last = lastCommitBefore.applyAsLong(startedAt);
+      long length = last == 0 ? 0 : startedAt - last + outageEnd;
+      outageLength = length > OUTAGE_MIN ? length : 0;
+    }
     return new Judge.Outage(outageLength, elapsed - outageEnd);
   }
 }

@@ -36,7 +36,6 @@ public interface Alerts {
    * @param networks those that it is limited to; empty for all
    * @param firing the start of each station's alert, in microseconds
    * @param problems other than failed deliveries; known only to the leader
-   * @param note why no station can fire at present; empty if one can, and on a follower
    */
   @Internal(shared = true)
   record RuleState(
@@ -47,7 +46,21 @@ public interface Alerts {
       SortedMap<StationKey, Long> firing,
       List<DestinationState> destinations,
       List<String> problems,
-      String note) {}
+      Evaluation evaluation) {}
+
+  /**
+   * What the last evaluation of a rule could observe.
+   *
+   * @param state of the rule while no station is firing: "ok", "idle" if none can fire, or
+   *     "unknown"
+   * @param warnings what may be a mistake in the rule
+   * @param note why some stations do not fire or resolve; may be empty
+   */
+  @Internal(shared = true)
+  record Evaluation(String state, List<String> warnings, String note) {
+    /** Before the first evaluation, after a failed one, and on a follower. */
+    public static final Evaluation UNKNOWN = new Evaluation("unknown", List.of(), "");
+  }
 
   /**
    * The deliveries of a rule to one destination.

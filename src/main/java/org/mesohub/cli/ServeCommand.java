@@ -68,6 +68,7 @@ final class ServeCommand implements Callable<Integer> {
       console.print(EffectiveConfig.render(settings));
       Node.startupProblem(settings)
           .ifPresent(why -> console.message("warning: the node will not start: " + why));
+      settings.alerts().warning().ifPresent(text -> console.message("warning: " + text));
       return ExitCode.OK;
     }
     try {

@@ -51,7 +51,7 @@ final class AlertReader {
 
   /** Default margins by unit. Other quantities get a quarter of the threshold. */
   private static final Map<String, Double> MARGINS =
-      Map.of("Cel", 2.0, "Pa", 200.0, "%", 10.0, "V", 0.5);
+      Map.of("Cel", 1.0, "Pa", 200.0, "%", 10.0, "V", 0.5);
 
   private static final int IMPLICIT_TLS_PORT = 465;
 
@@ -64,12 +64,6 @@ final class AlertReader {
       Rule rule = rule(item);
       if (!rule.name().isEmpty() && !names.add(rule.name())) {
         item.problem("name", "'" + rule.name() + "' is used twice; expected distinct names");
-      }
-      if (!rule.mail().isEmpty() && !root.has("mail")) {
-        item.problem(
-            "mail",
-            "there is no mail server; add one at the top level, such as mail: {host:"
-                + " smtp.example.org, from: mesohub@example.org}");
       }
       item.end();
       rules.add(rule);

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.query.Condition;
@@ -12,7 +13,7 @@ import org.mesohub.query.Condition;
 /**
  * The alert rules, and the server for their mail.
  *
- * @param mail present if a rule has recipients
+ * @param mail null if there is none, so that mail stays undelivered
  */
 @Internal(shared = true)
 public record AlertSettings(List<Rule> rules, @Nullable MailServer mail) {
@@ -20,6 +21,22 @@ public record AlertSettings(List<Rule> rules, @Nullable MailServer mail) {
 
   public static final String SILENT = "silent";
   public static final String SUSPECT = "suspect";
+
+  public static final String NO_MAIL_SERVER =
+      "there is no mail server; add one at the top level of the configuration, such as mail: {host:"
+          + " smtp.example.org, from: mesohub@example.org}";
+
+  public boolean lacksServer(Rule rule) {
+    return mail == null && !rule.mail().isEmpty();
+  }
+
+  /** Names the rules whose mail cannot be sent. */
+  public Optional<String> warning() {
+    List<String> names = rules.stream().filter(this::lacksServer).map(Rule::name).toList();
+    return names.isEmpty()
+        ? Optional.empty()
+        : Optional.of("alert " + String.join(", ", names) + ": " + NO_MAIL_SERVER);
+  }
 
   /**
    * One rule.

@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.mesohub.alerts.Readings.Reading;
+import org.mesohub.api.Alerts.Evaluation;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -37,6 +38,7 @@ class RuleMachineTest {
   private static final class World {
     final Map<String, NavigableMap<Long, Integer>> rows = new TreeMap<>();
     final Map<String, List<String>> findings = new HashMap<>();
+    final Map<String, Long> intervals = new HashMap<>();
     final List<AlertMessage> messages = new ArrayList<>();
     Rule rule;
     RuleMachine machine = new RuleMachine("c");
@@ -60,12 +62,26 @@ class RuleMachineTest {
     }
 
     Ledger next() {
+      return machine.step(rule, ledger, facts());
+    }
+
+    Evaluation evaluation() {
+      return Coverage.of(rule, ledger.firing().keySet(), facts(), List.of());
+    }
+
+    RuleMachine.Facts facts() {
       var stations = new ArrayList<Health>();
       var readings = new HashMap<StationKey, Reading>();
       rows.forEach(
           (id, series) -> {
             var key = new StationKey("n", id);
-            var health = new Health(key, "", series.lastKey(), 5 * MINUTE, findings.get(id));
+            var health =
+                new Health(
+                    key,
+                    "",
+                    series.lastKey(),
+                    intervals.getOrDefault(id, 5 * MINUTE),
+                    findings.get(id));
             stations.add(health);
             if (rule.condition() != null) {
               new Readings(
@@ -77,10 +93,7 @@ class RuleMachineTest {
                   .add(batch(key, series.tailMap(now - Judge.lookBack(rule, health, now), true)));
             }
           });
-      return machine.step(
-          rule,
-          ledger,
-          new RuleMachine.Facts(now, now, outage, stations, covered, currentId, readings));
+      return new RuleMachine.Facts(now, now, outage, stations, covered, currentId, readings);
     }
 
     void step(long pause) {
@@ -139,7 +152,7 @@ class RuleMachineTest {
       since = value.getKey();
     }
     long held = values.lastKey() - since;
-    return latest < 0 ? before || held >= lasting : before && latest < 20 && held < HOUR;
+    return latest < 0 ? before || held >= lasting : before && latest < 10 && held < HOUR;
   }
 
   @Test
@@ -231,6 +244,43 @@ class RuleMachineTest {
   }
 
   @Test
+  void a_short_silence_waits_neither_for_a_lagging_station_nor_for_a_slow_one() {
+    var world = new World("when: silent, for: 20s");
+    world.intervals.putAll(Map.of("A", 2 * SECOND, "LAGS", 2 * SECOND));
+    world.put("A", 0, 0);
+    world.put("SLOW", 290 * SECOND, 0);
+    for (int second = 0; second <= 30; second += 2) {
+      world.put("LAGS", 3 * SECOND, 0);
+      world.step(2 * SECOND);
+    }
+    assertThat(world.messages).map(RuleMachineTest::brief).containsExactly("firing A");
+  }
+
+  @Test
+  void a_rule_explains_the_stations_that_cannot_fire_or_resolve() {
+    var world = new World(FROST);
+    assertThat(world.evaluation().state()).isEqualTo("idle");
+    world.put("OLD", 9 * 24 * HOUR, -30);
+    for (String keys : List.of("when: silent", "when: suspect", FROST)) {
+      world.rule = Rules.of(keys);
+      assertThat(world.evaluation().state()).isEqualTo("idle");
+      assertThat(world.evaluation().warnings()).singleElement().asString().startsWith("1 of 1 ");
+    }
+
+    world.put("A", 0, -30);
+    world.settle();
+    world.put("A", 0, 5);
+    assertThat(world.settle()).isEmpty();
+    assertThat(world.evaluation().warnings()).isEmpty();
+    assertThat(world.evaluation().note())
+        .startsWith("1 of 2 selected stations cannot fire")
+        .endsWith("after 1h of such values or past the threshold by 1 Cel");
+    world.put("A", 0, 10);
+    assertThat(world.settle()).containsExactly("resolved A");
+    assertThat(world.evaluation().state()).isEqualTo("ok");
+  }
+
+  @Test
   void silence_ignores_archives_and_ends_only_with_a_current_row() {
     var world = new World("when: silent, for: 2h");
     world.put("ARCHIVE", 8 * 24 * HOUR, 0);
@@ -280,11 +330,12 @@ class RuleMachineTest {
   void stations_get_one_interval_after_an_outage_of_the_cluster() {
     var world = new World("when: silent");
     long[] clock = {START};
-    var time = new Timeline(() -> clock[0], () -> 0, START - 3 * HOUR);
+    var time = new Timeline(() -> clock[0], () -> 0, start -> START - 3 * HOUR);
     world.put("BACK", 3 * HOUR, 0);
     world.put("DEAD", 3 * HOUR, 0);
+    world.put("EARLIER", 5 * HOUR, 0);
     for (int minute = 0; minute < 8; minute++) {
-      assertThat(world.messages).isEmpty();
+      assertThat(world.messages).hasSize(minute < 2 ? 0 : 1);
       if (minute == 4) {
         world.put("BACK", 0, 0);
       }
@@ -293,7 +344,9 @@ class RuleMachineTest {
       world.outage = time.outage();
       world.step(MINUTE);
     }
-    assertThat(world.messages).map(RuleMachineTest::brief).containsExactly("firing DEAD");
+    assertThat(world.messages)
+        .map(RuleMachineTest::brief)
+        .containsExactly("firing EARLIER", "firing DEAD");
   }
 
   @Test

@@ -45,9 +45,9 @@ class AlertReaderTest {
       quoteCharacter = '`',
       textBlock =
           """
-          temp < 0                        | temp < 0 Cel                    | 2
-          TMPF <= 32                      | TMPF <= 32 [degF]               | 3.6
-          air_temperature < 273 K         | air_temperature < 273 K         | 2
+          temp < 0                        | temp < 0 Cel                    | 1
+          TMPF <= 32                      | TMPF <= 32 [degF]               | 1.8
+          air_temperature < 273 K         | air_temperature < 273 K         | 1
           surface_air_pressure < 990 mbar | surface_air_pressure < 990 mbar | 2
           eastward_wind > 20              | eastward_wind > 20 m/s          | 5
           'snow stake' > 8                | 'snow stake' > 8                | 2
@@ -78,7 +78,6 @@ class AlertReaderTest {
           name: b, webhook: 'http://h'                               | when: absent
           name: a, webhook: 'http://h', when: silent                 | 'a' is used twice
           name: b, when: silent                                      | has no destination
-          name: b, when: silent, mail: [ops@example.org]             | add one at the top level
           name: b, when: silent, webhook: 'ftp://h/SECRET'           | a value that is not shown
           name: b, webhook: 'http://h', when: silent, margin: 1      | only to a condition
           name: b, webhook: 'http://h', when: silent, networks: []   | names none
@@ -93,6 +92,15 @@ class AlertReaderTest {
             e -> assertThat(e.problems()).extracting(ConfigProblem::line).containsExactly(3))
         .hasMessageContaining(message)
         .hasMessageNotContaining("SECRET");
+  }
+
+  @Test
+  void recipients_without_a_mail_server_are_a_warning() throws Exception {
+    String rule = "alerts: [{name: outage, when: silent, mail: [ops@example.org]}]\n";
+
+    assertThat(parse(rule).alerts().warning().orElseThrow())
+        .startsWith("alert outage: there is no mail server");
+    assertThat(parse(rule + "mail: {host: h, from: a@b}").alerts().warning()).isEmpty();
   }
 
   @Test

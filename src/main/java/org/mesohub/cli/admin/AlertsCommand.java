@@ -131,7 +131,7 @@ public final class AlertsCommand implements Callable<Integer> {
           rule.getName(),
           rule.getWhen(),
           lasting,
-          rule.getFiring() == 0 ? "ok" : "firing",
+          rule.getState(),
           station.getNetwork(),
           station.getStation(),
           listed ? Timestamps.format(station.getSinceUs()) : "",

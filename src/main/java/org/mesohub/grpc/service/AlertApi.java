@@ -83,7 +83,7 @@ public final class AlertApi {
               .addRulesBuilder()
               .setName(state.name())
               .setWhen(state.when())
-              .setNote(unlimited ? state.note() : "")
+              .setNote(unlimited ? state.evaluation().note() : "")
               .setForS(state.lasting().toSeconds());
       for (Map.Entry<StationKey, Long> firing : state.firing().entrySet()) {
         StationKey key = firing.getKey();
@@ -97,6 +97,7 @@ public final class AlertApi {
           }
         }
       }
+      rule.setState(rule.getFiring() > 0 ? "firing" : state.evaluation().state());
       for (DestinationState to : state.destinations()) {
         String destination = to.channel() + (unlimited ? " " + to.address() : "");
         String failure = unlimited || to.failure().isEmpty() ? to.failure() : WITHHELD;
@@ -113,6 +114,12 @@ public final class AlertApi {
       for (String problem : state.problems()) {
         response.addProblems(
             state.name() + ": " + (unlimited ? problem : "the rule has a problem; " + WITHHELD));
+      }
+      if (unlimited) {
+        state
+            .evaluation()
+            .warnings()
+            .forEach(one -> response.addProblems(state.name() + ": " + one));
       }
     }
     return response.build();

@@ -202,6 +202,7 @@ class AlertsIT {
               - {name: heading, when: "'Door state' = open", webhook: "HOOK"}
               - {name: component, when: "eastward_wind > 5", webhook: "HOOK"}
               - {name: absent, when: "'stake' > 5", webhook: "HOOK"}
+              - {name: names, when: silent, networks: [uni, unii], stations: [A, uni/B], mail: [ops@example.org]}
             """)) {
       Client client = client(node.port(), "");
       client.ok(
@@ -213,7 +214,11 @@ class AlertsIT {
           .map(subject -> subject.replace(" firing: uni/A", ""))
           .containsExactlyInAnyOrder("word", "shadow", "heading", "component");
       assertThat(client.ok("alerts absent --json"))
-          .contains("no selected station has a recent value", "\"problems\":[]");
+          .contains("no current value of this variable", "\"state\":\"idle\"");
+      assertThat(client.ok("status"))
+          .contains(
+              "names: no station with rows matches network unii, station uni/B;",
+              "names: there is no mail server");
     }
   }
 
@@ -256,6 +261,22 @@ class AlertsIT {
       put(client(node.port(), ""), "uni,A,0,50,90");
       assertThat(List.of(subject(), subject()))
           .containsExactlyInAnyOrder("dry resolved: uni/A", "outage resolved: uni/A");
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void a_node_that_was_down_gives_stations_time_to_report() throws Exception {
+    try (NodeFixture node = start("alerts: [{name: outage, when: silent, webhook: 'HOOK'}]")) {
+      put(client(node.port(), ""), "uni,A,30,50,5", "uni,A,0,50,5");
+      node.stop();
+      offset.addAndGet(300 * MINUTE);
+      node.start();
+      put(client(node.port(), ""), "uni,EARLIER,900,50,5");
+
+      assertThat(subject()).isEqualTo("outage firing: uni/EARLIER");
+      offset.addAndGet(31 * MINUTE);
+      assertThat(subject()).isEqualTo("outage firing: uni/A");
     }
   }
 
