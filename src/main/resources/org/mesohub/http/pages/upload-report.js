@@ -107,7 +107,7 @@ export function receipt(name, report, previewed, nextTime) {
     button.disabled = true;
     try {
       status.replaceChildren(undoneText(await call("ObservationService/Revert", { putId: report.putId })));
-      heading.textContent = `Undid ${name}`;
+      heading.textContent = name;
       stored.remove();
       button.remove();
       heading.focus();

@@ -188,7 +188,8 @@ class Upload {
     } else {
       fill(this.result, rejects && !lacking ? [h("h2", {}, "Why nothing can be stored"), rejects] : []);
     }
-    this.status.textContent = this.ready ? "Check the preview, then store the file." : unanswerable ? "This file cannot be stored as it is." : "Answer the marked questions to see a preview.";
+    const jump = h("button", { type: "button", className: "link", onclick: () => this.result.scrollIntoView() }, "Check the preview");
+    fill(this.status, this.ready ? [jump, ", then store the file."] : unanswerable ? "This file cannot be stored as it is." : "Answer the marked questions to see a preview.");
   }
 
   /** @param {Options} options */
