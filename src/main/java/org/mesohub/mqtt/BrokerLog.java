@@ -60,7 +60,8 @@ final class BrokerLog {
     }
   }
 
-  private static String printable(String text) {
+  /** One line of bounded length. */
+  static String printable(String text) {
     return text.substring(0, Math.min(text.length(), LINE_CHARS_MAX))
         .replaceAll("[\\s\\p{Cc}]+", " ");
   }

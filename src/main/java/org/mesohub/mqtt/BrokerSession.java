@@ -224,6 +224,7 @@ final class BrokerSession {
   private void connected(MqttClient opened, boolean isResumed) {
     if (client == opened) {
       meters.connected.set(1);
+      meters.connectionFailure = "";
       log.always(
           Level.INFO,
           "subscribed as %s, in %s session"
@@ -268,6 +269,7 @@ final class BrokerSession {
     long now = System.nanoTime();
     boolean wasConnected = meters.connected.get() == 1;
     boolean wasStable = wasConnected && now - attemptNanos > STABLE_NANOS;
+    meters.connectionFailure = BrokerLog.printable(cause);
     disconnect();
     backoffNanos = wasStable ? BACKOFF_MIN_NANOS : backoffNanos;
     attemptNanos = now + backoffNanos;

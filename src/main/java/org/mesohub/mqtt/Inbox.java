@@ -38,7 +38,7 @@ final class Inbox {
   private Arrivals arrivals = new Arrivals(new byte[0]);
   private long lastArrivalMicros;
 
-  /** Whether a batch that fails is given up. */
+  /** Whether the session was closed, so that no put may begin. */
   private boolean isAbandoned;
 
   /**
@@ -109,7 +109,7 @@ final class Inbox {
     discard(message -> message.needsAcknowledgement() && ++seen[0] > BATCH_ACKNOWLEDGED_MAX);
   }
 
-  /** Discards what is not being written, and gives that up if it fails. */
+  /** Discards all but a put that has begun, and gives that up if it fails. */
   void abandon() {
     isAbandoned = true;
     discard(message -> true);
@@ -165,9 +165,16 @@ final class Inbox {
     services
         .vertx()
         .executeBlocking(() -> messages.stream().map(decoder::decode).toList(), false)
-        .compose(
-            decoded -> recordArrivals(decoded).compose(done -> writer.write(decoded)).map(decoded))
+        .compose(this::unlessAbandoned)
+        .compose(decoded -> recordArrivals(decoded).map(decoded))
+        .compose(this::unlessAbandoned)
+        .compose(decoded -> writer.write(decoded).map(decoded))
         .onComplete(this::written, this::failed);
+  }
+
+  /** A successor may have read the arrivals already, and would store the rows at other times. */
+  private Future<List<Decoded>> unlessAbandoned(List<Decoded> decoded) {
+    return isAbandoned ? Future.failedFuture("abandoned") : Future.succeededFuture(decoded);
   }
 
   private Future<Void> recordArrivals(List<Decoded> decoded) {
@@ -199,6 +206,7 @@ final class Inbox {
   }
 
   private void finishBatch() {
+    meters.storeFailure = "";
     batch = List.of();
     measure();
     services.vertx().runOnContext(later -> next());
@@ -209,7 +217,9 @@ final class Inbox {
     meters.count(one.outcome());
     if (!one.fault.isEmpty()) {
       String what = one.rows.isEmpty() ? "a message" : "a row";
-      log.similar(Level.WARN, "%s on %s was discarded: %s".formatted(what, topic, one.fault));
+      String line = "%s on %s was discarded: %s".formatted(what, topic, one.fault);
+      meters.lastFault = BrokerLog.printable(line);
+      log.similar(Level.WARN, line);
     }
     one.warnings.forEach(text -> log.similar(Level.WARN, topic + ": " + text));
     one.unlisted.forEach(
@@ -222,8 +232,9 @@ final class Inbox {
       finishBatch();
       return;
     }
-    log.similar(
-        Level.ERROR, "messages cannot be stored now, and are retried: " + failure.getMessage());
+    String line = "messages cannot be stored now, and are retried: " + failure.getMessage();
+    meters.storeFailure = BrokerLog.printable(line);
+    log.similar(Level.ERROR, line);
     services.vertx().setTimer(RETRY_MS, timer -> write());
   }
 }

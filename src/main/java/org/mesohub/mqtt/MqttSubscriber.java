@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,9 @@ public final class MqttSubscriber extends VerticleBase {
 
   private final MqttSettings initial;
 
+  /** Those of the sessions, in the order of the configuration. */
+  private volatile List<BrokerMeters> shown = List.of();
+
   /** The latest change of the sessions; each waits for the one before. */
   private Future<?> change = Future.succeededFuture();
 
@@ -63,6 +67,12 @@ public final class MqttSubscriber extends VerticleBase {
   /** Replaces the sessions whose settings have changed. Callable from any thread, once started. */
   public void reload(MqttSettings next) {
     context.runOnContext(later -> apply(next));
+  }
+
+  /** The state of each broker, as lines for an operator. Callable from any thread. */
+  public List<String> status() {
+    boolean leads = services.isLeader().getAsBoolean();
+    return shown.stream().flatMap(meters -> meters.status(leads).stream()).toList();
   }
 
   @Override
@@ -107,17 +117,21 @@ public final class MqttSubscriber extends VerticleBase {
   private void open(List<Broker> brokers, List<BrokerSession> retired) {
     Map<String, BrokerMeters> meters = new HashMap<>();
     retired.forEach(session -> meters.put(session.broker.name(), session.meters));
+    List<BrokerMeters> current = new ArrayList<>();
     for (Broker broker : brokers) {
-      sessions.computeIfAbsent(
-          broker.name(),
-          name -> {
-            BrokerMeters kept = meters.remove(name);
-            return new BrokerSession(
-                services,
-                broker,
-                kept == null ? new BrokerMeters(services.registry(), name) : kept);
-          });
+      BrokerSession session =
+          sessions.computeIfAbsent(
+              broker.name(),
+              name -> {
+                BrokerMeters kept = meters.remove(name);
+                return new BrokerSession(
+                    services,
+                    broker,
+                    kept == null ? new BrokerMeters(services.registry(), name) : kept);
+              });
+      current.add(session.meters);
     }
+    shown = current;
     meters.values().forEach(BrokerMeters::remove);
   }
 }

@@ -2,6 +2,7 @@ package org.mesohub.node;
 
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.Registers;
 import org.mesohub.catalog.Snapshots;
@@ -48,6 +49,10 @@ final class MqttModule {
       deployment = parts.vertx().deployVerticle(subscriber);
     }
     return deployment;
+  }
+
+  synchronized List<String> status() {
+    return subscriber == null ? List.of() : subscriber.status();
   }
 
   synchronized Future<?> close() {

@@ -3,103 +3,25 @@ package org.mesohub.mqtt;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
-import org.mesohub.api.NodeApi;
-import org.mesohub.api.PutOutcome;
-import org.mesohub.api.PutSession;
-import org.mesohub.format.profile.Profiles;
 import org.mesohub.node.CapturedLog;
-import org.mesohub.observation.ObservationBatch;
 import org.slf4j.event.Level;
 
 /** The order of commits and acknowledgements, with puts that the test completes. */
-class InboxTest {
-  private record Put(List<Long> times, Promise<PutOutcome> outcome) {}
-
-  private final Vertx vertx = Vertx.vertx();
-  private final Context context = vertx.getOrCreateContext();
-  private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
-  private final AtomicLong clock = new AtomicLong(1_714_564_800_000_000L);
-  private final Map<String, byte[]> stored = new ConcurrentHashMap<>();
-  private final BlockingQueue<Put> puts = new LinkedBlockingQueue<>();
-  private final BlockingQueue<Integer> acknowledged = new LinkedBlockingQueue<>();
-
-  @AfterEach
-  void close() {
-    vertx.close().await();
-  }
-
-  private <T> T onContext(Supplier<T> action) {
-    return CompletableFuture.supplyAsync(action, task -> context.runOnContext(any -> task.run()))
-        .join();
-  }
-
-  private static <T> T fake(Class<T> type, InvocationHandler handler) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
-  }
-
-  private PutSession session() {
-    var put = new Put(new ArrayList<>(), Promise.promise());
-    return fake(
-        PutSession.class,
-        (proxy, method, arguments) -> {
-          if (method.getName().equals("finish")) {
-            puts.add(put);
-            return put.outcome().future();
-          }
-          if (method.getName().equals("batch")) {
-            put.times().add(((ObservationBatch) arguments[0]).timeMicros()[0]);
-          }
-          return Future.succeededFuture();
-        });
-  }
-
+class InboxTest extends WithFakeNode {
   /** The inbox of a node that has just become the leader. */
   private Inbox inbox() {
-    NodeApi api =
-        fake(
-            NodeApi.class,
-            (proxy, method, any) -> method.getName().equals("put") ? session() : proxy);
-    var store =
-        new SessionStore() {
-          @Override
-          public Future<byte[]> read(String name) {
-            return Future.succeededFuture(stored.getOrDefault(name, new byte[0]));
-          }
-
-          @Override
-          public Future<Void> write(String name, byte[] value) {
-            stored.put(name, value);
-            return Future.succeededFuture();
-          }
-        };
-    var services =
-        new MqttSubscriber.Services(
-            vertx, "c", api, store, Profiles.SHIPPED, Map.of(), () -> true, registry, clock::get);
     var inbox =
         new Inbox(
-            services,
+            services(),
             Brokers.with("station: S"),
             "a",
             new BrokerMeters(registry, "b"),
@@ -121,25 +43,6 @@ class InboxTest {
           }
           return taken;
         });
-  }
-
-  private static <T> T next(BlockingQueue<T> queue) throws InterruptedException {
-    T next = queue.poll(2, TimeUnit.MINUTES);
-    assertThat(next).isNotNull();
-    return next;
-  }
-
-  /** Completes the next put, or fails it for a reason; returns the times of its rows. */
-  private List<Long> complete(Reason failure) throws InterruptedException {
-    Put put = next(puts);
-    assertThat(acknowledged).isEmpty();
-    onContext(
-        () ->
-            failure == null
-                ? put.outcome()
-                    .tryComplete(new PutOutcome(1, 0, 0, 0, 0, 1, "", "", false, 1, 1, List.of()))
-                : put.outcome().tryFail(new ApiException(failure, "it is " + failure)));
-    return put.times();
   }
 
   private void expectAcknowledged(int count) throws InterruptedException {
@@ -189,6 +92,25 @@ class InboxTest {
 
     deliver(successor, false, "{'rain_mm': 1}");
     assertThat(complete(null)).singleElement().matches(micros -> micros >= later);
+  }
+
+  @Test
+  void a_closed_session_begins_no_put_because_its_successor_lacks_the_times() throws Exception {
+    BlockingQueue<Promise<Void>> storing = new LinkedBlockingQueue<>();
+    beforeStoring = () -> Future.future(storing::add);
+    Inbox inbox = inbox();
+    deliver(inbox, false, "{'rain_mm': 1}");
+    Promise<Void> slow = next(storing);
+
+    onContext(
+        () -> {
+          inbox.abandon();
+          return slow.tryComplete();
+        });
+
+    assertThat(onContext(inbox::isEmpty)).isTrue();
+    assertThat(puts).isEmpty();
+    assertThat(acknowledged).isEmpty();
   }
 
   @Test

@@ -49,6 +49,7 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
   private String selected = "";
 
   private @Nullable List<String> heading;
+  private boolean hasRadioEvents;
   private boolean sawRow;
   private boolean sawEnclosing;
 
@@ -222,13 +223,16 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
     if (row.values.isEmpty()) {
       return;
     }
-    Sender sender = sawRow ? null : Sender.of(row, options);
-    if (sender != null) {
-      sent = new SenderTable(sender, options, sink);
+    if (!sawRow) {
+      recognize(row);
     }
     sawRow = true;
     if (sent != null) {
       sent.add(row);
+      return;
+    }
+    if (hasRadioEvents) {
+      table.add(RadioEvents.withLabelledCounter(row, options.hints().mapping()));
       return;
     }
     if (labelled != null) {
@@ -239,6 +243,21 @@ final class JsonRowsReader implements FormatReader, JsonParts.Parts {
       labelled = null;
     }
     table.add(row);
+  }
+
+  private void recognize(JsonRecord first) {
+    Sender sender = Sender.ofFile(first, options);
+    if (sender != null) {
+      sent = new SenderTable(sender, options, sink);
+    } else if (selected.isEmpty() && !SenderTable.mapsTime(options.hints().mapping())) {
+      Sender likely = Sender.recognized(first);
+      hasRadioEvents = likely == Sender.RTL_433;
+      if (likely != null && likely != Sender.TTS) {
+        table.advise(
+            "the records seem to be of %1$s; --format %1$s reads them as an MQTT subscription does"
+                .formatted(likely.format));
+      }
+    }
   }
 
   private void reject(JsonCursor json, String reason) {

@@ -1,11 +1,13 @@
 package org.mesohub.format.records;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.heading.SenderNames;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
@@ -24,6 +26,15 @@ final class RadioEvents {
 
   private static final Pattern GRILL = Pattern.compile("BBQ|Maverick|Thermopro-TP|Rubicson-48659");
   private static final Pattern POOL = Pattern.compile("Pool|Rubicson-48942|Inkbird-IBS");
+
+  private static final Map<String, String> COUNTERS =
+      Stream.of("rain_mm", "rain_in")
+          .collect(
+              Collectors.toUnmodifiableMap(
+                  name -> name,
+                  name ->
+                      ColumnNames.describe(
+                          SenderNames.column(SenderNames.RTL_433, name).orElseThrow())));
 
   private RadioEvents() {}
 
@@ -65,6 +76,20 @@ final class RadioEvents {
                 .flatMap(cell -> Stream.ofNullable(cell.column()))
                 .anyMatch(column -> VariableDictionary.variable(column.variable()).isPresent());
     return isWeather ? List.of(reading) : List.of();
+  }
+
+  /**
+   * An event as a row of a plain table, where {@code rain_mm} would be an amount: its rain counter
+   * has a label, unless the mapping names it.
+   */
+  static JsonRecord withLabelledCounter(JsonRecord event, String mapping) {
+    var row = new JsonRecord(event.line);
+    event.values.forEach(
+        (name, value) -> {
+          String label = mapping.contains(name) ? name : COUNTERS.getOrDefault(name, name);
+          row.put(label, value);
+        });
+    return row;
   }
 
   private static @Nullable Column column(String name, String thermometer) {

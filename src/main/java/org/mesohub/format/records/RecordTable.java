@@ -42,6 +42,7 @@ final class RecordTable {
   private List<String> names = List.of();
   private @Nullable TableFeed feed;
   private Function<List<String>, @Nullable Profile> profile = names -> null;
+  private String advice = "";
   private boolean lacksUnits;
   private boolean isStationList;
 
@@ -58,6 +59,12 @@ final class RecordTable {
   /** Sets the profile of the records' producer, by their columns; before the first record. */
   void profile(Function<List<String>, @Nullable Profile> ofProducer) {
     profile = ofProducer;
+  }
+
+  /** Adds advice to the notes, and to a refusal. */
+  void advise(String text) {
+    advice = text;
+    sink.note(text);
   }
 
   void add(JsonRecord row) {
@@ -180,9 +187,8 @@ final class RecordTable {
                     name ->
                         OwnNames.variable(name).isPresent()
                             && message.contains("'" + name + "' has no unit"));
-    return hasTableNames
-        ? new FormatException(NO_UNITS + ", if the file is one of them; " + message, 0, refusal)
-        : refusal;
+    String hint = hasTableNames ? NO_UNITS + ", if the file is one of them" : advice;
+    return hint.isEmpty() ? refusal : new FormatException(hint + "; " + message, 0, refusal);
   }
 
   boolean isStationList() {

@@ -22,6 +22,9 @@ enum Sender {
   /** What rtl_433 may write before the model. */
   private static final Set<String> BEFORE_MODEL = Set.of(TIME, "protocol", "description", "tag");
 
+  /** What rtl_433's option {@code -K gpsd} adds. */
+  private static final Set<String> POSITION_TAGS = Set.of("lat", "lon", "alt");
+
   /** The keys of rtl_433's log lines, statistics and tuner reports. */
   private static final List<Set<String>> RECEIVER_REPORTS =
       List.of(
@@ -52,6 +55,25 @@ enum Sender {
     return SenderTable.mapsTime(options.hints().mapping()) ? null : recognized(row);
   }
 
+  /**
+   * The sender of a file, by its first record. Unless it is selected, only a file that is no plain
+   * table has one: a plain table keeps the stations and columns that its keys give.
+   */
+  static @Nullable Sender ofFile(JsonRecord first, ReaderOptions options) {
+    Sender sender = of(first, options);
+    if (sender == null || sender == selected(options)) {
+      return sender;
+    }
+    Set<String> names = first.values.keySet();
+    boolean needsSender =
+        sender == TTS || (sender == WEEWX && names.containsAll(Set.of("usUnits", "outTemp")));
+    boolean wouldLoseStation =
+        names.stream()
+            .filter(name -> !(sender == WEEWX && name.equals(STATION)))
+            .anyMatch(name -> KeyHeadings.STATION.contains(Heading.of(name).key()));
+    return needsSender && !wouldLoseStation ? sender : null;
+  }
+
   /** Whether a record can be of this sender, which need not make it recognizable. */
   boolean mayHaveSent(JsonRecord row) {
     return switch (this) {
@@ -62,11 +84,12 @@ enum Sender {
     };
   }
 
-  private static @Nullable Sender recognized(JsonRecord row) {
+  /** The sender that a record's keys show; null for none. */
+  static @Nullable Sender recognized(JsonRecord row) {
     if (Uplinks.prefix(row) != null) {
       return TTS;
     }
-    if (row.values.containsKey("usUnits")) {
+    if (row.values.containsKey("usUnits") && row.values.containsKey(STATION)) {
       return WEEWX;
     }
     Sender sender = isWeewx(row) ? WEEWX : isRtl433(row) ? RTL_433 : null;
@@ -85,7 +108,7 @@ enum Sender {
   private static boolean isWeewx(JsonRecord row) {
     return row.values.containsKey("dateTime")
         && row.values.keySet().stream()
-            .anyMatch(name -> name.matches("outTemp(_[CF])?|outHumidity"));
+            .anyMatch(name -> name.matches("usUnits|outTemp(_[CF])?|outHumidity"));
   }
 
   private static boolean isRtl433(JsonRecord row) {
@@ -93,7 +116,7 @@ enum Sender {
     if (!names.contains("model")) {
       return RECEIVER_REPORTS.stream().anyMatch(names::containsAll);
     }
-    if (names.contains("mic") || names.contains("battery_ok") || row.cell("type").equals("TPMS")) {
+    if (names.contains("mic") || row.cell("type").equals("TPMS")) {
       return true;
     }
     // Any table may have a model, so its keys must be rtl_433's, in its order or sorted.
@@ -101,13 +124,13 @@ enum Sender {
     boolean isInOrder =
         BEFORE_MODEL.containsAll(order.subList(0, order.indexOf("model")))
             || order.equals(order.stream().sorted().toList());
-    return isInOrder
-        && row.cell("model").contains("-")
+    return (names.contains("battery_ok") || (isInOrder && row.cell("model").contains("-")))
         && names.stream().noneMatch(Sender::isOtherHeading);
   }
 
   private static boolean isOtherHeading(String name) {
-    return SenderNames.column(SenderNames.RTL_433, name).isEmpty()
+    return !POSITION_TAGS.contains(name)
+        && SenderNames.column(SenderNames.RTL_433, name).isEmpty()
         && HeadingVocabulary.column(Heading.of(name)).isPresent();
   }
 }

@@ -26,6 +26,7 @@ import org.mesohub.format.SourceHints;
 import org.mesohub.format.heading.ColumnNames;
 import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.heading.OwnNames;
+import org.mesohub.format.layout.LoneHeading;
 import org.mesohub.format.layout.SensorNumbers;
 import org.mesohub.format.mapping.ColumnMapping;
 import org.mesohub.format.mapping.Glob;
@@ -33,8 +34,6 @@ import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.ValueKind;
-import org.mesohub.observation.VariableDictionary;
 
 /**
  * Makes a table of the records of a {@link Sender}. Its profile is computed from the columns that
@@ -62,6 +61,7 @@ final class SenderTable {
   private final RecordTable table;
   private final Map<Source, String> headings = new HashMap<>();
   private final Map<String, Column> columns = new HashMap<>();
+  private final Map<String, Column> ownColumns = new HashMap<>();
   private final Set<String> taken = new HashSet<>(OwnNames.KEYS);
   private final Set<String> texts = new TreeSet<>();
   private long skipped;
@@ -215,7 +215,7 @@ final class SenderTable {
       }
       return null;
     }
-    Column own = ownColumn(name);
+    Column own = ownColumns.computeIfAbsent(name, absent -> LoneHeading.of(name).own());
     if (known != null) {
       sink.warn(
           "%s has no unit, and is stored as %s; add '%s = %s' to a mapping, with the unit for the ?"
@@ -223,15 +223,6 @@ final class SenderTable {
                   RejectReporter.quote(name), own.variable(), ColumnNames.describe(known), name));
     }
     return own;
-  }
-
-  private static Column ownColumn(String name) {
-    Column own = ColumnNames.custom(name, "", ValueKind.DECIMAL);
-    boolean isReserved =
-        VariableDictionary.variable(own.variable()).isPresent()
-            || OwnNames.NOT_STORED.contains(own.variable())
-            || OwnNames.KEYS.contains(own.variable());
-    return isReserved ? ColumnNames.custom(name + "_column", "", ValueKind.DECIMAL) : own;
   }
 
   /** The sender's name, with a suffix if another column of the input has it already. */

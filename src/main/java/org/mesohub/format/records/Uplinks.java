@@ -36,8 +36,6 @@ final class Uplinks {
           name("air.pressure", "surface_air_pressure", "hPa"),
           name("wind.speed", "wind_speed", "m/s"),
           name("wind.direction", "wind_from_direction", "deg"),
-          name("rain.intensity", "lwe_precipitation_rate", "mm/h"),
-          name("rain.cumulative", "precipitation_gauge_total", "mm"),
           name("soil.temperature", "soil_temperature", "Cel"),
           name("soil.moisture", "volume_fraction_of_water_in_soil", "%"),
           name("water.temperature.current", "water_temperature", "Cel"),
@@ -143,6 +141,8 @@ final class Uplinks {
             variables.add(column.variable());
             column = isIndoor ? INDOOR.getOrDefault(name, column) : column;
             column = name.startsWith("soil.") ? atDepth(column, depthCm) : column;
+          } else if (name.startsWith("rain.")) {
+            variables.add(RAIN);
           }
           if (!Set.of(Sender.TIME, "air.location", "soil.depth").contains(name)) {
             to.put(name, value, column);
@@ -168,15 +168,13 @@ final class Uplinks {
               ColumnNames.dictionary(heading)
                   .or(() -> HeadingVocabulary.column(heading))
                   .orElse(null);
-          boolean isRain = column != null && column.variable().equals(RAIN);
           if (KeyHeadings.isOnlyTime(heading)) {
             if (normalized.isEmpty()) {
               sink.warn(
                   "rows have the time of reception, not the decoded payload's %s; to use that, normalize the payload"
                       .formatted(RejectReporter.quote(name)));
             }
-          } else if (column == null
-              || !normalized.contains(isRain ? "precipitation_gauge_total" : column.variable())) {
+          } else if (column == null || !normalized.contains(column.variable())) {
             to.put(name, value, column);
           }
         });

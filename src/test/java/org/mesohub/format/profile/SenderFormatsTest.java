@@ -43,7 +43,7 @@ class SenderFormatsTest {
         read(
             uplink(
                 """
-                'decoded_payload': {'temperature': 0}, 'normalized_payload': [
+                'decoded_payload': {'temperature': 0, 'rain_mm': 12.5}, 'normalized_payload': [
                   {'air': {'temperature': 0, 'relativeHumidity': 80}, 'rain': {'cumulative': 12.5}},
                   {'time': '2024-05-01T11:50:00Z', 'soil': {'depth': 10, 'temperature': 9.5}}]"""));
 
@@ -55,7 +55,7 @@ class SenderFormatsTest {
                 "key", "roof " + NOON,
                 "air_temperature[Cel]", "0",
                 "relative_humidity[%]", "80",
-                "precipitation_gauge_total[mm]", "12.5"),
+                "rain_cumulative[]", "12.5"),
             Map.of("key", "roof 2024-05-01T11:50:00Z", "soil_temperature[Cel]@-0.1", "9.5"));
   }
 
@@ -110,6 +110,14 @@ class SenderFormatsTest {
   }
 
   @Test
+  void a_mapping_gives_normalized_rain_its_variable() {
+    put.mapping("precipitation_gauge_total[mm] = rain.cumulative");
+
+    assertThat(read(uplink("'normalized_payload': [{'rain': {'cumulative': 12.5}}]")))
+        .containsExactly(Map.of("key", "roof " + NOON, "precipitation_gauge_total[mm]", "12.5"));
+  }
+
+  @Test
   void a_mapping_with_a_time_describes_the_whole_record() {
     put.mapping("station : X\ntime = received_at\ncount[] = uplink_message.f_cnt");
 
@@ -128,6 +136,7 @@ class SenderFormatsTest {
 
   @Test
   void sensors_of_rtl_433_keep_their_units_and_other_devices_are_skipped() {
+    put.format("rtl_433");
     var rows =
         read(
             "{'time': '1714564800', 'model': 'Generic-Remote', 'id': 3, 'cmd': 1, 'tristate': '01'}\n"
@@ -170,12 +179,15 @@ class SenderFormatsTest {
         "2024-05-01 12:00:00Z"
       })
   void the_absolute_times_of_rtl_433_need_no_zone(String time) {
+    put.format("rtl_433");
+
     assertThat(read(event(time, "'humidity': 50")).get(0))
         .containsEntry("key", "Acme-TH-7-A " + NOON);
   }
 
   @Test
   void a_local_time_needs_the_zone() {
+    put.format("rtl_433");
     String local = event("2024-05-01 14:00:00", "'humidity': 50");
 
     assertThatThrownBy(() -> read(local)).hasMessageContaining("--zone");
@@ -185,14 +197,52 @@ class SenderFormatsTest {
 
   @Test
   void events_that_a_script_has_rewritten_keep_their_station() {
+    put.format("rtl_433");
+
     assertThat(
             read(
                 "{'channel': 1.0, 'humidity': 50, 'id': 7.0, 'model': 'Acme-TH', 'time': 1714564800}"))
         .containsExactly(Map.of("key", "Acme-TH-7-1 " + NOON, "relative_humidity[%]", "50"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"rain_mm,mm", "rain_in,[in_i]"})
+  void a_log_of_rtl_433_is_a_plain_table_whose_rain_is_a_counter(String key, String unit) {
+    String values = "'uvi': 2, '" + key + "': 100.2";
+
+    assertThat(read(event(NOON, values) + event("2024-05-01T12:01:00Z", values)).get(0))
+        .containsEntry("key", "7 " + NOON)
+        .containsEntry("uvi[]", "2")
+        .containsEntry("precipitation_gauge_total[" + unit + "]", "100.2");
+    assertThat(put.format).isEqualTo("ndjson");
+    assertThat(put.sink.notes).anyMatch(note -> note.contains("--format rtl_433"));
+  }
+
   @Test
-  void another_table_with_a_model_is_read_as_before() {
+  void the_refusal_of_a_plain_table_names_its_likely_format() {
+    assertThatThrownBy(() -> read(event(NOON, "'humidity': 50")))
+        .hasMessageContaining("--format rtl_433");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      value = {
+        "'model': 'WS-90', 'id': 'A', 'battery_ok': 1, 'temp_c': 5, 'rain_mm': 1 | lwe_thickness_of_precipitation_amount[mm]",
+        "'usUnits': 16, 'station_id': 'A', 'temp_c': 1 | air_temperature[Cel]",
+        "'usUnits': 16, 'station': 'A', 'outTemp_C': 5, 'inTemp_C': 1 | inTemp_C[]",
+        "'end_device_ids': {'device_id': 'roof'}, 'station': 'A', 'temp_c': 1 | air_temperature[Cel]"
+      })
+  void a_plain_table_with_a_senders_keys_keeps_its_station_and_columns(
+      String members, String column) {
+    assertThat(read("{'dateTime': '" + NOON + "', " + members + "}").get(0))
+        .containsEntry("key", "A " + NOON)
+        .containsEntry(column, "1");
+  }
+
+  @Test
+  void another_table_with_a_model_is_a_plain_one() {
     assertThat(read("{'time': '" + NOON + "', 'model': 'WS-2902', 'id': 'A', 'temp_c': 5}").get(0))
         .containsEntry("key", "A " + NOON)
         .containsEntry("air_temperature[Cel]", "5");
@@ -233,7 +283,7 @@ class SenderFormatsTest {
 
   @Test
   void a_suffix_goes_before_the_system_and_only_archive_rain_has_an_interval() {
-    put.station("W");
+    put.format("weewx").station("W");
 
     assertThat(
             read(
