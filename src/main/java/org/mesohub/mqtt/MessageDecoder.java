@@ -27,6 +27,9 @@ final class MessageDecoder {
   private static final Pattern OPTION =
       Pattern.compile("(?:pass it as|pass|put it with a) --(zone|station|mapping)");
 
+  /** A suggested mapping must not give one topic's station to all. */
+  private static final Pattern DRAFT_STATION = Pattern.compile("(?m)^station : [^?\\n].*$");
+
   private record Wanted(Pattern ids, String storedAs) {}
 
   private record Route(Subscription subscription, List<Wanted> stations) {}
@@ -82,7 +85,12 @@ final class MessageDecoder {
       try {
         read(route, decoded);
       } catch (FormatException e) {
-        String cause = String.valueOf(e.getMessage()).strip().replaceAll("\\s*\n\\s*", " | ");
+        String cause =
+            DRAFT_STATION
+                .matcher(String.valueOf(e.getMessage()))
+                .replaceFirst("")
+                .strip()
+                .replaceAll("\\s*\n\\s*", " | ");
         decoded.fail(OPTION.matcher(cause).replaceAll("set the subscription's $1"));
       } catch (RuntimeException e) {
         decoded.fail(e.toString());

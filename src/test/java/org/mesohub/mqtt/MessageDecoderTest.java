@@ -108,10 +108,11 @@ class MessageDecoderTest {
 
   @Test
   void the_mapping_that_a_refusal_suggests_works() {
-    String draft = "station : S\\ntime = time\\nair_temperature[Cel] = temperature";
+    String fault = decode("stationLevel: 1", "{'temperature': 5}", false).fault;
+    String draft = fault.split("mapping:", 2)[1].replace(" | ", "\\n").replace("[?]", "[Cel]");
 
-    assertThat(rows("mapping: \"" + draft + "\"", "{'temperature': 5}"))
-        .containsExactly("home/S " + ARRIVAL + " [air_temperature=5]");
+    assertThat(rows("stationLevel: 2, mapping: \"" + draft + "\"", "{'temperature': 5}"))
+        .containsExactly("home/shed " + ARRIVAL + " [air_temperature=5]");
   }
 
   @Test

@@ -48,8 +48,8 @@ final class SenderTable {
   private static final Duration LIVE_WITHIN = Duration.ofMinutes(20);
   private static final int NAMES_SHOWN_MAX = 50;
 
-  /** A column that no sender has; it makes a mapping without variables valid. */
-  private static final String PLACEHOLDER = "$9999";
+  /** A line whose column no sender has; it makes a mapping without variables valid. */
+  private static final String PLACEHOLDER = "mesohub_placeholder[] = $9999";
 
   private static final ColumnMapping UNMAPPED = extending("");
 
@@ -97,7 +97,7 @@ final class SenderTable {
   /** Parses a mapping that may lack the time and variables. */
   static ColumnMapping extending(String mapping) {
     return ColumnMapping.parse(
-        mapping + (mapsTime(mapping) ? "" : "\ntime = time\ndecimal : .\nTMPF = " + PLACEHOLDER));
+        mapping + (mapsTime(mapping) ? "" : "\ntime = time\ndecimal : .\n" + PLACEHOLDER));
   }
 
   /** Reads the only record of a message; returns whether the time of arrival was used. */

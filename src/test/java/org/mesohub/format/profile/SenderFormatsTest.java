@@ -109,6 +109,15 @@ class SenderFormatsTest {
                 "60"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "columns : detected\n"})
+  void a_mapping_may_give_fahrenheit(String more) {
+    put.mapping(more + "air_temperature[degF] = t");
+
+    assertThat(read(uplink("'decoded_payload': {'t': 65}")))
+        .containsExactly(Map.of("key", "roof " + NOON, "air_temperature[[degF]]", "65"));
+  }
+
   @Test
   void a_mapping_gives_normalized_rain_its_variable() {
     put.mapping("precipitation_gauge_total[mm] = rain.cumulative");
