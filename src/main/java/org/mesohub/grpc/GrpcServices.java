@@ -5,6 +5,7 @@ import io.vertx.grpc.server.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -46,6 +47,7 @@ import org.mesohub.http.WebGuard;
  * @param cluster the nodes as this one sees them; null: ClusterService is not served
  * @param federation other clusters; null: FederationService is not served
  * @param guard the memory and disk budget that statistics share with HTTP responses
+ * @param mqtt the state of the brokers, as lines for an operator
  */
 public record GrpcServices(
     NodeApi node,
@@ -57,11 +59,12 @@ public record GrpcServices(
     @Nullable ClusterApi cluster,
     @Nullable Federated federation,
     WebGuard guard,
-    @Internal(shared = true) Alerts alerts) {
+    @Internal(shared = true) Alerts alerts,
+    @Internal(shared = true) Supplier<List<String>> mqtt) {
   @Internal(shared = true)
   public GrpcServices {}
 
-  /** Without alerts. */
+  /** Without alerts and MQTT. */
   public GrpcServices(
       NodeApi node,
       ResultCache results,
@@ -82,7 +85,8 @@ public record GrpcServices(
         cluster,
         federation,
         guard,
-        Alerts.NONE);
+        Alerts.NONE,
+        List::of);
   }
 
   /** With a budget of its own for statistics. */
@@ -129,7 +133,7 @@ public record GrpcServices(
     var context = new ServiceContext(vertx, admission, metrics);
     var turns = new ObjectReadLimiter(objects);
     var alertApi = new AlertApi(alerts, federation == null ? null : federation.api());
-    services.add(ObservationApi.of(context, node, results, guard, alertApi));
+    services.add(ObservationApi.of(context, node, results, guard, alertApi, mqtt));
     services.add(StationApi.of(context, node));
     services.add(OverviewApi.of(context, node));
     services.add(alertApi.service(context));

@@ -321,6 +321,7 @@ public final class Node {
                     federation,
                     security().principals(),
                     started(alerts).api(),
+                    started(mqtt)::status,
                     join))
         .compose(ready -> Future.join(started(alerts).start(), started(mqtt).start()));
   }

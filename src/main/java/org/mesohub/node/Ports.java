@@ -124,6 +124,7 @@ final class Ports {
       FederationModule federation,
       Principals principals,
       Alerts alerts,
+      Supplier<List<String>> mqtt,
       Supplier<Future<?>> between) {
     this.federation = federation;
     vertx.setPeriodic(
@@ -163,7 +164,8 @@ final class Ports {
             new GrpcServices.Federated(
                 federation.api(), federation.peerRegistry(), config.nodeId()),
             webGuard,
-            alerts);
+            alerts,
+            mqtt);
     return vertx
         .deployVerticle(http)
         .compose(

@@ -141,6 +141,7 @@ public final class StatusCommand implements Callable<Integer> {
                   Numbers.grouped(alerts.getPending())));
     }
     alerts.getProblemsList().forEach(line -> table.row("alerts", line));
+    s.getMqttList().forEach(line -> table.row("mqtt", line));
     table.row("on disk", Numbers.bytes(s.getDiskBytes()));
     table.row("cache", cache(s.getCache()));
     s.getListeningList().forEach(line -> table.row("listens", line));

@@ -4,6 +4,8 @@ import static org.mesohub.grpc.wire.Invalid.invalid;
 
 import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PutOptions;
@@ -51,7 +53,12 @@ public final class ObservationApi {
   }
 
   public static Service of(
-      ServiceContext context, NodeApi node, ResultCache results, WebGuard guard, AlertApi alerts) {
+      ServiceContext context,
+      NodeApi node,
+      ResultCache results,
+      WebGuard guard,
+      AlertApi alerts,
+      Supplier<List<String>> mqtt) {
     var stats = new StatsCall(context.vertx(), results, guard);
     var api = new ObservationApi(node);
     var reads = new ObservationReads(node, results);
@@ -96,6 +103,7 @@ public final class ObservationApi {
                             status.toBuilder()
                                 .putAllProfiles(node.profiles())
                                 .setAlerts(alerts.summary(who))
+                                .addAllMqtt(who.scope().isAll() ? mqtt.get() : List.of())
                                 .build()))
         .unary(
             "Compact",
