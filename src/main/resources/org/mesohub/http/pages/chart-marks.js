@@ -74,6 +74,20 @@ export function drawBand(plot, { from, to }, colour, slope) {
 }
 
 /**
+ * Dashes a line across the plot at a value, if the axis has it.
+ * @type {(plot: Plot, value: number, colour: string) => void}
+ */
+export function drawLevel(plot, value, colour) {
+  const { ctx, bbox } = plot;
+  const y = Math.round(plot.valToPos(value, "y", true));
+  if (!(y >= bbox.top && y <= bbox.top + bbox.height)) return;
+  ctx.save();
+  ctx.fillStyle = colour;
+  for (let x = 0; x < bbox.width; x += 8 * devicePixelRatio) ctx.fillRect(bbox.left + x, y, 4 * devicePixelRatio, devicePixelRatio);
+  ctx.restore();
+}
+
+/**
  * Underlines time spans along the axis.
  * @type {(plot: Plot, spans: [number, number][], colour: string) => void}
  */

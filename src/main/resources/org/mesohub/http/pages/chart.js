@@ -1,7 +1,7 @@
 /** Time-series charts on uPlot. */
 
 import uPlot from "./uplot.js";
-import { CROSS, DOT, RING, drawArrows, drawBand, drawSpans, drawSymbols } from "./chart-marks.js";
+import { CROSS, DOT, RING, drawArrows, drawBand, drawLevel, drawSpans, drawSymbols } from "./chart-marks.js";
 import { attachDrag, highlight, selectionBand } from "./chart-select.js";
 import { MARKS, MARK_NAMES } from "./marks.js";
 import { wholeDays } from "./range.js";
@@ -15,7 +15,7 @@ import { h, number, unit } from "./words.js";
  * @property {string} label
  * @property {string} colour a CSS variable
  * @property {[number, number | null][]} points ascending in time; null breaks the line
- * @property {"line" | "bars" | "low" | "high" | "direction" | "coverage"} style "low" then "high" make a band
+ * @property {"line" | "bars" | "steps" | "low" | "high" | "direction" | "coverage"} style "low" then "high" make a band
  * @property {import("./chart-marks.js").Point[]} [corrected]
  * @property {import("./chart-marks.js").Point[]} [flagged] by their source
  * @property {import("./chart-marks.js").Point[]} [omitted] flagged as bad
@@ -35,6 +35,9 @@ import { h, number, unit } from "./words.js";
 /** @typedef {import("./statistics.js").Period} Period */
 /** @typedef {Pick<import("./station.js").Context, "stations" | "range" | "zone" | "select">} Context */
 /** @typedef {import("./range.js").Range} Range */
+
+/** @type {Record<string, number>} */
+const FREEZING = { Cel: 0, "[degF]": 32 };
 
 const darkMode = matchMedia("(prefers-color-scheme: dark)");
 const colour = (/** @type {string} */ name) => getComputedStyle(document.body).getPropertyValue(name);
@@ -71,7 +74,7 @@ export function chart(spec, context) {
 
   /** @param {Range} dragged */
   function onSelect(dragged) {
-    const selected = spec.series ? periodsIn(spec.series.flat(), dragged, context) : reportsIn(spec.traces, dragged);
+    const selected = spec.series ? periodsIn(spec.series.flat(), dragged, context) : reportsIn(spec.traces, dragged, range);
     select?.(section, { range: selected, aggregated: Boolean(spec.series), measurands: spec.measurands, highlight: (shown) => highlight(band, shown, range) });
   }
 
@@ -89,12 +92,12 @@ export function chart(spec, context) {
 }
 
 /**
- * The first and last value in a dragged range; its whole minutes if it has none.
- * @type {(traces: Trace[], dragged: Range) => Range}
+ * The first and last value in a dragged range; its whole minutes if it has none. The bar that closes a day lies just after the axis.
+ * @type {(traces: Trace[], dragged: Range, range: Range) => Range}
  */
-function reportsIn(traces, { from, to }) {
+function reportsIn(traces, { from, to }, range) {
   const times = traces.flatMap(({ points, omitted = [] }) => [...points, ...omitted])
-    .filter(([time, value]) => value !== null && from <= time && time <= to).map(([time]) => time).sort((a, b) => a - b);
+    .filter(([time, value]) => value !== null && from <= time && (time <= to || to >= range.to)).map(([time]) => time).sort((a, b) => a - b);
   return { from: times[0] ?? Math.ceil(from / 60) * 60, to: times.at(-1) ?? Math.floor(to / 60) * 60 };
 }
 
@@ -154,7 +157,7 @@ function options(spec, context, width) {
     scales: { x: { range: [range.from, range.to] }, y: { range: (_, low, high) => valueRange(spec, low, high) } },
     axes: [
       { ...axis, size: 28, gap: 7, space: 50, values: (_, splits, _axis, _space, step) => splits.map((time) => tickLabel(time, step, zone)) },
-      { ...axis, size: 46, space: 28, values: (_, splits) => splits.map(number) },
+      { ...axis, size: 50, space: 28, values: (_, splits) => splits.map(number) },
     ],
     series: [
       { label: periods.length ? "Period" : "Time", value: (_, time) => timeLabel(time ?? last) },
@@ -162,7 +165,10 @@ function options(spec, context, width) {
     ],
     bands: traces.flatMap((trace, i) => (trace.style === "high" ? [{ series: /** @type {[number, number]} */ ([i + 1, i]), fill: () => `${colour(trace.colour)}38` }] : [])),
     hooks: {
-      drawAxes: [(plot) => spec.spans.forEach((span) => drawBand(plot, span, colour(MARKS[span.mark].colour), MARKS[span.mark].slope))],
+      drawAxes: [(plot) => {
+        spec.spans.forEach((span) => drawBand(plot, span, colour(MARKS[span.mark].colour), MARKS[span.mark].slope));
+        if (spec.unit in FREEZING) drawLevel(plot, FREEZING[spec.unit], colour("--muted"));
+      }],
       draw: [(plot) => drawMarks(plot, spec, range)],
     },
   };
@@ -178,6 +184,8 @@ function traceStyle({ label, colour: name, style, points }) {
       return { ...plain, stroke: "transparent", class: "unmarked", scale: style, paths: () => null };
     case "bars":
       return { ...plain, fill: paint, width: 0, paths: uPlot.paths.bars?.({ size: [0.75, 28, 1] }) };
+    case "steps":
+      return { ...plain, fill: () => `${paint()}26`, width: 1.5, points: dots(points, paint, 0), paths: uPlot.paths.stepped?.({ align: 1 }) };
     case "low":
     case "high":
       return { label, stroke: () => `${paint()}50`, width: 0.5, points: dots(points, paint, 0) };

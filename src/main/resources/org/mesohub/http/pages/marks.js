@@ -14,6 +14,8 @@ import { isPrecipitation } from "./statistics.js";
  * @property {number | null} sensor
  * @property {string} unit as displayed
  * @property {string} label
+ * @property {boolean} [hidden] whether its chart does not draw it
+ * @property {{level: string, sensor: number}} [gauge] the one that is drawn, if the measurand stands for all
  */
 
 /** @type {Record<Mark, {label: string, colour: string, slope: number}>} The slope is that of the hatching. */
@@ -33,7 +35,7 @@ export const isGauge = (id) => isPrecipitation(id) || id === "lwe_precipitation_
  */
 export function measurand(station, { variable, level, sensor }, unit) {
   return isGauge(variable)
-    ? { station, variable: PRECIPITATION, level: null, sensor: null, unit, label: "Precipitation" }
+    ? { station, variable: PRECIPITATION, level: null, sensor: null, unit, label: "Precipitation", gauge: { level, sensor } }
     : { station, variable, level, sensor, unit, label: columnLabel({ variable, level, sensor, interval: 0 }) };
 }
 
@@ -45,6 +47,13 @@ export function seriesMeasurand(station, { variable: name, unit }) {
   const [, id, level = "", sensor = "1"] = /^(.+?)(?:_\d+(?:d|h|min|s))?(?:_(m?\d+(?:p\d+)?)m)?(?:_(\d+))?$/.exec(name) ?? [];
   return measurand(station, { variable: id === "precipitation" ? PRECIPITATION : id, level: level.replace("m", "-").replace("p", "."), sensor: Number(sensor) - 1 }, unit);
 }
+
+/**
+ * The drawn measurands, then the other ones of their chart, such as a second sensor.
+ * @type {(drawn: Measurand[], all: Measurand[]) => Measurand[]}
+ */
+export const withOthers = (drawn, all) => [...drawn, ...all.map((one) => ({ ...one, hidden: true }))]
+  .filter((one, i, list) => i === list.findIndex(({ station, label }) => station === one.station && label === one.label));
 
 /** @typedef {Pick<Measurand, "variable" | "level" | "sensor">} Target The variable of a rule; see quality.Target. */
 

@@ -1,11 +1,12 @@
 /** The meteogram: reports over a short range, means with min–max bands over a long one. */
 
 import { chart, coverageTrace, periodPoints } from "./chart.js";
-import { measurand, periodSpans, rowSpans, seriesMeasurand } from "./marks.js";
+import { measurand, periodSpans, rowSpans, seriesMeasurand, withOthers } from "./marks.js";
 import { resolution } from "./range.js";
-import { PRECIPITATION, columnLabel, companion, gapSeconds, mainColumn, numericRows, reports, sameSensor } from "./series.js";
-import { COVERAGE_MIN, bySeries, coverageOf, isPrecipitation, mainSeries, statistics, sum } from "./statistics.js";
+import { PRECIPITATION, columnLabel, companion, gapSeconds, mainColumn, numberCount, numericRows, reports, sameSensor } from "./series.js";
+import { COVERAGE_MIN, bySeries, coverageOf, isPrecipitation, isSeriesOf, mainSeries, statistics, sum } from "./statistics.js";
 import { qualityNotes, seriesLabel } from "./table.js";
+import { HOUR } from "./time.js";
 import { emptyState, note, percent, quantity } from "./widgets.js";
 
 /** @typedef {import("./chart.js").Trace} Trace */
@@ -15,8 +16,8 @@ import { emptyState, note, percent, quantity } from "./widgets.js";
 /** @typedef {import("./station.js").Context} Context */
 /** @typedef {{title: string, ids: string[], colours: string[], height?: number, fromZero?: boolean, bars?: boolean}} Panel */
 
-/** A running total, which is drawn as a line. */
-const GAUGE_TOTAL = "precipitation_gauge_total";
+/** Not in the dictionary, so it is requested only for a station that lists it. */
+const BATTERY = "battery_voltage";
 
 /** @type {Panel[]} Each shows as many of its variables as it has colours. */
 const PANELS = [
@@ -24,9 +25,12 @@ const PANELS = [
   { title: "Reported extremes", colours: ["--warm", "--cool"], ids: ["air_temperature_maximum", "air_temperature_minimum"] },
   { title: "Wind", height: 160, fromZero: true, colours: ["--wind", "--gust"], ids: ["wind_speed", "wind_speed_of_gust"] },
   { title: "Pressure", colours: ["--ink"], ids: ["air_pressure_at_mean_sea_level", "altimeter_setting", "surface_air_pressure"] },
-  { title: "Precipitation", fromZero: true, bars: true, colours: ["--cool"], ids: ["precipitation", PRECIPITATION, "precipitation_since_local_midnight", "precipitation_since_0000_utc", GAUGE_TOTAL] },
+  { title: "Precipitation", fromZero: true, bars: true, colours: ["--cool"], ids: ["precipitation", PRECIPITATION, "precipitation_since_local_midnight", "precipitation_since_0000_utc", "precipitation_gauge_total"] },
   { title: "Relative humidity", colours: ["--cool"], ids: ["relative_humidity"] },
   { title: "Solar radiation", fromZero: true, colours: ["--sun"], ids: ["surface_downwelling_shortwave_flux_in_air", "surface_direct_downwelling_shortwave_flux_in_air", "surface_diffuse_downwelling_shortwave_flux_in_air"] },
+  { title: "Snow depth", fromZero: true, colours: ["--cool"], ids: ["surface_snow_thickness"] },
+  { title: "Soil temperature", colours: ["--gust"], ids: ["soil_temperature"] },
+  { title: "Battery", colours: ["--wind"], ids: [BATTERY] },
 ];
 const DRAG = "Drag across a chart to zoom, or to flag or adjust its values.";
 const NOTHING = "Nothing to plot in this range. Try All, or look at Table and Availability.";
@@ -36,7 +40,7 @@ const NOTHING = "Nothing to plot in this range. Try All, or look at Table and Av
  * @type {(station: import("./search.js").Station, every: string) => Record<string, string>}
  */
 export function aggregation({ variables }, every) {
-  const ids = PANELS.flatMap((panel) => (panel.bars ? [] : panel.ids)).filter((id) => id === "air_temperature" || !variables.length || variables.includes(id));
+  const ids = PANELS.flatMap((panel) => (panel.bars ? [] : panel.ids)).filter((id) => id === "air_temperature" || (!variables.length && id !== BATTERY) || variables.includes(id));
   const totals = variables.some(isPrecipitation);
   return { every, var: [...ids, ...(totals ? ["precipitation"] : [])].join(), stat: `min,mean,max,count${totals ? ",sum" : ""}` };
 }
@@ -73,7 +77,7 @@ export function reportCharts(all, context, total) {
     const lines = select(panel, context, (station, id) => mainColumn(all[station], id));
     if (!lines.length) return [];
     const drawn = lines.map((line) => ({
-      ...line, label: columnLabel(line.data), style: /** @type {Trace["style"]} */ (panel.bars && !line.station && line.id !== GAUGE_TOTAL ? "bars" : "line"),
+      ...line, label: columnLabel(line.data), style: /** @type {Trace["style"]} */ (!panel.bars || line.station ? "line" : line.id === PRECIPITATION ? "bars" : "steps"),
     }));
     const [first] = drawn;
     const direction = first.id.startsWith("wind_speed") && companion(all[first.station], first.data, "wind_from_direction");
@@ -82,8 +86,10 @@ export function reportCharts(all, context, total) {
       ...panel,
       unit: first.data.unit,
       remark: panel.bars ? total : "",
-      traces: drawn.map(({ data, station, prefix, label, colour, style }) => ({ label: prefix + label, colour, style, points: reportPoints(all[station], data), ...marks(all[station], data) })),
-      measurands: drawn.map(({ data, station }) => measurand(context.stations[station], data, data.unit)),
+      traces: drawn.map(({ data, station, prefix, label, colour, style }) => ({ label: prefix + label, colour, style, ...plotted(all[station], data, context.range) })),
+      measurands: withOthers(
+        drawn.map(({ data, station }) => measurand(context.stations[station], data, data.unit)),
+        all.flatMap(({ columns }, station) => columns.filter((one) => panel.ids.includes(one.variable) && numberCount(one)).map((one) => measurand(context.stations[station], one, one.unit)))),
       spans: drawn.flatMap(({ data, station, prefix }) => rowSpans(all[station], data, prefix + columnLabel(data))),
     }, context)];
   });
@@ -104,7 +110,8 @@ async function totalRemark(context) {
 
 /** @type {(context: Context) => Promise<HTMLElement[]>} */
 async function reported(context) {
-  const [total, ...all] = await Promise.all([totalRemark(context), ...context.stations.map((station) => reports(station, context))]);
+  const range = { ...context.range, to: context.range.to + 1 }; // with the amounts that close the last day
+  const [total, ...all] = await Promise.all([totalRemark(context), ...context.stations.map((station) => reports(station, { ...context, range }))]);
   const charts = reportCharts(all, context, total);
   return [
     ...(charts.length ? [...absent(context, all.map(({ time }) => time)), ...charts, note(DRAG)] : [emptyState(NOTHING)]),
@@ -133,22 +140,32 @@ function reportPoints(series, column) {
   return points;
 }
 
-/** @type {(series: Series, column: Column) => Pick<Trace, "corrected" | "flagged" | "omitted">} */
-const marks = ({ time, corrections }, column) => ({
-  corrected: corrections.filter((one) => one.variable === column.variable && sameSensor(one, column) && typeof one.was === "number").map((one) => [one.time, Number(one.was)]),
-  flagged: column.refused.filter((row) => column.values[row] !== null).map((row) => [time[row], Number(column.values[row])]),
-  omitted: column.bad?.flatMap((row, i) => (column.badValues[i] === null ? [] : [[time[row], Number(column.badValues[i])]])),
-});
+/**
+ * The points and symbols of a column. An amount counts where it ends, as in the range's total.
+ * @type {(series: Series, column: Column, range: Context["range"]) => Pick<Trace, "points" | "corrected" | "flagged" | "omitted">}
+ */
+function plotted(series, column, { from, to }) {
+  const { time, corrections } = series;
+  const shift = Number(column.variable === PRECIPITATION && column.interval > 0 && column.interval <= HOUR);
+  /** @type {<P extends [number, number | null]>(points: P[]) => P[]} */
+  const inRange = (points) => points.filter(([at]) => from + shift <= at && at <= to + shift);
+  return {
+    points: inRange(reportPoints(series, column)),
+    corrected: inRange(corrections.filter((one) => one.variable === column.variable && sameSensor(one, column) && typeof one.was === "number").map((one) => [one.time, Number(one.was)])),
+    flagged: inRange(column.refused.filter((row) => column.values[row] !== null).map((row) => [time[row], Number(column.values[row])])),
+    omitted: inRange(column.bad?.flatMap((row, i) => (column.badValues[i] === null ? [] : [[time[row], Number(column.badValues[i])]])) ?? []),
+  };
+}
 
 /** @type {(context: Context, every: string) => Promise<HTMLElement[]>} */
 async function aggregated(context, every) {
   const { stations, range } = context;
   const all = await Promise.all(stations.map((station) => statistics(station, context, aggregation(station, every))));
-  let plotted = 0;
+  let shown = 0;
   const charts = PANELS.flatMap((panel) => {
     const lines = select(panel, context, (station, id) => [mainSeries(all[station], id)].find((series) => series.length));
     if (!lines.length) return [];
-    plotted += lines.length;
+    shown += lines.length;
     const traces = lines.flatMap(({ id, data, station, prefix, colour }) => {
       /** @type {(label: string, style: Trace["style"], name: string) => Trace} */
       const trace = (label, style, name) => ({ label, style, colour, points: periodPoints(data, ({ stat }) => stat[name], range) });
@@ -165,13 +182,14 @@ async function aggregated(context, every) {
     const spans = lines.flatMap(({ data }, i) => periodSpans(data, measurands[i], context));
     const [{ station, level, sensor }] = measurands;
     if (lines[0].id === "wind_speed" && station.variables.includes("wind_from_direction")) measurands.push(measurand(station, { variable: "wind_from_direction", level: level ?? "", sensor: sensor ?? 0 }, "deg"));
-    return [chart({ ...panel, remark, measurands, spans, unit: main[0].data[0].unit, traces: [...traces, ...coverages], series: main.map(({ data }) => data) }, context)];
+    const offered = all.flatMap((periods, i) => [...bySeries(periods)].filter(([name]) => panel.ids.some((id) => isSeriesOf(name, id))).map(([, [period]]) => seriesMeasurand(stations[i], period)));
+    return [chart({ ...panel, remark, measurands: withOthers(measurands, offered), spans, unit: main[0].data[0].unit, traces: [...traces, ...coverages], series: main.map(({ data }) => data) }, context)];
   });
   if (!charts.length) return [emptyState(NOTHING)];
   return [
     note(`Mean and min–max band of each ${every}. Orange on the axis: under ${percent(COVERAGE_MIN)} coverage.`),
     ...absent(context, all),
     ...charts,
-    note(DRAG, "Values that failed a quality check or are flagged bad are omitted.", !context.edits && "Without a token, flags are marked only in ranges of up to 31 days.", all.flatMap((periods) => [...bySeries(periods)]).length > plotted && "Table has further series."),
+    note(DRAG, "Values that failed a quality check or are flagged bad are omitted.", !context.edits && "Without a token, flags are marked only in ranges of up to 31 days.", all.flatMap((periods) => [...bySeries(periods)]).length > shown && "Table has further series."),
   ];
 }

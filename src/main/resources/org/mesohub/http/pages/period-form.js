@@ -4,7 +4,7 @@ import { MICROS } from "./edits.js";
 import { covers, formatTarget, isGauge } from "./marks.js";
 import { PRECIPITATION, columnLabel, storedValues } from "./series.js";
 import { sum } from "./statistics.js";
-import { DAY, HOUR, fieldTime, iso, parseLocal, periodText } from "./time.js";
+import { DAY, HOUR, fieldTime, iso, parseLocal, periodText, startOfDay } from "./time.js";
 import { errorMessage, field, optionList, press, toggleGroup } from "./widgets.js";
 import { count, h, unit } from "./words.js";
 import { call } from "./write.js";
@@ -43,12 +43,13 @@ const mainOf = (columns, of) => columns.filter(({ variable }) => variable === of
 
 /**
  * How much later than whole periods the rows lie that /stats assigns to them. A value over an interval belongs to the period in which
- * it ends, or in which its middle lies if the interval exceeds an hour; a table of bare dates keeps them in any zone.
+ * it ends, or in which its middle lies if the interval exceeds an hour; a daily table keeps its dates in any zone.
  * @type {(column: Stored, zone: Context["zone"]) => number}
  */
-function rowShift({ variable, interval, count: values, first, last }, zone) {
-  if (interval) return interval > HOUR ? interval / 2 : 1;
+function rowShift({ variable, interval, count: values, first, last, date }, zone) {
   const isDaily = values <= Math.round((last - first) / DAY) + 1;
+  if (date && isDaily && [0, DAY].includes(interval)) return first - startOfDay(date, zone) - DAY / 2;
+  if (interval) return interval > HOUR ? interval / 2 : 1;
   if (isDaily && first % DAY === 0 && last % DAY === 0) return zone.offset(first) - DAY / 2;
   if (isDaily && [first, last].every((time) => (time + zone.offset(time)) % DAY === 0)) return 0;
   return isGauge(variable) ? 1 : 0;
@@ -64,6 +65,15 @@ async function reportsOf(of, periods, context) {
   const shift = around ? rowShift(around, context.zone) : 0;
   const main = mainOf(await covered(of, { from: periods.from + shift, to: periods.to + shift }, context), of);
   return main ? { from: main.first, to: main.last } : periods;
+}
+
+/**
+ * The columns of the one gauge that an adjustment is about: the drawn one, else that with the most values.
+ * @type {(columns: Stored[], of: Measurand) => Stored[]}
+ */
+function ofOneGauge(columns, of) {
+  const ofGauge = (/** @type {Measurand["gauge"]} */ gauge) => columns.filter(({ level, sensor }) => level === gauge?.level && sensor === gauge.sensor);
+  return ofGauge(of.gauge).length ? ofGauge(of.gauge) : ofGauge(mainOf(columns, of));
 }
 
 /** @type {(columns: Stored[]) => string} */
@@ -92,7 +102,8 @@ function periodForm(selection, context, onClose) {
 
   /** @type {HTMLInputElement[]} */
   const [from, to] = /** @type {const} */ (["from", "to"]).map((name) => h("input", { name, type: "datetime-local", required: true, onchange: () => onTime(name) }));
-  const names = measurands.map(({ station, label }) => (context.stations.length > 1 ? `${station.id} ${label}` : label));
+  const nameOf = (/** @type {Measurand} */ { station, label }) => (context.stations.length > 1 ? `${station.key} ${label}` : label);
+  const names = measurands.map((one) => `${nameOf(one)}${one.hidden ? " (not drawn)" : ""}`);
   const variable = h("select", { name: "variable", onchange: () => recount() }, optionList(Object.fromEntries(names.entries())));
   const extent = h("p", { className: "extent", role: "status" });
   const grade = h("select", { name: "grade" }, optionList(GRADES));
@@ -110,6 +121,12 @@ function periodForm(selection, context, onClose) {
   const chosen = () => measurands[variable.value];
   /** @returns {Measurand} */
   const target = () => (action === "flag" && everything.checked ? { ...chosen(), variable: "all", level: null, sensor: null, label: "All variables" } : chosen());
+
+  const affected = () => (action === "adjust" && chosen().gauge ? ofOneGauge(columns, chosen()) : columns);
+
+  function showExtent() {
+    extent.textContent = `${periodText(range, zone)}, ${zone.label}: ${countText(affected())}`;
+  }
 
   function showTimes() {
     const seconds = [range.from, range.to].some((time) => time % 60);
@@ -140,7 +157,7 @@ function periodForm(selection, context, onClose) {
         showTimes();
       }
       columns = await covered(target(), range, own);
-      extent.textContent = `${periodText(range, zone)}, ${zone.label}: ${countText(columns)}`;
+      showExtent();
       save.disabled = false;
     } catch (failure) {
       if (!signal.aborted) extent.replaceChildren(errorMessage(failure));
@@ -159,6 +176,7 @@ function periodForm(selection, context, onClose) {
     rule.replaceChildren(...inputs, field("Reason", reason), save);
     (value === "flag" ? reason : amount).focus();
     if (everything.checked) recount();
+    else if (!save.disabled) showExtent();
   }
 
   function zoom() {
@@ -178,8 +196,7 @@ function periodForm(selection, context, onClose) {
   function change() {
     const of = target();
     if (action === "flag") return { flag: { variable: formatTarget(of), grade: grade.value } };
-    // An adjustment is about one instrument.
-    const { level, sensor } = (of.sensor === null && mainOf(columns, of)) || of;
+    const { level, sensor } = of.gauge ? affected()[0] ?? of.gauge : of;
     return { adjust: { variable: formatTarget({ ...of, level, sensor }), [operation.value]: amount.value, unit: operation.value === "offset" ? of.unit : "" } };
   }
 
@@ -187,9 +204,9 @@ function periodForm(selection, context, onClose) {
   async function submit(event) {
     event.preventDefault();
     if (!action || save.disabled || form.ariaBusy) return;
-    const { station, label } = target();
+    const { station } = target();
     const edits = [{ network: station.network, station: station.id, fromUs: String(range.from * MICROS), toUs: String((range.to + 1) * MICROS), reason: reason.value.trim(), ...change() }];
-    const done = `${label} ${action === "flag" ? `flagged ${grade.value.toLowerCase()}` : "adjusted"}: ${periodText(range, zone)}.`;
+    const done = `${nameOf(target())} ${action === "flag" ? `flagged ${grade.value.toLowerCase()}` : "adjusted"}: ${periodText(range, zone)}.`;
     form.ariaBusy = "true";
     try {
       const { warnings = [] } = warned ? {} : await call("StationService/Edit", { edits, dryRun: true });
@@ -242,6 +259,7 @@ export class PeriodEditor {
       chart.querySelector("button")?.focus({ preventScroll: true });
       this.status.textContent = saved;
       if (!saved) return;
+      chart.scrollIntoView({ block: "center" });
       this.#timer = window.setTimeout(() => { this.status.textContent = ""; }, ANNOUNCED_MS);
       context.reload();
     });

@@ -6,7 +6,7 @@ import { interval, variable } from "./words.js";
 
 /** @typedef {{variable: string, interval: number, level: string, sensor: number}} Quantity */
 /** @typedef {{count: number, first: number, last: number}} Extent All values of a column, also those that are omitted. */
-/** @typedef {Quantity & Extent} Stored */
+/** @typedef {Quantity & Extent & {date?: string}} Stored `date` is that of the first value, if it is from a daily table. */
 /**
  * @typedef {object} Cells `refused`, `bad`, `suspect` and `adjusted` list rows.
  * @property {string} unit
@@ -58,18 +58,19 @@ export async function storedValues(station, range, { units, signal }) {
   for (let from = Math.max(range.from, (station.first ?? -Infinity) - DAY); from <= end; from += REQUEST_SECONDS_MAX) {
     const part = { from, to: Math.min(end, from + REQUEST_SECONDS_MAX - 1) };
     /** @type {Series} */
-    const { columns } = await ask("pages/series", { ...seriesParams(station, part, units), partial: "deny" }, signal);
+    const { time, columns } = await ask("pages/series", { ...seriesParams(station, part, units), partial: "deny" }, signal);
+    const dates = /** @type {(string | undefined)[]} */ (columns.find((column) => column.variable === "table_date")?.values ?? []);
     for (const { variable: id, interval: seconds, level, sensor, stored } of columns.filter(numberCount)) {
       const key = [id, seconds, level, sensor].join();
-      const before = found.get(key);
-      found.set(key, { variable: id, interval: seconds, level, sensor, count: (before?.count ?? 0) + stored.count, first: before?.first ?? stored.first, last: stored.last });
+      const before = found.get(key) ?? { variable: id, interval: seconds, level, sensor, count: 0, first: stored.first, date: dates[time.indexOf(stored.first)] };
+      found.set(key, { ...before, count: before.count + stored.count, last: stored.last });
     }
   }
   return [...found.values()];
 }
 
 /** @type {(column: Column) => number} */
-const numberCount = ({ values, badValues }) => [...values, ...badValues].filter((value) => typeof value === "number").length;
+export const numberCount = ({ values, badValues }) => [...values, ...badValues].filter((value) => typeof value === "number").length;
 
 /** @type {(a: Quantity, b: Quantity) => boolean} */
 export const sameSensor = (a, b) => a.interval === b.interval && a.level === b.level && a.sensor === b.sensor;

@@ -2,7 +2,7 @@
 
 import { searchBox } from "./search.js";
 import { UTC, isDate, localDate, stationZone } from "./time.js";
-import { chip, optionList, press, toggleGroup } from "./widgets.js";
+import { chip, optionList, press, replaceContent, toggleGroup } from "./widgets.js";
 import { h } from "./words.js";
 
 const RANGES = [["24", "24 h"], ["72", "3 d"], ["168", "7 d"], ["720", "30 d"], ["8760", "1 y"], ["all", "All"]];
@@ -42,7 +42,7 @@ export function stationControls(views, go) {
       zones.value = state.zone || (zone === UTC ? "UTC" : "");
       search.hidden = stations.length > 1;
       compared.hidden = !search.hidden;
-      compared.replaceChildren(...stations.slice(1).map(({ key }) => chip(key, () => go({ compare: "" }))));
+      replaceContent(compared, stations.slice(1).map(({ key }) => chip(key, () => go({ compare: "" }))));
     },
   };
 }

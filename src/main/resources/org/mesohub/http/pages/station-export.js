@@ -10,6 +10,9 @@ import { iso, localDate } from "./time.js";
 import { press, toggleGroup } from "./widgets.js";
 import { h } from "./words.js";
 
+/** The choice outlives a refresh. */
+let program = "curl";
+
 /** @type {(context: import("./station.js").Context) => HTMLElement} */
 export function exportSection(context) {
   const { state, stations, range, units, zone } = context;
@@ -21,8 +24,10 @@ export function exportSection(context) {
   const texts = snippets(csv, "csv", !every);
   if (!every) texts.Image = imageUrl(context, !state.from && !state.time);
 
-  const code = h("div", {}, codeBlock(texts.curl));
-  const choice = toggleGroup("Program", Object.keys(texts).map((name) => [name, name]), "curl", (name) => {
+  if (!(program in texts)) program = "curl";
+  const code = h("div", {}, codeBlock(texts[program]));
+  const choice = toggleGroup("Program", Object.keys(texts).map((name) => [name, name]), program, (name) => {
+    program = name;
     press(choice, name);
     code.replaceChildren(codeBlock(texts[name]));
   });

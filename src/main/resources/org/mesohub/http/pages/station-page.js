@@ -87,9 +87,9 @@ function layOut(element, key) {
   const subtitle = h("p", { className: "fine" });
   const onMap = h("a", { hidden: true }, "Show on the map");
   const cards = [historyCard(), shareCard()];
-  const view = stationView("station-page", go, (context) => {
+  const view = stationView("station-page", go, (context, denied) => {
     const [station] = context?.stations ?? [];
-    document.title = heading.textContent = station ? station.name || station.id : "Station not found";
+    document.title = heading.textContent = station ? station.name || station.id : denied ? state.station : "Station not found";
     subtitle.textContent = station ? [station.key, station.networkName].filter(Boolean).join(", ") : "";
     onMap.hidden = station?.latitude == null;
     if (station) onMap.href = stationAddress("map", { ...state, station: station.key });

@@ -4,9 +4,10 @@ import { MARK_NAMES } from "./marks.js";
 import { COMPASS, SECTOR_DEGREES } from "./rose.js";
 import { sitedAt } from "./search.js";
 import { PRECIPITATION, columnLabel, companion, gapSeconds, mainColumn, numericRows } from "./series.js";
-import { UTC, localDate, localTime, parseTime, stationZone } from "./time.js";
+import { seriesLabel } from "./table.js";
+import { UTC, localDate, localTime, namedZone, parseTime, startOfDay, stationZone } from "./time.js";
 import { figures, note, quantity } from "./widgets.js";
-import { count, h, span } from "./words.js";
+import { count, h, span, unit } from "./words.js";
 
 /** @typedef {import("./search.js").Station} Station */
 /** @typedef {import("./time.js").Zone} Zone */
@@ -51,7 +52,7 @@ export function statusLine(station, health, zone) {
   return h("p", { className: "status" },
     health && h("strong", { className: "health", "data-state": health.state }, health.state),
     last === null ? " No report is known." : ` Last report ${ageText(last)}, at ${localTime(last, zone)} ${zone.label}.`,
-    health?.interval ? ` It usually reports every ${span(health.interval)}.` : null,
+    health?.interval ? ` It usually reports every ${span(health.interval).replace(/^1 h$/, "hour").replace(/^1 d$/, "day")}.` : null,
     health?.state === "ok" && !health.findings && " Its values have not been checked yet.");
 }
 
@@ -59,8 +60,11 @@ export function statusLine(station, health, zone) {
 export function findings(health, zone) {
   /** @type {string[]} */
   const texts = health?.findings ?? [];
-  const local = (/** @type {string} */ text) => text.replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => localTime(parseTime(time), zone));
-  return texts.length ? h("ul", { className: "findings", ariaLabel: "Open findings" }, texts.map((text) => h("li", {}, local(text)))) : "";
+  const readable = (/** @type {string} */ text) => text
+    .replace(/^\w+(?=:)/, seriesLabel)
+    .replace(/(?<=\d )(Cel\b|\[\S+\])/g, unit)
+    .replace(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => localTime(parseTime(time), zone));
+  return texts.length ? h("ul", { className: "findings", ariaLabel: "Open findings" }, texts.map((text) => h("li", {}, readable(text)))) : "";
 }
 
 /** @type {(station: Station, context: import("./station.js").Context) => HTMLElement} */
@@ -98,11 +102,37 @@ export function latestValues(series, health, zone) {
   return values.length ? figures([...values, ...(health ? todaysFigures(health, zone) : [])]) : note("No current values.");
 }
 
+/**
+ * When the overview's day began; null if that is midnight in the zone shown.
+ * @type {(health: Health, zone: Zone) => string | null}
+ */
+function otherDayStart({ zone: id }, zone) {
+  const own = namedZone(id.replace(/^UTC(?=[-+])/, "")) ?? UTC;
+  const now = Date.now() / 1000;
+  const start = startOfDay(localDate(now, own), own);
+  const [date, clock] = localTime(start, zone).split(" ");
+  return clock === "00:00" ? null : `${clock}${date === localDate(now, zone) ? "" : " yesterday"} (00:00 ${id})`;
+}
+
+/**
+ * Explains the times of a station without a recorded zone.
+ * @type {(station: Station, health: Health | null, context: import("./station.js").Context) => HTMLElement | ""}
+ */
+export function zoneNote(station, health, { state, zone }) {
+  if (station.zone) return "";
+  const reasons = [
+    !state.zone && zone !== UTC && "times are estimated from the longitude",
+    health && (health.today_min ?? health.today_rain) !== null && otherDayStart(health, zone) && `today's figures are those of the day in ${health.zone}`,
+  ].filter(Boolean);
+  return reasons.length ? note(`No time zone is recorded, so ${reasons.join(", and ")}.`, "“mesohub station set --time-zone” records it.") : "";
+}
+
 /** @type {(health: Health, zone: Zone) => string[][]} */
-function todaysFigures({ today_min: low, today_max: high, today_rain: rain, zone: id, state, units }, zone) {
-  const since = `${state === "silent" ? "incomplete, " : ""}since 00:00${id === zone.id ? "" : ` ${id}`}`;
+function todaysFigures(health, zone) {
+  const { today_min: low, today_max: high, today_rain: rain, state, units } = health;
+  const since = `${state === "silent" ? "incomplete, " : ""}since ${otherDayStart(health, zone) ?? "00:00"}`;
   return [
-    low !== null && ["Today's low, high", `${quantity(low, units.today_min)}, ${quantity(high, units.today_max)}`, since, "today-extremes"],
+    low !== null && ["Today's low / high", `${quantity(low, units.today_min)} / ${quantity(high, units.today_max)}`, since, "today-extremes"],
     rain !== null && ["Rain today", quantity(rain, units.today_rain), since, "today-rain"],
   ].filter((figure) => figure !== false);
 }

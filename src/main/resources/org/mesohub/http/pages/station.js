@@ -14,9 +14,9 @@ import { reports } from "./series.js";
 import { stationControls } from "./station-controls.js";
 import { exportSection } from "./station-export.js";
 import { NotFound, findStation, notFound } from "./station-find.js";
-import { PARAMETERS, findings, healthOf, latestValues, metadata, stationAddress, statusLine } from "./station-summary.js";
+import { PARAMETERS, findings, healthOf, latestValues, metadata, stationAddress, statusLine, zoneNote } from "./station-summary.js";
 import { statistics } from "./statistics.js";
-import { periodTable, reportTable } from "./table.js";
+import { periodTable, rememberTables, reportTable } from "./table.js";
 import { DAY, chosenZone, stationZone } from "./time.js";
 import { errorMessage, replaceContent } from "./widgets.js";
 import { h } from "./words.js";
@@ -80,7 +80,7 @@ function rangeOf({ wholeRecord, daysMin }, state, stations, zone) {
 /**
  * @param {"station" | "station-page"} id of the element that holds the body
  * @param {Navigate} go
- * @param {(context: Context | null) => void} onUpdate receives null if there is no such station
+ * @param {(context: Context | null, denied?: boolean) => void} onUpdate receives null if there is no such station, or none for this reader
  */
 export function stationView(id, go, onUpdate) {
   const summary = h("div", { className: "summary" });
@@ -133,7 +133,7 @@ export function stationView(id, go, onUpdate) {
     body.classList.remove("unknown");
     controls.update(context, view);
     showSummary = (row) => summary.replaceChildren(
-      statusLine(station, row, zone), findings(row, zone), "failure" in latest ? errorMessage(latest.failure) : latestValues(latest, row, zone));
+      statusLine(station, row, zone), findings(row, zone), "failure" in latest ? errorMessage(latest.failure) : latestValues(latest, row, zone), zoneNote(station, row, context));
     showSummary(health);
     site.replaceChildren(metadata(station, context));
     onUpdate(context);
@@ -147,7 +147,9 @@ export function stationView(id, go, onUpdate) {
     if (isInUse()) return;
     content.style.minHeight = `${content.offsetHeight}px`; // charts get their height later
     const { scrollTop } = body;
+    const restoreTables = rememberTables(content);
     replaceContent(content, [...elements, view.exports ? exportSection(context) : ""]);
+    if (!body.ariaBusy) restoreTables();
     requestAnimationFrame(() => {
       content.style.minHeight = "";
       body.scrollTop = scrollTop;
@@ -165,7 +167,7 @@ export function stationView(id, go, onUpdate) {
       const enter = h("button", { type: "button", onclick: () => logIn("").then(load) }, "Enter a token");
       body.classList.add("unknown");
       replaceContent(content, [failure instanceof NotFound ? notFound(failure, href) : h("div", { className: "not-found" }, errorMessage(failure), h("p", {}, enter))]);
-      onUpdate(null);
+      onUpdate(null, denied);
       return;
     }
     showSummary?.(null); // the values age, and the state is no longer known

@@ -21,7 +21,7 @@ const cell = (value, code = "") => (typeof value === "string" ? value : reading(
  */
 export function seriesLabel(name) {
   const id = Object.keys(VARIABLES).find((one) => isSeriesOf(name, one));
-  return id ? variable(id) + name.slice(id.length).replaceAll("_", ", ") : variable(name);
+  return id ? variable(id) + name.slice(id.length).replace(/_(\d+)$/, "_sensor $1").replaceAll("_", ", ") : variable(name);
 }
 
 /**
@@ -44,6 +44,21 @@ function pagedTable(headings, rows, cells) {
   addPage();
   const head = h("thead", {}, h("tr", {}, headings.map(([name, detail]) => h("th", { scope: "col" }, name, h("small", {}, detail)))));
   return h("div", {}, h("div", { className: "values", tabIndex: 0 }, h("table", {}, head, body)), more);
+}
+
+/**
+ * Notes how far the tables in an element are extended and scrolled, and returns a function that restores that in their replacements.
+ * @param {HTMLElement} parent
+ */
+export function rememberTables(parent) {
+  const tables = () => [...parent.querySelectorAll(".values")];
+  const rowsOf = (/** @type {Element} */ table) => table.querySelectorAll("tr").length;
+  const before = tables().map((table) => ({ rows: rowsOf(table), left: table.scrollLeft, top: table.scrollTop }));
+  return () => tables().slice(0, before.length).forEach((table, i) => {
+    const more = /** @type {HTMLButtonElement} */ (table.nextElementSibling);
+    while (rowsOf(table) < before[i].rows && !more.hidden) more.click();
+    table.scrollTo(before[i].left, before[i].top);
+  });
 }
 
 /** @type {(words: string[]) => HTMLElement[]} */

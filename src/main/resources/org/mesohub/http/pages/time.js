@@ -97,7 +97,7 @@ function solarZone(hours) {
 }
 
 /** @type {(id: string) => Zone | null} */
-function namedZone(id) {
+export function namedZone(id) {
   try {
     const format = new Intl.DateTimeFormat("en", { timeZone: id, timeZoneName: "longOffset" });
     return {

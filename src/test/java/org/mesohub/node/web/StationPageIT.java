@@ -3,8 +3,14 @@ package org.mesohub.node.web;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,6 +49,22 @@ class StationPageIT {
         uni,ROOF,Physics roof,2021-01-01,40.76,-111.85,America/Denver
         """
             .getBytes(UTF_8));
+  }
+
+  /** A daily table of midnights in Berlin, with N mm on the Nth day, and no recorded zone. */
+  private static void putDailyTable() throws Exception {
+    var rows =
+        new StringBuilder(
+            "network,station,time,latitude,longitude,lwe_thickness_of_precipitation_amount[mm]\n");
+    for (int day = 1; day <= 40; day++) {
+      rows.append(
+          "uni,DAYS,%s,52.5,13.4,%s\n".formatted(LocalDate.of(2020, 5, 31).plusDays(day), day));
+    }
+    var request =
+        HttpRequest.newBuilder(URI.create(url("/observations?zone=Europe/Berlin")))
+            .POST(BodyPublishers.ofString(rows.toString()));
+    assertThat(HttpClient.newHttpClient().send(request.build(), BodyHandlers.ofString()).body())
+        .contains("\"stored\":40");
   }
 
   @AfterAll
@@ -85,6 +107,71 @@ class StationPageIT {
       browser.press("Enter");
       browser.awaitText(RAIN, "total 960 mm");
       browser.awaitText("#history .withdrawn", "Withdrawn", "it was rain");
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void aSelectionHoldsWhatTheChartTotals() throws Exception {
+    putDailyTable();
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.open(url("/#/station?station=uni/DAYS&from=2020-06-01&to=2020-07-10"));
+      browser.awaitText(RAIN, "total 820 mm");
+      browser.drag(RAIN + " .u-over", 0.25, 0.5);
+      browser.awaitText(".extent", "10 values");
+      browser.click(".period [value=flag]");
+      save(browser, "days 11 to 20");
+      browser.awaitText(RAIN, "total 665 mm");
+
+      browser.open(url("/#/station?station=uni/ROOF&from=2021-06-02&to=2021-06-02"));
+      browser.awaitText(RAIN, "total 24 mm");
+      browser.click(RAIN + " .select");
+      browser.awaitText(".extent", "2021-06-02 01:00 to 2021-06-03 00:00", "24 values");
+      assertThat(browser.complaints()).isEmpty();
+    }
+  }
+
+  @Test
+  void eachSensorHasItsOwnRulesAndTodayNamesItsZone() throws Exception {
+    Instant now = Instant.ofEpochSecond(Instant.now().getEpochSecond());
+    String rain = "lwe_thickness_of_precipitation_amount[mm]";
+    // The last row keeps today's figures if midnight passes.
+    node.put(
+        """
+        network,station,time,air_temperature[Cel],air_temperature[Cel]#1,%s/3600s,%s#1/900s
+        uni,TWO,2021-06-01T01:00Z,10,20,1,
+        uni,TWO,2021-06-01T02:00Z,10,,1,
+        uni,TWO,2021-06-01T03:00Z,10,,1,
+        uni,TWO,2021-06-01T08:00Z,10,,1,5
+        uni,TWO,2021-06-01T08:15Z,,,,5
+        uni,TWO,2021-06-01T08:30Z,,,,5
+        uni,TWO,2021-06-01T09:00Z,10,,1,
+        uni,TWO,%s,10,,,
+        uni,TWO,%s,10,,,
+        """
+            .formatted(rain, rain, now, now.plusSeconds(600))
+            .getBytes(UTF_8));
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.open(
+          url(
+              "/#/station?station=uni/TWO&from=2021-06-01T00:00Z&to=2021-06-01T10:00Z&zone=Asia/Kolkata"));
+      browser.awaitText(
+          PAGE + " .summary", "since 05:30", "(00:00 UTC)", "No time zone is recorded");
+      browser.awaitText(RAIN, "total");
+      browser.drag(RAIN + " .u-over", 0.75, 0.95);
+      browser.awaitText(".extent", "5 values");
+      browser.click(".period [value=adjust]");
+      browser.awaitText(".extent", "2 values.");
+      browser.type("2");
+      save(browser, "funnel");
+      browser.awaitText(RAIN, "Adjusted: Precipitation, 1 h");
+
+      browser.click(PAGE + " .plot .select");
+      browser.select(".period [name=variable]", "1");
+      browser.awaitText(".extent", "1 value.");
+      browser.click(".period [value=flag]");
+      save(browser, "in the sun");
+      browser.awaitText("#history", "Temperature, sensor 2 flagged bad");
       assertThat(browser.complaints()).isEmpty();
     }
   }
