@@ -204,7 +204,6 @@ alerts: []
 # mail: {host: smtp.example.org, from: mesohub@example.org, user: mesohub, passwordFile: smtp.password}
 
 # Subscriptions to MQTT brokers: see docs/MQTT.md. For example:
-mqtt: []
 #   - {url: "mqtt://localhost", topic: "rtl_433/+/events", network: home}
 mqtt: []
 

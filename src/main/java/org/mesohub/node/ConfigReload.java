@@ -31,7 +31,8 @@ final class ConfigReload {
             String.join(", ", change.needRestart()),
             file);
       }
-      LOG.info("reloaded tokens, certificates, alerts, senders and log settings from {}", file);
+      LOG.info(
+          "reloaded tokens, certificates, alerts, senders, brokers and log settings from {}", file);
       Audit.record(
           "reload",
           Audit.SYSTEM,
