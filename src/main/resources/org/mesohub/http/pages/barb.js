@@ -4,7 +4,7 @@ const LENGTH = 24;
 const CALM_RADIUS = 8;
 
 /**
- * Draws in the current colours half a line for 5 knots, a line for 10 and a pennant for 50; a ring for a calm.
+ * Draws half a line for 5 knots, a line for 10 and a pennant for 50; a bare staff below 2.5; a ring for a calm.
  * @param {CanvasRenderingContext2D} context
  * @param {{x: number, y: number}} station
  * @param {number} knots
@@ -18,7 +18,7 @@ export function drawBarb(context, { x, y }, knots, from, side) {
     context.arc(x, y, CALM_RADIUS, 0, 2 * Math.PI);
     context.stroke();
   }
-  if (from === null || knots < 2.5) return;
+  if (from === null || knots === 0) return;
   const turn = ((from - 90) * Math.PI) / 180;
   const [ux, uy] = [Math.cos(turn), Math.sin(turn)];
   /** @type {(along: number, out: number) => [number, number]} */

@@ -1,6 +1,7 @@
 /** What the address says, and the question that the map begins with: asked while the code of the map is on its way. */
 
-import { askPartial, showPartial } from "./ask.js";
+import { showPartial } from "./ask.js";
+import { fetchDated } from "./clock.js";
 
 /** What addresses leave out. */
 export const USUAL = { variable: "air_temperature", hours: "24" };
@@ -19,12 +20,13 @@ export function address() {
 export const TODAY = ["today_rain", "today_min", "today_max"];
 
 const question = ({ variable, network, time, units, within }) => ({ variable: TODAY.includes(variable) ? USUAL.variable : variable, network: time ? "" : network, time, units, within });
+const askField = async (asked, signal) => (await fetchDated("pages/field", { ...asked, partial: "allow" }, signal)).json();
 const same = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
 const { page, shown } = address();
 let begun = null;
 if (page === "map") {
-  begun = { asked: question(shown), answer: askPartial("pages/field", question(shown)) };
+  begun = { asked: question(shown), answer: askField(question(shown)) };
   begun.answer.catch(() => {}); // whoever takes it is told
   addEventListener("hashchange", () => { begun = null; }, { once: true }); // it would be old when the map is shown again
 }
@@ -34,7 +36,7 @@ export async function reported(wanted, signal) {
   const asked = question(wanted);
   const early = begun;
   begun = null;
-  const answer = await (early && same(early.asked, asked) ? early.answer : askPartial("pages/field", asked, signal));
+  const answer = await (early && same(early.asked, asked) ? early.answer : askField(asked, signal));
   signal.throwIfAborted();
   showPartial("map-page", answer.peers);
   return answer;

@@ -2,6 +2,7 @@
 
 import { ask } from "./ask.js";
 import { TODAY, reported } from "./begin.js";
+import { now } from "./clock.js";
 import { number, reading, unit } from "./words.js";
 
 /**
@@ -24,6 +25,7 @@ import { number, reading, unit } from "./words.js";
  * @property {number[]} [derived] 1 where the value was derived
  * @property {(Report | undefined)[]} [reports] rows of the overview; a station without one may be ok
  * @property {string} [newest] time of the newest data, if they are old
+ * @property {boolean} [silent] whether every station that has a value is silent
  */
 
 /** @typedef {{variable: string, level: string, interval: number}} Column The level is in metres, or empty if usual; the interval in seconds, or 0. */
@@ -47,6 +49,9 @@ export const stationKey = (field, i) => `${field.networks[field.network[i]][0]}/
 
 /** @type {(field: Field, i: number) => Column} Of a station that has a value. */
 export const columnOf = (field, i) => field.columns[field.column?.[i] ?? 0];
+
+/** @type {(field: Field, i: number) => boolean} */
+export const isSuspect = (field, i) => field.reports?.[i]?.state === "suspect";
 
 /** @type {(field: Field, network: string) => Uint8Array} 1 for each station of a network, or for all. */
 export function inNetwork(field, network) {
@@ -77,7 +82,7 @@ export async function loadField(state, signal) {
   if (!state.time && !today && field.station.length && !hasValues(field, state.network) && !CONDITIONAL.includes(field.variable)) {
     field = await reported({ ...state, within: DAY_MINUTES }, signal);
   }
-  return !state.time && Date.now() - Date.parse(field.time) > CURRENT_MS ? { ...field, newest: field.time } : field;
+  return !state.time && now() - Date.parse(field.time) > CURRENT_MS ? { ...field, newest: field.time } : field;
 }
 
 /**
@@ -86,11 +91,11 @@ export async function loadField(state, signal) {
  */
 export async function withOverview(field, { variable, network, time, units }, signal) {
   const today = TODAY.includes(variable);
-  if (!today && (time || !field.station.length || Date.now() - Date.parse(field.time) > ARCHIVE_MS)) return field;
+  if (!today && (time || !field.station.length || now() - Date.parse(field.time) > ARCHIVE_MS)) return field;
   const selection = { network, units, var: "air_temperature", wait: "0", partial: "allow" };
   if (!today && field.newest) {
     const { total, counts } = await ask("overview.json", { ...selection, limit: "0" }, signal);
-    if (counts.silent === total) return field;
+    if (counts.silent === total) return { ...field, silent: total > 0 };
   }
   /** @type {{time: string, units: Record<string, string>, stations: Report[]}} */
   const overview = await ask("overview.json", { ...selection, state: today ? "" : "silent,late,suspect" }, signal);
@@ -104,5 +109,5 @@ export async function withOverview(field, { variable, network, time, units }, si
   }
   const joined = { ...field, value: current(field.value), reports };
   // If every station has fallen silent, their last values say more than an empty map.
-  return hasValues(joined, network) || !hasValues(field, network) ? joined : { ...field, newest: field.time };
+  return hasValues(joined, network) || !hasValues(field, network) ? joined : { ...field, newest: field.time, silent: true };
 }

@@ -1,7 +1,7 @@
 /** The map's legend, and the hint about the station under the pointer. */
 
 import { TODAY } from "./begin.js";
-import { columnOf, label, stationKey, withUnit } from "./field.js";
+import { columnOf, isSuspect, label, stationKey, withUnit } from "./field.js";
 import { count, h, interval, number, reading, span, unit, utc, variable } from "./words.js";
 
 /** @typedef {import("./field.js").Field} Field */
@@ -45,17 +45,19 @@ function extremes(field, valued, open) {
   const [highest, lowest] = [1, -1].map((sign) => valued.reduce((best, i) => (sign * (Number(field.value[i]) - Number(field.value[best])) > 0 ? i : best)));
   /** @type {(text: string, i: number) => HTMLElement} */
   const button = (text, i) => h("button", { type: "button", className: "extreme", onclick: () => open(stationKey(field, i)) },
-    `${text} `, h("b", {}, label(field, i)), " ", h("span", {}, field.name?.[i] || field.station[i]));
+    `${text} `, h("b", {}, label(field, i)), " ", h("span", {}, field.name?.[i] || field.station[i]), isSuspect(field, i) && " (suspect)");
   return highest === lowest || field.unit === "deg" ? null : h("div", { className: "extremes" }, button("Highest", highest), button("Lowest", lowest));
 }
 
-/** @type {(field: Field, missing: number[]) => HTMLElement | null} */
-function symbols(field, missing) {
+/** @type {(field: Field, valued: number[], missing: number[]) => HTMLElement | null} */
+function symbols(field, valued, missing) {
+  const suspect = valued.filter((i) => isSuspect(field, i)).length;
   const silent = missing.filter((i) => field.reports?.[i]?.state === "silent").length;
   /** @type {(stations: number, text: string, shape: Element) => HTMLElement | null} */
   const entry = (stations, text, shape) => (stations ? h("span", {}, h("svg", { width: 10, height: 10, "aria-hidden": "true" }, shape), `${count(stations)} ${text}`) : null);
-  return missing.length ? h("p", { className: "symbols" },
+  return missing.length + suspect ? h("p", { className: "symbols" },
     entry(silent, "silent", h("path", { class: "cross", d: "M1 1l8 8M9 1l-8 8" })),
+    entry(suspect, "suspect", h("rect", { class: "suspect", x: 1, y: 1, width: 8, height: 8 })),
     entry(missing.length - silent, "without a value", h("circle", { cx: 5, cy: 6, r: 3 }))) : null;
 }
 
@@ -79,11 +81,12 @@ export function legend(field, shown, scale, open) {
   const caption = h("figcaption", {}, h("strong", {}, title), ` ${unit(field.unit)}`);
   if (!scale) {
     const text = !missing.length ? "This network has no station with a position." : today ? "No station that is reporting has a value today." : `No station reported this in the ${span(field.within * 60)} before ${time}.`;
-    return [caption, h("p", {}, text), symbols(field, missing)].filter(Boolean);
+    return [caption, h("p", {}, text), symbols(field, valued, missing)].filter(Boolean);
   }
   const derived = valued.filter((i) => field.derived?.[i]).length;
+  const inUtc = valued.filter((i) => field.reports?.[i]?.zone === "UTC").length;
   const notes = [
-    today && "Since each station's local midnight.",
+    today && (inUtc === valued.length ? "Since 00:00 UTC." : `Since local midnight${inUtc ? `; ${count(inUtc)} since 00:00 UTC` : ""}.`),
     !today && field.within > 90 && `Last values of the preceding ${span(field.within * 60)}.`,
     derived > 0 && `${derived === valued.length ? "All" : count(derived)} derived from other variables.`,
     !scale.fixed && "No fixed scale: the colours span these values.",
@@ -93,7 +96,7 @@ export function legend(field, shown, scale, open) {
     ...ramp(scale),
     extremes(field, valued, open),
     h("p", {}, `${count(valued.length)} of ${count(valued.length + missing.length)} stations, `, h("time", {}, time)),
-    symbols(field, missing),
+    symbols(field, valued, missing),
     notes.length > 0 && h("p", {}, notes.join(" ")),
   ].filter(Boolean);
 }
@@ -109,6 +112,7 @@ export function hint(field, i) {
     value !== null && !TODAY.includes(field.variable) && `${field.minutes[i]} min before`,
     field.derived?.[i] && "derived",
     report?.state !== "ok" && report?.state,
+    ...(report?.findings ?? []).map((/** @type {string} */ finding) => finding.split(" since ")[0]),
   ];
   return [...head, h("b", {}, value === null ? "no value" : withUnit(reading(value, field.unit, 2), field.unit)), ` ${details.filter(Boolean).join(", ")}`];
 }

@@ -2,7 +2,7 @@
 
 import { drawBarb } from "./barb.js";
 import { drawDots } from "./dots.js";
-import { label } from "./field.js";
+import { isSuspect, label } from "./field.js";
 import { around } from "./labels.js";
 import { worldX, worldY } from "./mercator.js";
 
@@ -75,6 +75,7 @@ export class Markers {
     return (colours) => {
       drawEmpty(context, empty, colours);
       drawSilent(context, silent, colours);
+      drawSuspect(context, valued.filter(({ i }) => isSuspect(this.#field, i)), radiusOf(valued.length) + 1.5, colours);
       this.#drawValues(context, valued, size, colours);
       for (const marker of extremes) this.#drawDot(context, marker, radiusOf(Math.min(valued.length, MANY)), colours);
       drawLabels(context, labels, colours);
@@ -233,12 +234,18 @@ function drawSilent(context, markers, colours) {
   }
 }
 
+/** @type {(context: CanvasRenderingContext2D, markers: Marker[], half: number, colours: Colours) => void} */
+function drawSuspect(context, markers, half, colours) {
+  Object.assign(context, { strokeStyle: colours.gap, lineWidth: half / 4 });
+  for (const { x, y } of markers) context.strokeRect(x - half, y - half, 2 * half, 2 * half);
+}
+
 /** @type {(context: CanvasRenderingContext2D, labels: Label[], colours: Colours) => void} */
 function drawLabels(context, labels, colours) {
-  Object.assign(context, { textAlign: "center", textBaseline: "middle", lineWidth: 3, lineJoin: "round", strokeStyle: colours.land });
+  Object.assign(context, { textAlign: "center", textBaseline: "middle", lineJoin: "round", strokeStyle: colours.land });
   let current = "";
   for (const { text, box, style } of labels) {
-    if (style !== current) Object.assign(context, { font: FONTS[style], fillStyle: style === "name" ? colours.muted : colours.ink });
+    if (style !== current) Object.assign(context, { font: FONTS[style], lineWidth: style === "extreme" ? 5 : 3, fillStyle: style === "name" ? colours.muted : colours.ink });
     current = style;
     const [x, y] = [box.x + box.width / 2, box.y + box.height / 2 + 0.5];
     context.strokeText(text, x, y);

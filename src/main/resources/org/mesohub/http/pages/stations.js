@@ -2,6 +2,7 @@
 
 import { askPartial, showPartial } from "./ask.js";
 import { TODAY, USUAL, address } from "./begin.js";
+import { now } from "./clock.js";
 import { inNetwork, loadField, stationKey, withOverview } from "./field.js";
 import { hint, legend } from "./legend.js";
 import { StationMap } from "./map.js";
@@ -209,7 +210,7 @@ function draw(loaded) {
   const values = /** @type {number[]} */ (loaded.value.filter((value, i) => shown[i] && value !== null));
   const colours = values.length ? scale(loaded.variable, loaded.unit, values) : null;
   const newest = Date.parse(loaded.newest ?? "") / 1000;
-  notice(loaded.newest ? `Not current: the newest data are ${span(Date.now() / 1000 - newest)} old (${utc(newest)} UTC).` : "");
+  notice(loaded.newest ? `${loaded.silent ? "These stations are all silent" : "Not current"}: the newest data are ${span(now() / 1000 - newest)} old (${utc(newest)} UTC).` : "");
   updateControls(loaded);
   $("legend").replaceChildren(...legend(loaded, shown, colours, (station) => go({ station })));
   map.stations(new Markers(loaded, shown, colours));
@@ -268,7 +269,7 @@ $("time").addEventListener("change", () => {
 });
 for (const button of document.querySelectorAll("[data-minutes]")) {
   button.addEventListener("click", () => {
-    const time = Date.parse(state.time || field?.time || new Date().toISOString()) + Number(button.getAttribute("data-minutes")) * 60_000;
+    const time = Date.parse(state.time || field?.time || new Date(now()).toISOString()) + Number(button.getAttribute("data-minutes")) * 60_000;
     go({ time: `${new Date(time).toISOString().slice(0, 16)}Z` });
   });
 }

@@ -10,10 +10,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.host.SystemClock;
 import org.mesohub.node.NodeFixture;
 
 /** The map and its stations as visitors use them: with a mouse, and with a keyboard alone. */
@@ -57,6 +59,15 @@ class MapIT {
         }
         return faults;
       }
+      """;
+
+  private static final String LEGEND_OF_TWO =
+      """
+      ({ legend }) => legend({
+        variable: 'today_max', unit: 'Cel', time: '2021-02-03T12:00Z', station: ['A', 'B'], value: [21.6, 4],
+        columns: [{ variable: 'today_max', level: '', interval: 0 }],
+        reports: [{ state: 'suspect', zone: 'UTC' }, { state: 'ok', zone: 'Europe/Madrid' }],
+      }, [1, 1], { fixed: true, ticks: [0, 30], colours: ['red'], index: () => 0, freezing: 0 }).map((part) => part.textContent).join('|')
       """;
 
   @RegisterExtension static final Chromium CHROMIUM = new Chromium();
@@ -186,14 +197,18 @@ class MapIT {
                   """))
           .isEqualTo("−0.4 −0.04 0 0 10 −2.3 1,013.3 0.0001 0.2 T 0.004 0.012 100");
       assertThat(inModule(browser, "scale.js", TEMPERATURE_FAULTS)).isEmpty();
+      assertThat(inModule(browser, "legend.js", LEGEND_OF_TWO))
+          .contains("Highest 21.6 A (suspect)", "1 suspect", "midnight; 1 since 00:00 UTC")
+          .doesNotContain("B (suspect)");
     }
   }
 
   @Test
   void aPhoneShowsTheExtremesSilentStationsAndNewData() throws Exception {
-    Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
-    // It is noon at this longitude, so that no local midnight passes during the test.
-    double east = 15 * (11.5 - now.atOffset(ZoneOffset.UTC).getHour());
+    // The browser's clock is years ahead of the node's.
+    Instant now = Instant.parse("2021-02-03T12:00:00Z");
+    var offset = new AtomicLong(now.toEpochMilli() * 1_000 - SystemClock.micros());
+    double east = 12.5;
     String header =
         "network,station,time,latitude,longitude,air_temperature[Cel],relative_humidity[%],"
             + "lwe_thickness_of_precipitation_amount[mm]/600s,Radon[Bq/m3]\n";
@@ -206,7 +221,10 @@ class MapIT {
       rows.append(
           row.formatted("S" + i, now, 46 - i / 6 / 64.0, east + 1 - i % 6 / 64.0, celsius, 0));
     }
-    try (var live = new NodeFixture(folder.resolve("live"));
+    try (var live =
+            new NodeFixture(
+                NodeFixture.config(folder.resolve("live")),
+                () -> SystemClock.micros() + offset.get());
         Browser browser = CHROMIUM.newBrowser()) {
       live.put(rows.toString().getBytes(StandardCharsets.UTF_8));
       live.put(
@@ -235,7 +253,7 @@ class MapIT {
       browser.select("#variable", "Radon");
       browser.awaitText("#legend", "Radon Bq/m3", "No fixed scale");
       browser.select("#variable", "today_max");
-      browser.awaitText("#legend", "Today's maximum °C", "Highest 4.6 S15");
+      browser.awaitText("#legend", "Today's maximum °C", "Highest 4.6 S15", "Since 00:00 UTC");
 
       live.put(
           (header + row.formatted("DEAD", now, 45, east, 7, 0)).getBytes(StandardCharsets.UTF_8));
@@ -249,6 +267,11 @@ class MapIT {
       browser.fill("#find", "grossglock");
       browser.until(
           "document.querySelector('#found option')?.text === 'Großglöckner (grossglock)'");
+
+      offset.addAndGet(TimeUnit.HOURS.toMicros(5));
+      browser.select("#variable", "air_temperature");
+      browser.awaitText("#notice", "These stations are all silent: the newest data are 5 h");
+      browser.awaitText("#legend", "Highest 7 DEAD", "2021-02-03 12:00 UTC");
       assertThat(browser.complaints()).isEmpty();
     }
   }
