@@ -5,6 +5,7 @@ import { worldX, worldY } from "./mercator.js";
 
 const ZOOM_MAX = 4_000_000; // pixels for the width of the world, per device pixel
 const RING = 9; // radius of the mark around a station
+const REGION = 0.007; // 200 km in the middle latitudes: the least reach of "neighbours" on a map of few stations
 const CARDS = 620; // width that the cards take from a wide map if its stations stay centred
 
 export class StationMap extends EventTarget {
@@ -97,7 +98,7 @@ export class StationMap extends EventTarget {
     let fitted = valued.length ? valued : drawn;
     if (valued.length && valued.length <= 100) {
       const [x, y] = [s.x, s.y].map((column) => valued.map((i) => column[i])).map((all) => [Math.min(...all), Math.max(...all)]);
-      const margin = Math.max(x[1] - x[0], y[1] - y[0]) / 2;
+      const margin = Math.max(x[1] - x[0], y[1] - y[0], drawn.length <= 100 ? 2 * REGION : 0) / 2;
       const near = (at, [low, high]) => at >= low - margin && at <= high + margin;
       fitted = drawn.filter((i) => near(s.x[i], x) && near(s.y[i], y));
     }
@@ -108,7 +109,7 @@ export class StationMap extends EventTarget {
     const outliers = xs.length > 100 ? 0.04 : 0;
     const [west, east, north, south] = [at(xs, outliers), at(xs, 1 - outliers), at(ys, outliers), at(ys, 1 - outliers)];
     const { width: w, height: h } = this.#size;
-    const [across, down] = outliers ? [0.9 * w, 0.9 * h] : [w <= 640 ? w - 100 : Math.max(w - CARDS, 0.4 * w), 0.78 * h];
+    const [across, down] = outliers ? [0.9 * w, 0.9 * h] : [w <= 640 ? w - 140 : Math.max(w - CARDS, 0.4 * w), 0.78 * h];
     const width = east === west && south === north ? 0.55 * Math.min(w / 0.004, h / 0.003) : Math.min(across / (east - west), down / (south - north), ZOOM_MAX / 2);
     this.#view = { x: (west + east) / 2, y: (north + south) / 2, width };
     this.dispatchEvent(new Event("fit"));

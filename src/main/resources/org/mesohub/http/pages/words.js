@@ -58,14 +58,14 @@ const NEGLIGIBLE = 1e-12;
 const TRACE = 0.0001;
 const DEPTHS = ["mm", "cm", "[in_i]"];
 
-/** Rounds half away from zero. A value that would become 0 keeps its first significant digit. */
+/** Rounds half away from zero. A value that would become 0 keeps its first significant digit, and 1013 has no separator. */
 function rounded(value, decimals) {
   if (value === null || value === undefined || Number.isNaN(value)) return "–";
   const size = Math.abs(value);
   if (size < NEGLIGIBLE) return "0";
   const digits = Math.round(size * 10 ** decimals) ? decimals : -Math.floor(Math.log10(size));
   const [whole, part = ""] = (Math.round(size * 10 ** digits) / 10 ** digits).toFixed(digits).split(".");
-  return `${value < 0 ? "−" : ""}${grouped(whole)}${`.${part}`.replace(/\.?0*$/, "")}`;
+  return `${value < 0 ? "−" : ""}${whole.length > 4 ? grouped(whole) : whole}${`.${part}`.replace(/\.?0*$/, "")}`;
 }
 
 /** At most two decimals, but two significant digits, so that only 0 reads "0". */

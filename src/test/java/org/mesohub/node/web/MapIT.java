@@ -195,7 +195,7 @@ class MapIT {
                     reading(0.2, 'mm', 0), reading(0.0001, 'mm'), reading(0.0039, '[in_i]'), number(0.0123), number(100),
                   ].join(' ')
                   """))
-          .isEqualTo("−0.4 −0.04 0 0 10 −2.3 1,013.3 0.0001 0.2 T 0.004 0.012 100");
+          .isEqualTo("−0.4 −0.04 0 0 10 −2.3 1013.3 0.0001 0.2 T 0.004 0.012 100");
       assertThat(inModule(browser, "scale.js", TEMPERATURE_FAULTS)).isEmpty();
       assertThat(inModule(browser, "legend.js", LEGEND_OF_TWO))
           .contains("Highest 21.6 A (suspect)", "1 suspect", "midnight; 1 since 00:00 UTC")
@@ -214,7 +214,9 @@ class MapIT {
             + "lwe_thickness_of_precipitation_amount[mm]/600s,Radon[Bq/m3]\n";
     String row = "uni,%s,%s,%s,%s,%s,80,%s,0.003\n";
     var rows = new StringBuilder(header);
-    rows.append(row.formatted("DEAD", now.minus(40, ChronoUnit.DAYS), 45, east, 30, 0));
+    for (int hours = 960; hours < 970; hours++) {
+      rows.append(row.formatted("DEAD", now.minus(hours, ChronoUnit.HOURS), 45, east, 30, 0));
+    }
     rows.append(row.formatted("FAR", now, 44, east - 1, 2, "0.0001"));
     for (int i = 0; i < 30; i++) { // a crowd with room for few numbers
       double celsius = i == 14 ? -0.4 : i == 15 ? 4.6 : 2;
