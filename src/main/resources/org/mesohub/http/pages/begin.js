@@ -1,7 +1,7 @@
 /** What the address says, and the question that the map begins with: asked while the code of the map is on its way. */
 
-import { showPartial } from "./ask.js";
-import { fetchDated } from "./clock.js";
+import { fetched, showPartial } from "./ask.js";
+import { setClock } from "./clock.js";
 
 /** What addresses leave out. */
 export const USUAL = { variable: "air_temperature", hours: "24" };
@@ -20,7 +20,7 @@ export function address() {
 export const TODAY = ["today_rain", "today_min", "today_max"];
 
 const question = ({ variable, network, time, units, within }) => ({ variable: TODAY.includes(variable) ? USUAL.variable : variable, network: time ? "" : network, time, units, within });
-const askField = async (asked, signal) => (await fetchDated("pages/field", { ...asked, partial: "allow" }, signal)).json();
+const askField = async (asked, signal) => setClock(await fetched("pages/field", { ...asked, partial: "allow" }, signal)).json();
 const same = (one, other) => JSON.stringify(one) === JSON.stringify(other);
 
 const { page, shown } = address();

@@ -1,6 +1,7 @@
 /** Station lookup on the node, which also knows the stations that have no position. */
 
-import { fetchDated } from "./clock.js";
+import { fetched } from "./ask.js";
+import { setClock } from "./clock.js";
 import { h } from "./words.js";
 
 const DEBOUNCE_MS = 120;
@@ -28,7 +29,7 @@ const DEBOUNCE_MS = 120;
 
 /** @type {(text: string, signal?: AbortSignal) => Promise<{stations: Station[], incomplete: boolean}>} */
 async function search(text, signal) {
-  const response = await fetchDated("pages/stations", { q: text, partial: "allow" }, signal);
+  const response = setClock(await fetched("pages/stations", { q: text, partial: "allow" }, signal));
   return { ...await response.json(), incomplete: response.headers.has("mesohub-incomplete") };
 }
 
