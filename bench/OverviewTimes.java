@@ -10,6 +10,7 @@ import java.util.Random;
 /**
  * Loads invented stations with 5-minute rows into a node, and times its overview. Arguments: the
  * node's URL, the number of stations, the hours of rows, and amounts or counters for their rain.
+ * With any other word it times the stations that the node already has.
  */
 public final class OverviewTimes {
   private static final int STEP = 300;
@@ -30,19 +31,19 @@ public final class OverviewTimes {
 
   public static void main(String[] args) throws Exception {
     var times = new OverviewTimes(args[0], Integer.parseInt(args[1]), args[3].equals("counters"));
+    boolean invents = times.counters || args[3].equals("amounts");
     long end = Instant.now().getEpochSecond() / STEP * STEP - ROUNDS * STEP;
-    times.list();
-    for (long hour = Long.parseLong(args[2]); hour > 0; hour--) {
-      times.put(end - hour * 3_600, 12);
+    if (invents) {
+      times.list();
+      for (long hour = Long.parseLong(args[2]); hour > 0; hour--) {
+        times.put(end - hour * 3_600, 12);
+      }
     }
     System.out.println("| request | seconds: median | longest |\n|---|---|---|");
-    print("first", times.get("/overview.csv"));
-    var arriving = new double[ROUNDS];
-    for (int round = 0; round < ROUNDS; round++) {
-      times.put(end + (long) round * STEP, 1);
-      arriving[round] = times.get("/overview.csv");
+    print("first, directly after the load", times.get("/overview.csv"));
+    if (invents) {
+      times.timeChanges(end);
     }
-    print("CSV, after a new row of every station", arriving);
     for (String path : new String[] {"/overview.csv", "/overview.json", "/overview.json?limit=100"}) {
       var warm = new double[ROUNDS];
       for (int round = 0; round < ROUNDS; round++) {
@@ -50,6 +51,34 @@ public final class OverviewTimes {
       }
       print("`" + path + "`, unchanged", warm);
     }
+  }
+
+  private void timeChanges(long end) throws IOException, InterruptedException {
+    var seconds = new double[ROUNDS];
+    for (int round = 0; round < ROUNDS; round++) {
+      put(end + (long) round * STEP, 1);
+      seconds[round] = get("/overview.csv");
+    }
+    print("after a new row of every station", seconds);
+    timeAfter(
+        "a deletion at one station",
+        "ObservationService/Delete",
+        "{'selection':{'stations':['S%d'],'fromUs':" + end * 1_000_000 + "}}");
+    timeAfter(
+        "a rename",
+        "StationService/Edit",
+        "{'edits':[{'network':'load','station':'S%1$d','rename':'R%1$d','reason':'trial'}]}");
+  }
+
+  /** The request is a format that takes the number of a station. */
+  private void timeAfter(String change, String method, String request)
+      throws IOException, InterruptedException {
+    var seconds = new double[3];
+    for (int round = 0; round < seconds.length; round++) {
+      post("/mesohub.v1." + method, "application/json", request.formatted(round).replace('\'', '"'));
+      seconds[round] = get("/overview.csv");
+    }
+    print("after " + change, seconds);
   }
 
   private static void print(String request, double... seconds) {
@@ -92,10 +121,14 @@ public final class OverviewTimes {
   }
 
   private void post(StringBuilder csv) throws IOException, InterruptedException {
+    post("/observations", "text/csv", csv.toString());
+  }
+
+  private void post(String path, String type, String body) throws IOException, InterruptedException {
     send(
-        HttpRequest.newBuilder(URI.create(node + "/observations"))
-            .header("content-type", "text/csv")
-            .POST(HttpRequest.BodyPublishers.ofString(csv.toString())));
+        HttpRequest.newBuilder(URI.create(node + path))
+            .header("content-type", type)
+            .POST(HttpRequest.BodyPublishers.ofString(body)));
   }
 
   private double get(String path) throws IOException, InterruptedException {

@@ -1,5 +1,7 @@
 package org.mesohub.catalog;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -7,9 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.placement.Roster;
 import org.mesohub.proto.internal.v1.EditsDelta;
 import org.mesohub.segment.ChunkId;
@@ -166,6 +171,38 @@ public record CatalogueState(
             restored
                 || floor() > after
                 || later.stream().anyMatch(t -> !t.range().intersect(day.range()).isEmpty()));
+  }
+
+  /** Whether {@link #deletedUntil} knows of every deletion and restore after a commit. */
+  @Internal(shared = true)
+  public boolean knowsDeletionsAfter(long after) {
+    return floor() <= after && !RestoreOverlay.mayFollow(this, after);
+  }
+
+  /**
+   * For a stored id, the end of the times at which deletions and reverts after a commit may have
+   * hidden rows; Long.MIN_VALUE for none.
+   */
+  @Internal(shared = true)
+  public ToLongFunction<StationKey> deletedUntil(long after) {
+    var byId = new HashMap<String, List<Tombstone>>();
+    var unnamed = new ArrayList<Tombstone>();
+    for (Tombstone one : tombstones) {
+      if (one.commit() > after && one.stations().isEmpty()) {
+        unnamed.add(one);
+      } else if (one.commit() > after) {
+        for (StationSelector station : one.stations()) {
+          byId.computeIfAbsent(station.station(), id -> new ArrayList<>())
+              .add(new Tombstone(one.commit(), one.range(), one.networks(), List.of(station)));
+        }
+      }
+    }
+    return key ->
+        Stream.concat(unnamed.stream(), byId.getOrDefault(key.station(), List.of()).stream())
+            .filter(one -> one.covers(key))
+            .mapToLong(one -> one.range().toMicros())
+            .max()
+            .orElse(Long.MIN_VALUE);
   }
 
   /** Oldest commit whose state can be read; 0 while every one can. */

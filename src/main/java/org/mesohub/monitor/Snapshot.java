@@ -1,6 +1,7 @@
 package org.mesohub.monitor;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -20,6 +21,7 @@ import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Query;
 import org.mesohub.query.QueryEngine;
+import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.statistics.Aggregation;
 import org.mesohub.statistics.StationFacts;
@@ -102,6 +104,26 @@ public record Snapshot(
                     one.places(),
                     one.history()))
         .toList();
+  }
+
+  /** Whether at most so many stations have rows in a range. */
+  boolean hasAtMost(long stations, TimeRange range) {
+    var seen = new HashSet<StationKey>();
+    StationRows rows = (station, batch, from, to) -> seen.add(station);
+    Query keys =
+        Query.builder(selection(List.of(), range))
+            .variables(Query.KEYS_ONLY)
+            .hint(ScanHint.BY_STATION)
+            .build();
+    try (Answer answer = engine.open(state, keys)) {
+      for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
+        rows.split(batch.rows());
+        if (seen.size() > stations) {
+          return false;
+        }
+      }
+    }
+    return true;
   }
 
   void read(Query query, Consumer<AnswerBatch> rows) {

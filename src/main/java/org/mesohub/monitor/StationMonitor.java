@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -23,15 +24,21 @@ import org.mesohub.overview.OverviewTable;
 import org.mesohub.overview.Report;
 import org.mesohub.overview.Status;
 import org.mesohub.query.Selection;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The overview of this cluster's stations. Each call brings its state up to a linearizable
- * snapshot, and so fails on a follower. Without calls it does no work. Thread-safe.
+ * snapshot, and so fails on a follower. Thread-safe.
  */
 @Internal(shared = true)
 public final class StationMonitor implements Overviews, AutoCloseable {
-  /** The state is freed after this time without a call. */
+  private static final Logger LOG = LoggerFactory.getLogger(StationMonitor.class);
+
+  /** The state is freed after this time without an update. */
   private static final long IDLE_HOURS = 1;
+
+  private static final long PREPARE_SECONDS = 1;
 
   /** What the monitor uses of a node. */
   @Internal(shared = true)
@@ -57,6 +64,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
 
   // Confined to the thread.
   private final Tracker tracker = new Tracker();
+  private final Preparation preparation = new Preparation();
   private long usedNanos;
   private boolean holdsState;
 
@@ -70,6 +78,35 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     this.store = store;
     this.clockMicros = clockMicros;
     this.checker = new Checker(store::pin);
+  }
+
+  /**
+   * Starts to keep the state of many recent rows ready for the first request.
+   *
+   * @param idleLeader whether this node leads, and has no puts or reads to serve
+   */
+  public void prepareWhile(BooleanSupplier idleLeader) {
+    var unused =
+        thread.scheduleWithFixedDelay(
+            () -> prepare(idleLeader), PREPARE_SECONDS, PREPARE_SECONDS, TimeUnit.SECONDS);
+  }
+
+  private void prepare(BooleanSupplier idleLeader) {
+    if (!idleLeader.getAsBoolean()) {
+      return;
+    }
+    try (Snapshot snapshot = store.pin()) {
+      long now = clockMicros.getAsLong();
+      long rows = Preparation.recentRows(snapshot.state(), now);
+      if (preparation.isDue(snapshot.state().commit(), rows, System.nanoTime())) {
+        preparation.done(rows, System.nanoTime());
+        if (holdsState || Preparation.fits(snapshot, now, Runtime.getRuntime().maxMemory())) {
+          update(snapshot);
+        }
+      }
+    } catch (RuntimeException e) {
+      LOG.debug("the overview was not prepared; a request will report the cause", e);
+    }
   }
 
   /**
@@ -156,30 +193,34 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     }
     queuedChecks |= checks;
     if (queued == null) {
-      queued = CompletableFuture.supplyAsync(this::update, thread);
+      queued = CompletableFuture.supplyAsync(this::serveQueued, thread);
     }
     return queued;
   }
 
-  private Board update() {
+  private Board serveQueued() {
     boolean checks;
     synchronized (this) {
       checks = queuedChecks;
       queuedChecks = false;
       queued = null;
     }
-    usedNanos = System.nanoTime();
-    if (!holdsState) {
-      holdsState = true;
-      expire();
-    }
     try (Snapshot snapshot = store.pin()) {
-      Board board = tracker.update(snapshot, clockMicros.getAsLong());
+      Board board = update(snapshot);
       if (checks) {
         checker.follow(board);
       }
       return board;
     }
+  }
+
+  private Board update(Snapshot snapshot) {
+    usedNanos = System.nanoTime();
+    if (!holdsState) {
+      holdsState = true;
+      expire();
+    }
+    return tracker.update(snapshot, clockMicros.getAsLong());
   }
 
   private void expire() {

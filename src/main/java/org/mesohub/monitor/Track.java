@@ -94,8 +94,8 @@ final class Track {
     long[] times = batch.timeMicros();
     changed = version;
     status = null;
-    if (times[to - 1] < Math.min(recent.neededFromMicros(), today.neededFromMicros())) {
-      return; // a backfill, which matters only as history for the checks
+    if (times[to - 1] < neededFromMicros()) {
+      return; // a backfill
     }
     if (times[from] <= recent.lastMicros()) {
       revise(version);
@@ -110,6 +110,21 @@ final class Track {
         today.invalidate(Today.Part.RAIN);
       }
     }
+  }
+
+  /** Notes that rows before a time may have been deleted. */
+  void lose(long endMicros, long version) {
+    if (endMicros > neededFromMicros()) {
+      revise(version);
+    } else {
+      changed = version;
+      status = null;
+    }
+  }
+
+  /** Earlier rows matter only as history for the checks. */
+  private long neededFromMicros() {
+    return Math.min(recent.neededFromMicros(), today.neededFromMicros());
   }
 
   /** Totals apply a rule to the time that a report covers, and not only to its row. */

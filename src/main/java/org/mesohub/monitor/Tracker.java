@@ -3,8 +3,11 @@ package org.mesohub.monitor;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
@@ -28,6 +31,9 @@ final class Tracker {
   /** More new rows take longer to read than the recent rows of all stations. */
   private static final long NEW_ROWS_MAX = 4_000_000;
 
+  /** A selection compares every station with each of its own, so more are listed with all. */
+  private static final int NAMED_MAX = 100;
+
   private final Map<StationKey, Track> tracks = new TreeMap<>();
 
   /** The state that the tracks reflect; null if they reflect none. */
@@ -41,23 +47,15 @@ final class Tracker {
     CatalogueState state = snapshot.state();
     basis = null; // stays so after a failure
     version++;
-    long horizon = Horizon.at(nowMicros);
-    if (before == null || !onlyAdded(before, state)) {
+    if (before == null || !canFollow(before, state)) {
       tracks.clear();
       relist(snapshot, nowMicros);
-      applyRules(state);
     } else {
-      if (!before.stationPages().equals(state.stationPages())
-          || before.edits().commit() != state.edits().commit()) {
-        relist(snapshot, nowMicros);
-        applyRules(state);
-      }
-      crossHorizon(horizon);
-      addRows(snapshot, before.commit(), nowMicros);
+      follow(before, snapshot, nowMicros);
     }
     tracks.values().forEach(track -> track.turnDay(nowMicros));
     TrackReads.refresh(snapshot, tracks.values(), nowMicros);
-    horizonMicros = horizon;
+    horizonMicros = Horizon.at(nowMicros);
     basis = state;
     var values = new Current.Factory();
     return new Board(
@@ -70,19 +68,17 @@ final class Tracker {
     basis = null;
   }
 
-  /** Whether every change of rows is in a new run, under unchanged ids, and they are few. */
-  private static boolean onlyAdded(CatalogueState before, CatalogueState state) {
-    if (state.commit() < before.commit()
-        || state.rows() - before.rows() > NEW_ROWS_MAX
-        || (before.edits().commit() != state.edits().commit()
-            && !renames(before).equals(renames(state)))
-        || (state.commit() > before.commit()
-            && state.mayHaveDeleted(before.commit(), before.days().keySet().stream()))) {
-      return false;
-    }
-    return before.days().entrySet().stream()
-        .allMatch(
-            day -> onlyAdded(day.getValue(), state.days().get(day.getKey()), before.commit()));
+  /** Whether every change of rows is in a new run or a tombstone, and the new rows are few. */
+  private static boolean canFollow(CatalogueState before, CatalogueState state) {
+    long commit = before.commit();
+    return state.commit() >= commit
+        && state.rows() - before.rows() <= NEW_ROWS_MAX
+        && state.knowsDeletionsAfter(commit)
+        && before.days().entrySet().stream()
+            .allMatch(
+                day ->
+                    onlyAdded(day.getValue(), state.days().get(day.getKey()), commit)
+                        || state.mayHaveDeleted(commit, Stream.of(day.getKey())));
   }
 
   /** Retention and repairs remove rows without a tombstone. */
@@ -93,16 +89,79 @@ final class Tracker {
             || day.runs().stream().anyMatch(run -> run.commit() > commit));
   }
 
-  private static List<Edit> renames(CatalogueState state) {
-    return state.edits().ledger().inForce().stream()
-        .filter(edit -> edit.change() instanceof Change.Rename)
+  /** Marks what has changed since a state as stale, and takes the appended rows. */
+  private void follow(CatalogueState before, Snapshot snapshot, long nowMicros) {
+    CatalogueState state = snapshot.state();
+    boolean edited = before.edits().commit() != state.edits().commit();
+    if (!before.stationPages().equals(state.stationPages())
+        || (edited && !records(before).equals(records(state)))) {
+      forgetRenamed(before.edits().ledger().renames(), state.edits().ledger().renames());
+      relist(snapshot, nowMicros);
+    } else if (edited) {
+      applyRules(state);
+    }
+    crossHorizon(Horizon.at(nowMicros));
+    if (state.commit() > before.commit()) {
+      var outdated = new HashSet<StationKey>();
+      if (state.mayHaveDeleted(before.commit(), before.days().keySet().stream())) {
+        outdated.addAll(removeRows(state, before.commit()));
+      }
+      outdated.addAll(addRows(snapshot, before.commit(), nowMicros));
+      relist(snapshot, outdated, nowMicros);
+    }
+  }
+
+  /** The edits on which listings depend. */
+  private static List<Edit> records(CatalogueState state) {
+    return state.edits().ledger().all().stream()
+        .filter(edit -> !(edit.change() instanceof Change.Rule))
         .toList();
+  }
+
+  private void forgetRenamed(Renames before, Renames after) {
+    Stream.concat(before.renamed().stream(), after.renamed().stream())
+        .filter(id -> !before.idsOf(id).equals(after.idsOf(id)))
+        .forEach(tracks::remove);
+  }
+
+  /** Returns the stations whose listing is outdated. */
+  private Set<StationKey> removeRows(CatalogueState state, long after) {
+    ToLongFunction<StationKey> deletedUntil = state.deletedUntil(after);
+    Renames renames = state.edits().ledger().renames();
+    var outdated = new HashSet<StationKey>();
+    for (Track track : tracks.values()) {
+      long end = renames.idsOf(track.key()).stream().mapToLong(deletedUntil).max().orElseThrow();
+      if (end != Long.MIN_VALUE) {
+        track.lose(end, version);
+        outdated.add(track.key());
+      }
+    }
+    return outdated;
+  }
+
+  private void relist(Snapshot snapshot, Set<StationKey> keys, long nowMicros) {
+    if (keys.isEmpty()) {
+      return;
+    }
+    // A station's first and last rows may change the spelling under which it is listed.
+    boolean named =
+        keys.size() <= NAMED_MAX
+            && keys.stream().map(tracks::get).allMatch(one -> one != null && one.listing.hasRows());
+    List<Listing> listed =
+        named ? snapshot.stations(Snapshot.selection(keys, TimeRange.ALL)) : List.of();
+    if (keys.equals(
+        listed.stream().filter(Listing::hasRows).map(Listing::key).collect(Collectors.toSet()))) {
+      listed.forEach(listing -> list(listing, nowMicros));
+    } else {
+      relist(snapshot, nowMicros);
+    }
   }
 
   private void relist(Snapshot snapshot, long nowMicros) {
     List<Listing> listed = snapshot.stations(Selection.ALL);
     tracks.keySet().retainAll(listed.stream().map(Listing::key).collect(Collectors.toSet()));
     listed.forEach(listing -> list(listing, nowMicros));
+    applyRules(snapshot.state());
   }
 
   private void list(Listing listing, long nowMicros) {
@@ -138,11 +197,9 @@ final class Tracker {
     }
   }
 
-  private void addRows(Snapshot snapshot, long after, long nowMicros) {
+  /** Returns the stations whose listing is missing or outdated. */
+  private Set<StationKey> addRows(Snapshot snapshot, long after, long nowMicros) {
     long commit = snapshot.state().commit();
-    if (commit == after) {
-      return;
-    }
     long horizon = Horizon.at(nowMicros);
     var unlisted = new HashSet<StationKey>();
     Snapshot.StationRows rows =
@@ -168,15 +225,6 @@ final class Tracker {
                 rows.split(added.rows());
               }
             });
-    if (unlisted.stream()
-        .anyMatch(key -> !tracks.containsKey(key) || !tracks.get(key).listing.hasRows())) {
-      // First rows may change the spelling under which a described station is listed.
-      relist(snapshot, nowMicros);
-      applyRules(snapshot.state());
-    } else if (!unlisted.isEmpty()) {
-      snapshot
-          .stations(Snapshot.selection(unlisted, TimeRange.ALL))
-          .forEach(listing -> list(listing, nowMicros));
-    }
+    return unlisted;
   }
 }

@@ -309,6 +309,12 @@ public final class Node {
             engine.featureLevel,
             registry,
             clockMicros);
+    started(monitor)
+        .prepareWhile(
+            () ->
+                parts.isLeader().getAsBoolean()
+                    && !started(ingest).isBusy()
+                    && engine.retrieval.running() == 0);
     alerts = new AlertModule(parts, started(monitor)::health);
     mqtt = new MqttModule(parts);
     return guarded

@@ -1,12 +1,9 @@
 package org.mesohub.overview;
 
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.mesohub.Internal;
-import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.quality.Target;
@@ -29,13 +26,6 @@ public record Checked(long version, long checkedMicros, long lastMicros, List<Fi
   /** The rows that are checked. They cover the longest limit of the persistence check. */
   public static final long RANGE_MICROS = TimeUnit.HOURS.toMicros(78);
 
-  /** A finding is open while it ends this near to the last row. */
-  private static final long OPEN_MICROS = TimeUnit.HOURS.toMicros(6);
-
-  /** These compare whole days, so the day in progress may be undecided. */
-  private static final Set<Check> DAILY =
-      EnumSet.of(Check.OFFSET, Check.LEVEL, Check.DRY_GAUGE, Check.WET_GAUGE);
-
   /** A finding that begins this near to the start of the checked rows may have begun before. */
   private static final long CLIPPED_MICROS = TimeUnit.HOURS.toMicros(3);
 
@@ -44,15 +34,26 @@ public record Checked(long version, long checkedMicros, long lastMicros, List<Fi
 
   /** Keeps the recent ones of a station's findings. */
   public static Checked of(Status station, List<Finding> all, long nowMicros) {
-    long since = station.lastMicros() - OPEN_MICROS;
     return new Checked(
         station.changed(),
         nowMicros,
         station.lastMicros(),
         all.stream()
-            .filter(one -> one.toMicros() >= since - (DAILY.contains(one.check()) ? Day.MICROS : 0))
+            .filter(one -> one.toMicros() >= station.lastMicros() - openMicros(one.check()))
             .sorted(Finding.ORDER)
             .toList());
+  }
+
+  /** A finding is open while it ends this near to the last row. */
+  private static long openMicros(Check check) {
+    return TimeUnit.HOURS.toMicros(
+        switch (check) {
+          // These compare whole days, so the day in progress may be undecided.
+          case OFFSET, LEVEL, DRY_GAUGE, WET_GAUGE -> 30;
+          // The value may be one of today's extremes.
+          case RANGE, SPIKE -> 24;
+          default -> 6;
+        });
   }
 
   /** Whether a station has rows to check. */

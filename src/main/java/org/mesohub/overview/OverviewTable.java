@@ -19,7 +19,7 @@ import org.mesohub.Internal;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.PlainNames;
-import org.mesohub.observation.UnitSystem;
+import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
@@ -55,6 +55,7 @@ public final class OverviewTable {
   private final OverviewRequest request;
   private final List<Report> selected;
   private final long nowMicros;
+  private final ColumnUnits units;
   private final List<Field> fields = new ArrayList<>();
 
   /**
@@ -73,6 +74,10 @@ public final class OverviewTable {
     this.request = request;
     this.selected = selected;
     this.nowMicros = nowMicros;
+    List<String> shown =
+        (request.variables().isEmpty() ? USUAL_VARIABLES : request.variables())
+            .stream().flatMap(name -> resolve(name.strip(), stored).stream()).toList();
+    this.units = new ColumnUnits(request.units(), selected, shown);
     text("network", row -> row.status().key().network());
     text("station", row -> row.status().key().station());
     add("name", Kind.TEXT, "", row -> row.status().listing().name());
@@ -92,11 +97,9 @@ public final class OverviewTable {
         "m",
         row ->
             row.status().coordinate("surface_altitude", "m", row.status().listing().elevation()));
-    for (String name : request.variables().isEmpty() ? USUAL_VARIABLES : request.variables()) {
-      for (String variable : resolve(name.strip(), stored)) {
-        if (field(variable) == null) {
-          fields.add(values++, current(variable));
-        }
+    for (String name : shown) {
+      if (field(name) == null) {
+        fields.add(values++, current(name));
       }
     }
   }
@@ -128,11 +131,20 @@ public final class OverviewTable {
   }
 
   private void addToday() {
-    String degrees = unit(Today.TEMPERATURE, row -> row.status().today().temperatureUnit());
-    String depth = unit(PlainNames.PRECIPITATION, row -> row.status().today().rainUnit());
-    figure("today_min", degrees, Today.Figures::min, Today.Figures::temperatureUnit);
-    figure("today_max", degrees, Today.Figures::max, Today.Figures::temperatureUnit);
-    figure("today_rain", depth, Today.Figures::rain, Today.Figures::rainUnit);
+    String degrees = units.of(Today.TEMPERATURE);
+    String depth = units.of(PlainNames.PRECIPITATION);
+    Trace trace = Trace.of(PlainNames.PRECIPITATION, depth);
+    number("today_min", degrees, row -> extreme(row, Today.Figures::min, degrees));
+    number("today_max", degrees, row -> extreme(row, Today.Figures::max, degrees));
+    number(
+        "today_rain",
+        depth,
+        row -> {
+          Today.Figures today = row.status().today();
+          return today.trace() && trace != null
+              ? trace.code().toDouble()
+              : figure(today.rain(), today.rainUnit(), depth);
+        });
     text("zone", row -> zoneName(row.status().today().zone()));
   }
 
@@ -141,24 +153,17 @@ public final class OverviewTable {
     return (zone instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : zone).getId();
   }
 
+  private static double extreme(Report row, ToDoubleFunction<Today.Figures> which, String unit) {
+    Today.Figures today = row.status().today();
+    return figure(which.applyAsDouble(today), today.temperatureUnit(), unit);
+  }
+
   /** To six decimal places, as statistics are. */
-  private void figure(
-      String name,
-      String unit,
-      ToDoubleFunction<Today.Figures> number,
-      Function<Today.Figures, String> storedUnit) {
-    number(
-        name,
-        unit,
-        row -> {
-          double value = number.applyAsDouble(row.status().today());
-          String stored = storedUnit.apply(row.status().today());
-          if (!stored.equals(unit)) {
-            value =
-                Units.convertible(stored, unit) ? Units.convert(value, stored, unit) : Double.NaN;
-          }
-          return Math.rint(value * 1e6) / 1e6;
-        });
+  private static double figure(double value, String stored, String unit) {
+    if (!stored.equals(unit)) {
+      value = Units.convertible(stored, unit) ? Units.convert(value, stored, unit) : Double.NaN;
+    }
+    return Math.rint(value * 1e6) / 1e6;
   }
 
   private void addBattery() {
@@ -204,35 +209,13 @@ public final class OverviewTable {
    * @param name a variable, or one of its columns as tables name it
    */
   private Field current(String name) {
-    Function<Report, String> storedUnit =
-        row -> {
-          Value value = row.status().current().get(name);
-          return value == null ? "" : value.column().unit();
-        };
-    String unit =
-        unit(VariableNames.find(name).map(one -> one.variable().id()).orElse(name), storedUnit);
+    String unit = units.of(name);
     return new Field(
         new Heading(name, Kind.NUMBER, unit),
         row -> {
           Value value = row.status().current().get(name);
           return value == null ? null : known(value.in(unit));
         });
-  }
-
-  /** The requested unit; by default the one that all stations have, else the metric one. */
-  private String unit(String variable, Function<Report, String> stored) {
-    List<String> units =
-        selected.stream().map(stored).filter(unit -> !unit.isEmpty()).distinct().limit(2).toList();
-    String first = units.isEmpty() ? "" : units.get(0);
-    return request
-        .units()
-        .unit(
-            variable,
-            units.size() == 1
-                ? first
-                : VariableDictionary.variable(variable)
-                    .map(known -> VariableDictionary.unit(known, UnitSystem.METRIC))
-                    .orElse(first));
   }
 
   private @Nullable Field field(String name) {
@@ -254,12 +237,6 @@ public final class OverviewTable {
             .skip(request.offset())
             .limit(request.limit() < 0 ? Long.MAX_VALUE : request.limit())
             .toList();
-    String notice =
-        String.format(
-            Locale.ROOT,
-            "the checks of %,d of %,d stations are not done, so findings may be missing or outdated",
-            unchecked,
-            selected.size());
     return new Overview(
         nowMicros,
         fields.stream().map(Field::heading).toList(),
@@ -267,7 +244,27 @@ public final class OverviewTable {
         matching.size(),
         counts,
         unchecked,
-        unchecked == 0 ? List.of() : List.of(notice));
+        notices(unchecked));
+  }
+
+  private List<String> notices(int unchecked) {
+    var notices = new ArrayList<String>();
+    if (unchecked > 0) {
+      notices.add(
+          "the checks of %s are not done, so findings may be missing or outdated"
+              .formatted(share(unchecked)));
+    }
+    long inUtc = selected.stream().filter(row -> row.status().assumesUtc(nowMicros)).count();
+    if (inUtc > 0) {
+      notices.add(
+          "today is the UTC day at %s, for lack of a time zone; record one with 'mesohub station set ID --time-zone ZONE'"
+              .formatted(share(inUtc)));
+    }
+    return notices;
+  }
+
+  private String share(long stations) {
+    return String.format(Locale.ROOT, "%,d of %,d stations", stations, selected.size());
   }
 
   /** Cells are made on demand, so a response holds those of one page at a time. */

@@ -44,6 +44,12 @@ public record Status(
     return recorded > 0 ? recorded : gapMicros;
   }
 
+  /** Whether it has figures of today, and no recorded zone for that day. */
+  boolean assumesUtc(long nowMicros) {
+    return !(Double.isNaN(today.min()) && Double.isNaN(today.rain()))
+        && listing.recordedZoneAt(nowMicros).isEmpty();
+  }
+
   /** A coordinate: that of its last rows, else the listed one; NaN if unknown. */
   double coordinate(String variable, String unit, String listed) {
     Value own = current.get(variable);

@@ -39,7 +39,7 @@ public final class Today {
   @Internal(shared = true)
   public enum Part {
     EXTREMES(TEMPERATURE, List.of("min", "max")),
-    RAIN(Subject.PRECIPITATION, List.of("sum"));
+    RAIN(Subject.PRECIPITATION, List.of("sum", "trace"));
 
     private final String variable;
     private final List<String> statistics;
@@ -60,10 +60,14 @@ public final class Today {
     }
   }
 
-  /** Numbers are NaN, and their units empty, where unknown. */
+  /**
+   * Numbers are NaN, and their units empty, where unknown.
+   *
+   * @param trace whether all of the rain was traces, which add nothing to it
+   */
   @Internal(shared = true)
   public record Figures(
-      ZoneId zone, double min, double max, String temperatureUnit, double rain, String rainUnit) {}
+      ZoneId zone, double min, double max, String temperatureUnit, double rain, boolean trace, String rainUnit) {}
 
   private final ZoneId zone;
   private final TimeRange range;
@@ -81,6 +85,7 @@ public final class Today {
   private double min = Double.NaN;
   private double max = Double.NaN;
   private double rain = Double.NaN;
+  private boolean trace;
   private String rainUnit = "";
 
   public Today(ZoneId zone, long nowMicros) {
@@ -108,7 +113,7 @@ public final class Today {
 
   public Figures figures() {
     return new Figures(
-        zone, min, max, thermometer == null ? "" : thermometer.unit(), rain, rainUnit);
+        zone, min, max, thermometer == null ? "" : thermometer.unit(), rain, trace && rain == 0, rainUnit);
   }
 
   public boolean isStale(Part part) {
@@ -172,6 +177,7 @@ public final class Today {
     }
     if (part == Part.RAIN) {
       rain = row.values()[0];
+      trace = row.values()[1] == 1;
       rainUnit = row.unit();
       return;
     }

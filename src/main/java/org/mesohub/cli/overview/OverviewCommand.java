@@ -79,7 +79,7 @@ public final class OverviewCommand implements Callable<Integer>, RefusesOptions 
       names = "--units",
       paramLabel = "UNITS",
       description =
-          "source (the default; metric where stations differ), dictionary, metric or english; for"
+          "source (the default; metric if stations differ), dictionary, metric or english; for"
               + " single variables: metric,air_temperature=degF.")
   String units = "";
 

@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.TextTable;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.Trace;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.Overview.Heading;
 import org.mesohub.web.overview.OverviewWriter;
@@ -85,6 +87,11 @@ final class OverviewText {
     }
     if (isDuration(heading)) {
       return Numbers.duration(number.longValue());
+    }
+    String variable = heading.name().equals("today_rain") ? PlainNames.PRECIPITATION : heading.name();
+    Trace trace = Trace.of(variable, heading.unit());
+    if (trace != null && trace.matches(number)) {
+      return "T";
     }
     Object unit = heading.name().equals("battery") ? row.get(at + 1) : null;
     return BigDecimal.valueOf(number)

@@ -33,9 +33,12 @@ class OverviewIT {
       """
       data: '%s'
       listen: 127.0.0.1:%d
+      networks: {aliases: {public: open, hidden: secret}}
+      federation: {policies: {secret: private}}
       security:
+        anonymous: [read]
         tokens:
-          - {principal: ops, token: ops-token, rights: [read, put, curate]}
+          - {principal: ops, token: ops-token, rights: [read, put, delete, curate]}
           - {principal: guest, token: guest-token, rights: [read], networks: [open]}
       """;
   private static final String OPS = "Bearer ops-token";
@@ -93,9 +96,13 @@ class OverviewIT {
     String body =
         "{\"edits\":[{\"network\":\"%s\",\"station\":\"%s\",\"reason\":\"visit\",%s}]}"
             .formatted(key[0], key[1], change.replace('\'', '"'));
+    call("StationService/Edit", body);
+  }
+
+  private static void call(String method, String body) {
     http.send(
             http.request(
-                    "/mesohub.v1.StationService/Edit",
+                    "/mesohub.v1." + method,
                     "authorization",
                     OPS,
                     "content-type",
@@ -214,6 +221,71 @@ class OverviewIT {
   }
 
   @Test
+  void aSpikeIsOpenForADay() {
+    put(
+        "network,station,time,air_temperature[Cel]\n"
+            + rows("spike/TODAY", 0, 600, 400, i -> i == 6 * 11 ? 21.5 : 3 + i % 7 / 10.0)
+            + rows("spike/PAST", 0, 600, 400, i -> i == 6 * 25 ? 21.5 : 3 + i % 7 / 10.0));
+    assertThat(stations("network=spike"))
+        .map(row -> tuple(row.getString("state"), row.getDouble("today_max")))
+        .containsExactly(tuple("suspect", 21.5), tuple("ok", 3.6));
+  }
+
+  @Test
+  void usesOneSystemOfUnits() {
+    put(
+        "network,station,time,air_temperature[[degF]],wind_speed[[kn_i]]\n"
+            + rows("units/LIVE", 0, 600, 5, i -> "50,10"));
+    temperatures("units/DEAD", 9 * DAY, 600, 5);
+    assertThat(overview("station=units/LIVE").getJsonObject("units").getMap())
+        .containsEntry("air_temperature", "[degF]")
+        .containsEntry("dew_point_temperature", "[degF]")
+        .containsEntry("today_min", "[degF]")
+        .containsEntry("wind_speed", "[kn_i]");
+    assertThat(overview("network=units").getJsonObject("units").getMap())
+        .containsEntry("air_temperature", "Cel")
+        .containsEntry("today_min", "Cel")
+        .containsEntry("wind_speed", "m/s");
+    assertThat(column("network=units", "today_min")).containsExactly("null", "10");
+  }
+
+  @Test
+  void aTraceShowsUntilRainIsMeasured() {
+    String head = "network,station,time,lwe_thickness_of_precipitation_amount[mm]/600s\n";
+    put(head + rows("trace/A", 1_800, 600, 90, i -> 0));
+    assertThat(column("network=trace", "today_rain")).containsExactly("0");
+    put(head + rows("trace/A", 600, 600, 2, i -> i == 1 ? "T" : 0));
+    assertThat(stations("network=trace&units=english").get(0).getDouble("today_rain"))
+        .isEqualTo(0.0001);
+    put(head + rows("trace/A", 0, 600, 1, i -> 0.2));
+    assertThat(column("network=trace", "today_rain")).containsExactly("0.2");
+  }
+
+  @Test
+  void saysWhereItAssumesTheUtcDay() {
+    temperatures("zone/A", 0, 600, 5);
+    assertThat(overview("network=zone").getJsonArray("notices").encode())
+        .contains("the UTC day at 1 of 1 stations");
+    edit("zone/A", "'describe':{'timeZone':'Asia/Tokyo'}");
+    assertThat(overview("network=zone").getJsonArray("notices")).isEmpty();
+    assertThat(column("network=zone", "zone")).containsExactly("Asia/Tokyo");
+  }
+
+  @Test
+  void followsDeletionsUnderAFormerId() {
+    temperatures("cut/OLD", 0, 600, 40);
+    temperatures("cut/OTHER", 0, 600, 40);
+    edit("cut/OLD", "'rename':'NEW'");
+    assertThat(column("network=cut", "age")).containsExactly("0", "0");
+    String delete = "{\"selection\":{\"networks\":[\"cut\"],\"stations\":[\"NEW\"]%s}}";
+    long from = NOW.minusSeconds(300).getEpochSecond() * 1_000_000;
+    call("ObservationService/Delete", delete.formatted(",\"fromUs\":" + from));
+    assertThat(column("network=cut", "age")).containsExactly("600", "0");
+    call("ObservationService/Delete", delete.formatted("").replace("NEW", "OTHER"));
+    assertThat(column("network=cut", "station")).containsExactly("NEW");
+  }
+
+  @Test
   void aRenamedStationContinuesUnderEitherId() {
     temperatures("moved/OLD", 2 * HOUR, 600, 40);
     assertThat(column("network=moved", "state")).containsExactly("silent");
@@ -224,7 +296,7 @@ class OverviewIT {
   }
 
   @Test
-  void aLimitedTokenSeesOnlyItsNetworks() {
+  void limitedAndAnonymousCallersSeeOnlyTheirNetworks() {
     temperatures("open/A", 0, 600, 5);
     put("network,station,time,hidden_depth[m]\n" + rows("secret/B", 0, 600, 5, i -> i));
     var guest = Map.of("authorization", "Bearer guest-token");
@@ -243,6 +315,13 @@ class OverviewIT {
     http.get("/overview.csv?network=secret", "authorization", "Bearer guest-token").expect(403);
     http.get("/overview.csv?var=hidden_depth", "authorization", "Bearer guest-token").expect(400);
     assertThat(column("network=secret&var=hidden_depth", "hidden_depth")).containsExactly("0");
+
+    assertThat(http.get("/overview.csv?wait=0").expect(200).text())
+        .contains("\nopen,A,")
+        .doesNotContain("secret");
+    assertThat(http.get("/overview.csv?station=public/A").expect(200).text()).contains("\nopen,A,");
+    assertThat(column("network=hidden", "network")).containsExactly("secret");
+    http.get("/overview.csv?network=hidden", "authorization", "Bearer guest-token").expect(403);
   }
 
   @ParameterizedTest
