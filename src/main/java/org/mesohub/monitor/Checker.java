@@ -39,10 +39,16 @@ final class Checker implements AutoCloseable {
 
   private static final long FAILURE_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** An order in which consecutive stations share their neighbours. */
-  private static final Comparator<Status> IN_BANDS =
-      Comparator.<Status>comparingDouble(one -> Math.floor(one.latitude() / 5))
-          .thenComparingDouble(Status::longitude);
+  private record Candidate(Status station, long checkedMicros, double band, double longitude) {}
+
+  /**
+   * The longest unchecked come first, so that none starves while rows keep arriving. Within bands
+   * of latitude, consecutive stations share their neighbours.
+   */
+  private static final Comparator<Candidate> ORDER =
+      Comparator.comparingLong(Candidate::checkedMicros)
+          .thenComparingDouble(Candidate::band)
+          .thenComparingDouble(Candidate::longitude);
 
   private record Waiter(List<Status> stations, CompletableFuture<Void> done) {}
 
@@ -157,11 +163,15 @@ final class Checker implements AutoCloseable {
     return last == null || last.isOutdatedFor(station);
   }
 
-  /** The longest unchecked come first, so that none starves while rows keep arriving. */
   private List<Status> part(List<Status> candidates) {
     return candidates.stream()
-        .sorted(Comparator.comparingLong(this::checkedMicros).thenComparing(IN_BANDS))
+        .map(
+            one ->
+                new Candidate(
+                    one, checkedMicros(one), Math.floor(one.latitude() / 5), one.longitude()))
+        .sorted(ORDER)
         .limit(PART_STATIONS_MAX)
+        .map(Candidate::station)
         .toList();
   }
 

@@ -81,6 +81,9 @@ public record Snapshot(
     public void close() {}
   }
 
+  /**
+   * @param stations empty for all
+   */
   static Selection selection(Collection<StationKey> stations, TimeRange range) {
     return new Selection(
         range.intersect(TimeRange.ALL),
@@ -135,11 +138,15 @@ public record Snapshot(
   private static void drain(Answer answer, Consumer<AnswerBatch> rows) {
     for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
       if (Thread.currentThread().isInterrupted()) {
-        throw new ApiException(
-            ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one");
+        throw shuttingDown();
       }
       rows.accept(batch);
     }
+  }
+
+  static ApiException shuttingDown() {
+    return new ApiException(
+        ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one");
   }
 
   /**

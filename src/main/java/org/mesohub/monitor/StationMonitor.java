@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -14,7 +16,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.api.ApiException;
 import org.mesohub.api.Overviews;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.overview.Health;
@@ -39,6 +40,8 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   private static final long IDLE_HOURS = 1;
 
   private static final long PREPARE_SECONDS = 1;
+  private static final int WORKERS = Math.min(4, Runtime.getRuntime().availableProcessors());
+  private static final long WORKER_IDLE_SECONDS = 30;
 
   /** What the monitor uses of a node. */
   @Internal(shared = true)
@@ -60,10 +63,12 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   private final Store store;
   private final LongSupplier clockMicros;
   private final ScheduledExecutorService thread = Threads.scheduler("mesohub-overview");
+  private final ExecutorService workers =
+      Threads.pool("mesohub-today", WORKERS, WORKER_IDLE_SECONDS, new LinkedBlockingQueue<>());
   private final Checker checker;
 
   // Confined to the thread.
-  private final Tracker tracker = new Tracker();
+  private final Tracker tracker = new Tracker(workers);
   private final Preparation preparation = new Preparation();
   private long usedNanos;
   private boolean holdsState;
@@ -188,8 +193,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
 
   private synchronized CompletableFuture<Board> enqueue(boolean checks) {
     if (thread.isShutdown()) {
-      throw new ApiException(
-          ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one");
+      throw Snapshot.shuttingDown();
     }
     queuedChecks |= checks;
     if (queued == null) {
@@ -253,10 +257,9 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   @Override
   public synchronized void close() {
     thread.shutdownNow();
+    workers.shutdownNow();
     if (queued != null) {
-      queued.completeExceptionally(
-          new ApiException(
-              ApiException.Reason.UNAVAILABLE, "the node is shutting down; try another one"));
+      queued.completeExceptionally(Snapshot.shuttingDown());
     }
     checker.close();
   }

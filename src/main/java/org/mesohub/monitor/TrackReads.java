@@ -6,10 +6,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.StationKey;
@@ -24,8 +31,9 @@ import org.mesohub.query.Selection;
 import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StatisticsRequest;
 
-/** Reads what is stale in some tracks, a limited number of stations at a time. */
+/** Reads what is stale in the tracks of all stations. */
 final class TrackReads {
+  /** Bounds the state of one computation of statistics. */
   private static final int STATIONS_MAX = 2_500;
 
   /** The shortest window of recent rows, which suits reports every 5 minutes. */
@@ -41,18 +49,31 @@ final class TrackReads {
     }
   }
 
-  private TrackReads() {}
+  private final Snapshot snapshot;
+  private final Collection<Track> all;
+  private final ExecutorService workers;
+  private final long nowMicros;
+
+  /**
+   * @param workers compute the statistics of several slices of the stations at a time
+   */
+  TrackReads(Snapshot snapshot, Collection<Track> all, ExecutorService workers, long nowMicros) {
+    this.snapshot = snapshot;
+    this.all = all;
+    this.workers = workers;
+    this.nowMicros = nowMicros;
+  }
 
   /** All columns, with the values that statistics would use. */
   static Query values(Selection rows) {
     return Query.builder(rows).quality(Quality.REMOVE).rules(RuleMode.WITHOUT_BAD).build();
   }
 
-  static void refresh(Snapshot snapshot, Collection<Track> tracks, long nowMicros) {
-    readRecent(snapshot, tracks.stream().filter(track -> track.stale).toList(), nowMicros);
+  void refresh() {
+    readRecent(all.stream().filter(track -> track.stale).toList());
     for (Today.Part part : Today.Part.values()) {
       var read = new ArrayList<Track>();
-      for (Track track : tracks) {
+      for (Track track : all) {
         if (track.today.isStale(part)) {
           track.reset(part);
           if (track.recent.lastMicros() >= track.today.neededFromMicros()) {
@@ -60,12 +81,31 @@ final class TrackReads {
           }
         }
       }
-      slices(read).forEach(slice -> readToday(snapshot, slice, part, nowMicros));
+      inSlices(read, slice -> readToday(slice, part));
+    }
+  }
+
+  /** Returns once no slice is being read, also after a failure. */
+  private void inSlices(List<Track> tracks, Consumer<List<Track>> read) {
+    var tasks = new ArrayList<Callable<Object>>();
+    for (int from = 0; from < tracks.size(); from += STATIONS_MAX) {
+      List<Track> slice = tracks.subList(from, Math.min(tracks.size(), from + STATIONS_MAX));
+      tasks.add(Executors.callable(() -> read.accept(slice)));
+    }
+    try {
+      for (Future<Object> task : workers.invokeAll(tasks)) {
+        task.get();
+      }
+    } catch (ExecutionException e) {
+      throw new CompletionException(e.getCause());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw Snapshot.shuttingDown();
     }
   }
 
   /** Widens each station's window until it has enough rows, or all. */
-  private static void readRecent(Snapshot snapshot, List<Track> tracks, long nowMicros) {
+  private void readRecent(List<Track> tracks) {
     List<Window> pending = new ArrayList<>();
     for (Track track : tracks) {
       Listing listing = track.listing;
@@ -80,7 +120,7 @@ final class TrackReads {
       var wider = new ArrayList<Window>();
       for (List<Window> group :
           pending.stream().collect(Collectors.groupingBy(Window::group)).values()) {
-        slices(group).forEach(slice -> wider.addAll(read(snapshot, slice)));
+        wider.addAll(read(group));
       }
       pending = wider;
     }
@@ -98,7 +138,7 @@ final class TrackReads {
   }
 
   /** Returns the windows that must be read next. */
-  private static List<Window> read(Snapshot snapshot, List<Window> windows) {
+  private List<Window> read(List<Window> windows) {
     LongSummaryStatistics ends = windows.stream().mapToLong(Window::endMicros).summaryStatistics();
     long length = windows.get(0).lengthMicros;
     long start = ends.getMin() - length;
@@ -108,10 +148,16 @@ final class TrackReads {
       recent.put(window.track.key(), window.track.recent);
     }
     Snapshot.StationRows rows =
-        (station, batch, from, to) ->
-            Objects.requireNonNull(recent.get(station)).add(batch, from, to);
+        (station, batch, from, to) -> {
+          Recent own = recent.get(station);
+          if (own != null) {
+            own.add(batch, from, to);
+          }
+        };
+    // Naming most stations costs more than reading the others too.
+    Set<StationKey> named = 4 * windows.size() > 3 * all.size() ? Set.of() : recent.keySet();
     snapshot.read(
-        values(Snapshot.selection(recent.keySet(), new TimeRange(start, ends.getMax()))),
+        values(Snapshot.selection(named, new TimeRange(start, ends.getMax()))),
         batch -> rows.split(batch.rows()));
     return windows.stream()
         .filter(
@@ -128,8 +174,7 @@ final class TrackReads {
         .toList();
   }
 
-  private static void readToday(
-      Snapshot snapshot, List<Track> tracks, Today.Part part, long nowMicros) {
+  private void readToday(List<Track> tracks, Today.Part part) {
     var days = new HashMap<StationKey, Today>();
     var facts = new ArrayList<StationFacts>();
     long start = Long.MAX_VALUE;
@@ -157,11 +202,5 @@ final class TrackReads {
         facts,
         rows::split,
         (row, columns) -> day.apply(row.station()).take(part, row, columns));
-  }
-
-  private static <T> List<List<T>> slices(List<T> all) {
-    return IntStream.iterate(0, from -> from < all.size(), from -> from + STATIONS_MAX)
-        .mapToObj(from -> all.subList(from, Math.min(all.size(), from + STATIONS_MAX)))
-        .toList();
   }
 }

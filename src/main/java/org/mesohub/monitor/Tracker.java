@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ final class Tracker {
   /** A selection compares every station with each of its own, so more are listed with all. */
   private static final int NAMED_MAX = 100;
 
+  private final ExecutorService workers;
   private final Map<StationKey, Track> tracks = new TreeMap<>();
 
   /** The state that the tracks reflect; null if they reflect none. */
@@ -41,6 +43,10 @@ final class Tracker {
 
   private long horizonMicros;
   private long version;
+
+  Tracker(ExecutorService workers) {
+    this.workers = workers;
+  }
 
   Board update(Snapshot snapshot, long nowMicros) {
     CatalogueState before = basis;
@@ -54,7 +60,7 @@ final class Tracker {
       follow(before, snapshot, nowMicros);
     }
     tracks.values().forEach(track -> track.turnDay(nowMicros));
-    TrackReads.refresh(snapshot, tracks.values(), nowMicros);
+    new TrackReads(snapshot, tracks.values(), workers, nowMicros).refresh();
     horizonMicros = Horizon.at(nowMicros);
     basis = state;
     var values = new Current.Factory();

@@ -67,7 +67,13 @@ public final class Today {
    */
   @Internal(shared = true)
   public record Figures(
-      ZoneId zone, double min, double max, String temperatureUnit, double rain, boolean trace, String rainUnit) {}
+      ZoneId zone,
+      double min,
+      double max,
+      String temperatureUnit,
+      double rain,
+      boolean trace,
+      String rainUnit) {}
 
   private final ZoneId zone;
   private final TimeRange range;
@@ -113,7 +119,13 @@ public final class Today {
 
   public Figures figures() {
     return new Figures(
-        zone, min, max, thermometer == null ? "" : thermometer.unit(), rain, trace && rain == 0, rainUnit);
+        zone,
+        min,
+        max,
+        thermometer == null ? "" : thermometer.unit(),
+        rain,
+        trace && rain == 0,
+        rainUnit);
   }
 
   public boolean isStale(Part part) {

@@ -88,7 +88,8 @@ final class OverviewText {
     if (isDuration(heading)) {
       return Numbers.duration(number.longValue());
     }
-    String variable = heading.name().equals("today_rain") ? PlainNames.PRECIPITATION : heading.name();
+    String variable =
+        heading.name().equals("today_rain") ? PlainNames.PRECIPITATION : heading.name();
     Trace trace = Trace.of(variable, heading.unit());
     if (trace != null && trace.matches(number)) {
       return "T";

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.placement.Member;
+import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.OverviewRequest;
 import org.mesohub.proto.v1.OverviewServiceGrpcClient;
 import org.mesohub.proto.v1.Scope;
@@ -41,7 +41,9 @@ class OverviewClusterIT {
             member ->
                 new NodeFixture(
                     NodeFixture.config(
-                        folder.resolve(member.id()), new Members(member.id(), members), federation)));
+                        folder.resolve(member.id()),
+                        new Members(member.id(), members),
+                        federation)));
     try {
       byte[] row = "network,station,time,TMPF\nn,HERE,2018-03-16T22:00:00Z,50\n".getBytes(UTF_8);
       NodeFixture.eventually("a leader", () -> nodes.get(0).put(row));
@@ -61,6 +63,7 @@ class OverviewClusterIT {
 
   private static String call(NodeFixture node, Scope scope) {
     var request = OverviewRequest.newBuilder().setScope(scope).build();
-    return NodeFixture.await(node.call(OverviewServiceGrpcClient.List, List.of(request))).toString();
+    return NodeFixture.await(node.call(OverviewServiceGrpcClient.List, List.of(request)))
+        .toString();
   }
 }
