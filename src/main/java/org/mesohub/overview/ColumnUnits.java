@@ -1,12 +1,10 @@
 package org.mesohub.overview;
 
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.UnitSystem;
 import org.mesohub.observation.VariableDictionary;
@@ -21,31 +19,32 @@ final class ColumnUnits {
   private final UnitChoice requested;
 
   /** By variable, the units in which the stations have it. */
-  private final Map<String, TreeSet<String>> stored = new LinkedHashMap<>();
+  private final Map<String, Set<String>> stored = new LinkedHashMap<>();
 
   /**
    * @param current the names of the columns of current values
    */
   ColumnUnits(UnitChoice requested, List<Report> stations, List<String> current) {
     this.requested = requested;
-    collect(Today.TEMPERATURE, stations, station -> station.today().temperatureUnit());
-    collect(PlainNames.PRECIPITATION, stations, station -> station.today().rainUnit());
-    for (String name : current) {
-      collect(
-          variable(name),
-          stations,
-          station -> {
-            Value value = station.current().get(name);
-            return value == null ? "" : value.column().unit();
-          });
+    Set<String> degrees = storedOf(Today.TEMPERATURE);
+    Set<String> depths = storedOf(PlainNames.PRECIPITATION);
+    List<Set<String>> columns = current.stream().map(name -> storedOf(variable(name))).toList();
+    for (Report report : stations) {
+      Status station = report.status();
+      degrees.add(station.today().temperatureUnit());
+      depths.add(station.today().rainUnit());
+      for (int at = 0; at < columns.size(); at++) {
+        Value value = station.current().get(current.get(at));
+        if (value != null) {
+          columns.get(at).add(value.column().unit());
+        }
+      }
     }
+    stored.values().forEach(units -> units.remove(""));
   }
 
-  private void collect(String variable, List<Report> stations, Function<Status, String> unit) {
-    Set<String> units = new HashSet<>();
-    stations.forEach(station -> units.add(unit.apply(station.status())));
-    units.remove("");
-    stored.computeIfAbsent(variable, absent -> new TreeSet<>()).addAll(units);
+  private Set<String> storedOf(String variable) {
+    return stored.computeIfAbsent(variable, absent -> new LinkedHashSet<>());
   }
 
   /**
@@ -61,9 +60,9 @@ final class ColumnUnits {
     if (!metric.isEmpty() && stored.values().stream().anyMatch(units -> units.size() > 1)) {
       return metric;
     }
-    TreeSet<String> own = stored.getOrDefault(variable, new TreeSet<>());
+    Set<String> own = storedOf(variable);
     if (!own.isEmpty() || metric.isEmpty()) {
-      return own.isEmpty() ? "" : own.first();
+      return own.isEmpty() ? "" : own.iterator().next();
     }
     // An empty column follows the others of its quantity.
     return stored.entrySet().stream()

@@ -175,6 +175,13 @@ public final class OverviewWriter {
     if (number == (long) number) {
       return Long.toString((long) number);
     }
+    // Most values have few decimals, and then need no search for the shortest digits.
+    for (int scale = 1, power = 10; scale <= 4 && Math.abs(number) < 1e9; scale++, power *= 10) {
+      long unscaled = Math.round(number * power);
+      if ((double) unscaled / power == number) {
+        return BigDecimal.valueOf(unscaled, scale).toString();
+      }
+    }
     String text = Double.toString(number);
     return text.contains("E") ? new BigDecimal(text).stripTrailingZeros().toPlainString() : text;
   }
