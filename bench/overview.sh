@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # bench/overview.sh [amounts|counters|mesonet]: times the overview of many stations over HTTP, in a 1 GB heap, while their checks run.
 #   amounts and counters name the kind of rain in invented 5-minute rows; mesonet is two days of 'generate --mesonet', mostly hourly.
-#   Writes bench/out/overview-KIND.md. Environment: STATIONS (20000), HOURS of 5-minute rows (24), PAUSE in seconds (20).
+#   Writes bench/out/overview-KIND.md. Environment: STATIONS (20000), HOURS of 5-minute rows (24), PAUSE in seconds (40).
 # Needs curl and a JDK. JAR: another jar of the product.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 kind=${1:-amounts}
 stations=${STATIONS:-20000}
-pause=${PAUSE:-20}
+pause=${PAUSE:-40}
 case $kind in
   amounts | counters | mesonet) ;;
   *) echo "usage: bench/overview.sh [amounts|counters|mesonet]" >&2; exit 2 ;;
