@@ -1,6 +1,7 @@
 /** The page that other sites may frame: a station's latest values and first chart. It only reads, and never uses a token. */
 
 import { Refused, refusal, unreachable } from "./ask.js";
+import { now, setClock } from "./clock.js";
 import { reportCharts } from "./meteogram.js";
 import { latestReport } from "./range.js";
 import { seriesParams } from "./series.js";
@@ -25,15 +26,15 @@ async function get(path, params) {
   const response = await fetch(address, { credentials: "omit", signal: AbortSignal.timeout(REFRESH_MS / 2) }).catch(() => { throw unreachable(); });
   if ([401, 403].includes(response.status)) throw new Refused(response.status, "This station's data are not public.");
   if (!response.ok) throw await refusal(response);
-  return response.json();
+  return setClock(response).json();
 }
 
 async function load() {
   const found = await stationsNamed(state.station ?? "", (path, params) => get(path, { ...params, partial: "allow" }));
   if (found.length !== 1) throw new Refused(404, found.length ? `Several networks have station ${state.station}; write NETWORK/ID.` : `Station ${state.station ?? ""} is unknown or not public.`);
   const [station] = found;
-  const [now, last] = [Math.ceil(Date.now() / 60_000) * 60, latestReport(station)];
-  const range = { from: now - hours * HOUR, to: now };
+  const [end, last] = [Math.ceil(now() / 60_000) * 60, latestReport(station)];
+  const range = { from: end - hours * HOUR, to: end };
   const [series, latest, health] = await Promise.all([
     get("pages/series", seriesParams(station, range, units)),
     get("pages/series", seriesParams(station, { from: last - DAY, to: last }, units)),

@@ -1,5 +1,6 @@
 /** The time range of the station panel, and its resolution. */
 
+import { now } from "./clock.js";
 import { DAY, HOUR, addDays, isDate, localDate, parseLocal, parseTime, startOfDay } from "./time.js";
 
 /** @typedef {{from: number, to: number}} Range Seconds since 1970; both ends are included. */
@@ -32,7 +33,7 @@ export function wholeDays({ from, to }, zone, daysMin = 1) {
 /** @type {(stations: import("./search.js").Station[]) => Range} */
 export function periodOfRecord(stations) {
   const times = stations.flatMap(({ first, last }) => (first === null || last === null ? [] : [first, last]));
-  if (!times.length) times.push(Math.floor(Date.now() / 1000));
+  if (!times.length) times.push(Math.floor(now() / 1000));
   const to = Math.max(...times);
   return { from: Math.min(...times, to - HOUR), to };
 }
@@ -57,4 +58,4 @@ export function requestedRange({ from, to, hours, time }, stations, zone) {
  * The time of the last report. One that is dated in the future must not hide the present.
  * @param {import("./search.js").Station} station
  */
-export const latestReport = ({ last }) => Math.min(last ?? Infinity, Math.ceil(Date.now() / 1000 / HOUR) * HOUR);
+export const latestReport = ({ last }) => Math.min(last ?? Infinity, Math.ceil(now() / 1000 / HOUR) * HOUR);

@@ -1,6 +1,7 @@
 /** A client of /pages/series: the reports of one station. */
 
 import { ask, askPartial } from "./ask.js";
+import { now } from "./clock.js";
 import { DAY, iso } from "./time.js";
 import { interval, variable } from "./words.js";
 
@@ -54,7 +55,7 @@ export async function reports(station, { range, units, signal, peers }) {
 export async function storedValues(station, range, { units, signal }) {
   /** @type {Map<string, Stored>} */
   const found = new Map();
-  const end = Math.min(range.to, Math.max(station.last ?? 0, Math.ceil(Date.now() / 1000) + DAY));
+  const end = Math.min(range.to, Math.max(station.last ?? 0, Math.ceil(now() / 1000) + DAY));
   for (let from = Math.max(range.from, (station.first ?? -Infinity) - DAY); from <= end; from += REQUEST_SECONDS_MAX) {
     const part = { from, to: Math.min(end, from + REQUEST_SECONDS_MAX - 1) };
     /** @type {Series} */

@@ -1,6 +1,7 @@
 /** Finds the station that an address names, and says so when there is none. */
 
 import { fetched } from "./ask.js";
+import { setClock } from "./clock.js";
 import { h } from "./words.js";
 
 /** @typedef {import("./search.js").Station} Station */
@@ -69,7 +70,7 @@ export async function findStation(text, signal, hasReports) {
   let incomplete = false;
   /** @type {Get} */
   const get = async (path, params) => {
-    const response = await fetched(path, { ...params, partial: "allow" }, signal);
+    const response = setClock(await fetched(path, { ...params, partial: "allow" }, signal));
     incomplete ||= response.headers.has("mesohub-incomplete");
     return response.json();
   };

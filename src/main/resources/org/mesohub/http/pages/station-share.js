@@ -1,6 +1,7 @@
 /** Links and HTML that show a station on other sites. None of them carries a token. */
 
 import { token, url } from "./ask.js";
+import { now } from "./clock.js";
 import { daysIn } from "./range.js";
 import { codeBlock } from "./snippets.js";
 import { DAY, HOUR, iso, periodText } from "./time.js";
@@ -63,7 +64,7 @@ export function shareOffers(context, { live, restricted, onLive }) {
     offer("Image", image, `<img src="${attribute(image)}" alt="Meteogram of ${name}" width="900" style="max-width: 100%">`,
       toggleGroup("Period of the image", [["live", "Live"], ["fixed", "Fixed period"]], live ? "live" : "fixed", (value) => onLive(value === "live")),
       live
-        ? note(`The ${hours <= 72 ? `${hours} h` : span(hours * HOUR)} before each visit, in ${zone.label}.`, (station.last ?? Infinity) < Date.now() / 1000 - hours * HOUR && "It is empty now: the last report is older.")
+        ? note(`The ${hours <= 72 ? `${hours} h` : span(hours * HOUR)} before each visit, in ${zone.label}.`, (station.last ?? Infinity) < now() / 1000 - hours * HOUR && "It is empty now: the last report is older.")
         : note(`Always ${periodText(range, zone)}, ${zone.label}.`, daysIn(range) > IMAGE_DAYS_MAX && `An image has only the last ${IMAGE_DAYS_MAX} days of it.`)),
     offer("Page to embed", page, `<iframe src="${attribute(page)}" title="Weather at ${name}" width="480" height="500" style="border: 0; max-width: 100%"></iframe>`,
       note(`The latest values with their age and a chart, in ${zone.label}. It is read-only, and refreshes each minute.`)),

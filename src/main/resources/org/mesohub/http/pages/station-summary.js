@@ -1,5 +1,6 @@
 /** The head of a station: its metadata, state and latest values. */
 
+import { now } from "./clock.js";
 import { MARK_NAMES } from "./marks.js";
 import { COMPASS, SECTOR_DEGREES } from "./rose.js";
 import { sitedAt } from "./search.js";
@@ -41,7 +42,7 @@ export async function healthOf({ key }, units, get) {
 
 /** @param {number} time */
 function ageText(time) {
-  const age = Date.now() / 1000 - time;
+  const age = now() / 1000 - time;
   if (age < -60) return "dated in the future";
   return age < 60 ? "just now" : `${span(age - (age % 60))} ago`;
 }
@@ -80,7 +81,7 @@ export function metadata(station, { range, units, zone }) {
     elevation !== null && `Elevation ${units === "english" ? `${count(elevation / METRES_PER_FOOT)} ft` : `${count(elevation)} m`}`,
     changes.length > 0 && `Site changed ${changes.join(", ")}; shown as at the end of the range`,
     first === null || last === null ? "No record known" : `Record ${localDate(first, zone)} to ${localDate(last, zone)}`,
-    local === UTC ? "Time zone unknown" : `Now ${localTime(Date.now() / 1000, local).slice(11)}, ${local.label}`,
+    local === UTC ? "Time zone unknown" : `Now ${localTime(now() / 1000, local).slice(11)}, ${local.label}`,
   ];
   return h("ul", { className: "metadata" }, facts.map((fact) => fact && h("li", {}, fact)));
 }
@@ -95,7 +96,7 @@ export function latestValues(series, health, zone) {
     const row = numericRows(column).at(-1);
     if (row === undefined) return [columnLabel(column), "–", "flagged bad", "old"];
     const time = series.time[row];
-    const old = overdue || Date.now() / 1000 - time > Math.max(gapSeconds(series, column), 3 * column.interval, 3 * (health?.interval ?? 0));
+    const old = overdue || now() / 1000 - time > Math.max(gapSeconds(series, column), 3 * column.interval, 3 * (health?.interval ?? 0));
     const marks = new Set([...MARK_NAMES.filter((mark) => column[mark]?.includes(row)), column.refused.includes(row) && "suspect", column.bad?.some((later) => later > row) && "newer ones flagged bad"]);
     return [columnLabel(column), describe(series, column, row), [`${old ? "old: " : ""}${ageText(time)}`, ...marks].filter(Boolean).join(", "), old ? "old" : ""];
   });
@@ -108,10 +109,10 @@ export function latestValues(series, health, zone) {
  */
 function otherDayStart({ zone: id }, zone) {
   const own = namedZone(id.replace(/^UTC(?=[-+])/, "")) ?? UTC;
-  const now = Date.now() / 1000;
-  const start = startOfDay(localDate(now, own), own);
+  const present = now() / 1000;
+  const start = startOfDay(localDate(present, own), own);
   const [date, clock] = localTime(start, zone).split(" ");
-  return clock === "00:00" ? null : `${clock}${date === localDate(now, zone) ? "" : " yesterday"} (00:00 ${id})`;
+  return clock === "00:00" ? null : `${clock}${date === localDate(present, zone) ? "" : " yesterday"} (00:00 ${id})`;
 }
 
 /**

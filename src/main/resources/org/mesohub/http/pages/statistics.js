@@ -1,6 +1,7 @@
 /** A client of /stats. */
 
 import { Refused, fetched } from "./ask.js";
+import { now } from "./clock.js";
 import { HOUR, iso, parseTime } from "./time.js";
 
 /** A period with less coverage is marked as incomplete. */
@@ -94,7 +95,7 @@ export function mainSeries(periods, id) {
  * The end of the part of a range whose reports are due. Those of the last hour may be under way.
  * @param {import("./range.js").Range} range
  */
-export const dueUntil = ({ from, to }) => Math.min(to + 1, Math.max(from + 1, Math.floor(Date.now() / 1000) - HOUR));
+export const dueUntil = ({ from, to }) => Math.min(to + 1, Math.max(from + 1, Math.floor(now() / 1000) - HOUR));
 
 /**
  * The share of a range that a series covers. The future is not missing.

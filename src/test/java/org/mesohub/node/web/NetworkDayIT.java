@@ -29,8 +29,8 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.node.alerts.Hook;
 
 /**
- * A day of a small network, in one browser tab that is never reloaded. The node's clock and the
- * browser's move together. Screenshots go to {@code target/screenshots}.
+ * A day of a small network, in one browser tab that is never reloaded. The node's clock
+ * is injected. Screenshots go to {@code target/screenshots}.
  */
 @Tag("long")
 @Timeout(600)
@@ -182,7 +182,6 @@ class NetworkDayIT {
       }
       node.put(rows.toString().getBytes(UTF_8));
     }
-    browser.value("Date.now = () => " + now().toEpochMilli());
   }
 
   private void console(double fahrenheit) throws Exception {
