@@ -120,9 +120,9 @@ final class MqttReader {
     if (!password.isEmpty() && user.isEmpty()) {
       item.problem("user", "absent; expected a user together with the password");
     }
-    String ca = ca(item, folder);
-    if (!ca.isEmpty() && url != null && !url.tls()) {
-      item.problem("ca", "given, but the URL has no TLS; expected mqtts://");
+    String authority = authority(item, folder);
+    if (!authority.isEmpty() && url != null && !url.tls()) {
+      item.problem("authority", "given, but the URL has no TLS; expected mqtts://");
     }
     String clientId = item.value("clientId", "", ValueSyntax.text(TOPIC_CHARS_MAX));
     List<Section> listed = item.sections("subscriptions");
@@ -144,7 +144,7 @@ final class MqttReader {
                     to.address(),
                     user,
                     password,
-                    ca,
+                    authority,
                     clientId,
                     List.copyOf(subscriptions)));
   }
@@ -206,22 +206,22 @@ final class MqttReader {
     return content(item, "passwordFile", folder.resolve(file)).strip();
   }
 
-  private static String ca(Section item, Path folder) {
-    String given = item.value("ca", "", ValueSyntax.text(Integer.MAX_VALUE));
+  private static String authority(Section item, Path folder) {
+    String given = item.value("authority", "", ValueSyntax.text(Integer.MAX_VALUE));
     String pem =
         given.isEmpty() || ClusterTrust.isPem(given)
             ? given
-            : content(item, "ca", folder.resolve(given));
+            : content(item, "authority", folder.resolve(given));
     try {
       int first = Math.max(0, pem.indexOf("-----BEGIN "));
       if (!pem.isEmpty() && !ClusterTrust.isPem(pem.substring(first))) {
-        item.problem("ca", given + " holds no certificate; expected a PEM file");
+        item.problem("authority", given + " holds no certificate; expected a PEM file");
       } else if (!pem.isEmpty()) {
         new ClusterTrust("the broker", pem.substring(first), null).check();
       }
       return pem.substring(first);
     } catch (IllegalStateException e) {
-      item.problem("ca", String.valueOf(e.getMessage()));
+      item.problem("authority", String.valueOf(e.getMessage()));
       return "";
     }
   }
@@ -290,7 +290,7 @@ final class MqttReader {
       line(out, 1, "- url", quoted(broker.url()));
       stated(out, 2, "user", broker.user());
       line(out, 2, "password", broker.password().isEmpty() ? "# none" : "# not shown");
-      stated(out, 2, "ca", broker.ca());
+      stated(out, 2, "authority", broker.authority());
       stated(out, 2, "clientId", broker.clientId());
       out.append("    subscriptions:\n");
       broker.subscriptions().forEach(subscription -> render(out, subscription));

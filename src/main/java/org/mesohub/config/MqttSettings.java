@@ -16,7 +16,7 @@ public record MqttSettings(List<Broker> brokers) {
    *
    * @param user empty for none
    * @param password empty for none
-   * @param ca the trusted authorities in PEM; empty for those of the machine
+   * @param authority the trusted authorities in PEM; empty for those of the machine
    * @param clientId empty for one that is derived from the cluster's id
    */
   public record Broker(
@@ -24,7 +24,7 @@ public record MqttSettings(List<Broker> brokers) {
       HostPort address,
       String user,
       String password,
-      String ca,
+      String authority,
       String clientId,
       List<Subscription> subscriptions) {
     /** Without credentials. */

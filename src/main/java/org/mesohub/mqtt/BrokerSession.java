@@ -161,8 +161,9 @@ final class BrokerSession {
     if (broker.tls()) {
       options.setSsl(true).setHostnameVerificationAlgorithm("HTTPS");
     }
-    if (!broker.ca().isEmpty()) {
-      options.setTrustOptions(new PemTrustOptions().addCertValue(Buffer.buffer(broker.ca())));
+    if (!broker.authority().isEmpty()) {
+      options.setTrustOptions(
+          new PemTrustOptions().addCertValue(Buffer.buffer(broker.authority())));
     }
     return options;
   }
@@ -294,7 +295,8 @@ final class BrokerSession {
     }
     if (failure instanceof SSLException) {
       Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-      return "TLS failed (%s); check the URL's host and port, and ca".formatted(cause.getMessage());
+      return "TLS failed (%s); check the URL's host and port, and authority"
+          .formatted(cause.getMessage());
     }
     return failure instanceof TimeoutException
         ? "no response within " + CONNECT_TIMEOUT_MS / 1_000 + " s"

@@ -54,7 +54,7 @@ class MqttConfigTest {
         "url: 'mqtt://127.0.0.1', topic: a | mqtt[0].network",
         "@, password: hunter2 | mqtt[0].user",
         "@, user: u, passwordFile: absent | mqtt[0].passwordFile",
-        "@, ca: absent.pem | mqtt[0].ca",
+        "@, authority: absent.pem | mqtt[0].authority",
         "@, qos: 2 | mqtt[0].qos",
         "@, format: ttn | mqtt[0].format",
         "@, zone: Mars/Base | mqtt[0].zone",

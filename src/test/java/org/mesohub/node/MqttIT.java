@@ -159,8 +159,8 @@ class MqttIT {
     String yaml =
         """
         mqtt:
-          - {url: 'mqtts://127.0.0.1:%d', user: hub, password: hunter2, ca: ca.pem, topic: rtl_433/+/events, network: home}
-          - {url: 'mqtts://127.0.0.1:%1$d', user: other, password: hunter2, ca: ca.pem, topic: a, network: home}
+          - {url: 'mqtts://127.0.0.1:%d', user: hub, password: hunter2, authority: ca.pem, topic: rtl_433/+/events, network: home}
+          - {url: 'mqtts://127.0.0.1:%1$d', user: other, password: hunter2, authority: ca.pem, topic: a, network: home}
           - {url: 'mqtts://127.0.0.1:%1$d', user: untrusting, password: hunter2, topic: a, network: home}
         """;
     try (var broker = new Mosquitto(folder.resolve("broker"), listener);

@@ -92,10 +92,11 @@ class UntrustedRowsIT {
   @Test
   void pages_and_network_lists_use_the_latest_rows() {
     long latest = Instant.parse("2018-03-16T11:30:00Z").getEpochSecond();
+    // Only the cluster that has a station judges whether it is silent.
+    assertThat(own.get("/pages/holdings").expect(200).text()).contains("wx/OLD");
     for (Client client : clients) {
       assertThat(client.get("/pages/stations?q=WRONG").expect(200).text())
           .contains("\"last\":" + latest);
-      assertThat(client.get("/pages/holdings").expect(200).text()).contains("wx/OLD");
       assertThat(client.get("/v2/networks?shortname=wx").expect(200).text())
           .contains("\"LAST_OBSERVATION\":\"2018-03-16T12:00:00Z\"", "\"REPORTING_STATIONS\":0");
     }

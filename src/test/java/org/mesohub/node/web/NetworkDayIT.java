@@ -29,8 +29,8 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.node.alerts.Hook;
 
 /**
- * A day of a small network, in one browser tab that is never reloaded. The node's clock
- * is injected. Screenshots go to {@code target/screenshots}.
+ * A day of a small network, in one browser tab that is never reloaded. The node's clock is
+ * injected. Screenshots go to {@code target/screenshots}.
  */
 @Tag("long")
 @Timeout(600)
