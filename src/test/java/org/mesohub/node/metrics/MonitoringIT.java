@@ -6,6 +6,8 @@ import static org.mesohub.node.NodeFixture.eventually;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -45,8 +47,12 @@ class MonitoringIT {
   private static List<NodeFixture> nodes = List.of();
   private static String scrapes;
 
+  /** Never responds, which is enough for a broker's metrics. */
+  private static ServerSocket broker;
+
   @BeforeAll
   static void start() throws Exception {
+    broker = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     others = new Federation(folder, List.of("idaho"));
     others.start("idaho", "");
     Authority authority =
@@ -94,6 +100,7 @@ class MonitoringIT {
           members: %4$s
         tls: {certificate: %1$s.pem, key: %1$s.key, authority: ca.pem}
         peers: [%5$s]
+        mqtt: [{url: 'mqtt://127.0.0.1:%7$d', topic: weather, network: LIVE}]
         """
             .formatted(
                 self.id(),
@@ -101,7 +108,8 @@ class MonitoringIT {
                 self.publicAddress(),
                 members.stream().map(MonitoringIT::yaml).toList(),
                 others.peer("idaho"),
-                self.number());
+                self.number(),
+                broker.getLocalPort());
     return ConfigFile.parse("node.yaml", yaml, folder);
   }
 
@@ -117,9 +125,10 @@ class MonitoringIT {
   }
 
   @AfterAll
-  static void stop() {
+  static void stop() throws Exception {
     NodeFixture.closeAll(nodes);
     others.close();
+    broker.close();
   }
 
   @Test

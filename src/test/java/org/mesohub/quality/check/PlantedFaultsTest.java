@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.format.generate.Mesonet;
@@ -22,6 +23,7 @@ import org.mesohub.observation.Timestamps;
 import org.mesohub.quality.check.Observations.DailyTotal;
 
 /** The checks on the network of {@code generate --mesonet}. */
+@Tag("long")
 class PlantedFaultsTest {
   private static final int STATIONS = 40;
   private static final int DAYS = 80;
