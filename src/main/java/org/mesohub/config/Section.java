@@ -128,7 +128,13 @@ final class Section {
   /** Reports the keys that nobody asked for. */
   void end() {
     for (String key : values.keySet()) {
-      if (!asked.contains(key)) {
+      String name = key.split(":", 2)[0];
+      if (!name.equals(key) && asked.contains(name)) {
+        // What follows the colon may be a secret.
+        problems.add(
+            new ConfigProblem(
+                lines.getOrDefault(key, line), child(name), "expected a space after the colon"));
+      } else if (!asked.contains(key)) {
         String hint =
             Nearest.to(key, asked)
                 .map(near -> "did you mean " + near + "?")

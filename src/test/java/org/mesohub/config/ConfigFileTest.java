@@ -1,6 +1,7 @@
 package org.mesohub.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import java.nio.file.Files;
@@ -44,6 +45,19 @@ class ConfigFileTest {
         .lines()
         .map(line -> line.substring(0, line.indexOf(':') + 1))
         .forEach(key -> assertThat(documented.lines()).anyMatch(l -> l.startsWith(key)));
+  }
+
+  @Test
+  void a_secret_without_a_space_after_its_colon_is_not_shown() {
+    String yaml =
+        """
+        security: {tokens: [{principal: feed, token:hunter2-secret, rights: [put]}]}
+        mail: {host: localhost, from: a@example.org, user: a, password:hunter2}
+        mqtt: [{url: "mqtt://localhost", topic: a, network: b, user: a, password:hunter2}]
+        """;
+    assertThatThrownBy(() -> ConfigFile.parse("x", yaml, folder))
+        .hasMessageContainingAll("mail.password", "mqtt[0].password", "a space after the colon")
+        .hasMessageNotContaining("hunter2");
   }
 
   @Test

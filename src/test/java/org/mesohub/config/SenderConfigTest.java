@@ -33,7 +33,7 @@ class SenderConfigTest {
           network: n, station: B, key: XX34&5678 | other than &
           network: n, station: B | exactly one of key and keyFile
           network: n, station: B, keyFile: XX345679 | cannot be read
-          network: n, station: B, key:XX345679 | senders.stations[1].(name not shown): unknown key
+          network: n, station: B, key:XX345679 | senders.stations[1].key: expected a space after the colon
           network: n, station: B key XX345679 | senders.stations[1].station: a value that is not shown
           network: n, station: B, key: *XX345679 | undefined alias
           network: n, station: B, key: XX345679}, XX345670, { | expected keys with values
