@@ -18,6 +18,10 @@ import org.mesohub.node.ClientPrograms;
 /** One page in a browser context of its own, driven by the DevTools protocol. */
 final class Browser implements AutoCloseable {
   private static final long POLL_MS = 20;
+
+  /** A finger that is lifted while it moves starts a fling, and the next tap only stops that. */
+  private static final long REST_MS = 200;
+
   private static final int DRAG_STEPS = 8;
 
   /** The centre of an element, once it stays in place for a frame and nothing covers it. */
@@ -210,6 +214,9 @@ final class Browser implements AutoCloseable {
     if (touch) {
       for (int i = 0; i < xs.length; i++) {
         touch(i == 0 ? "touchStart" : "touchMove", JsonArray.of(JsonObject.of("x", xs[i], "y", y)));
+      }
+      if (xs.length > 1) {
+        Thread.sleep(REST_MS);
       }
       touch("touchEnd", new JsonArray());
     } else {
