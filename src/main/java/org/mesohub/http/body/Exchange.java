@@ -8,6 +8,9 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -20,6 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.access.NetworkView;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.WorkingMemory.Reservation;
@@ -67,6 +71,10 @@ import org.mesohub.web.Params;
  */
 public final class Exchange {
   private static final long SECOND_MICROS = 1_000_000;
+
+  private static final DateTimeFormatter HTTP_DATE =
+      DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.US)
+          .withZone(ZoneOffset.UTC);
 
   /** Headers and trailers that cross-origin scripts may read. */
   private static final String EXPOSED =
@@ -230,6 +238,14 @@ public final class Exchange {
   public long nowMicros() {
     long now = web.clockMicros().getAsLong();
     return Math.floorDiv(now + SECOND_MICROS - 1, SECOND_MICROS) * SECOND_MICROS;
+  }
+
+  /** Sends the node's time in the header {@code date}, so that the body can still be cached. */
+  @Internal
+  public void putDate() {
+    request()
+        .response()
+        .putHeader("date", HTTP_DATE.format(Instant.ofEpochMilli(nowMicros() / 1_000)));
   }
 
   /** The part of a range in which latest rows are searched; see {@link LatestRange}. */

@@ -4,11 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.function.BiFunction;
 import org.mesohub.analysis.DerivedReads;
@@ -43,10 +39,6 @@ import org.mesohub.web.pages.SeriesRequest;
 /** Serves the data that the web UI requests: {@code /pages/...}. */
 public final class PageRoutes {
   private static final String JSON = "application/json; charset=utf-8";
-
-  private static final DateTimeFormatter HTTP_DATE =
-      DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.US)
-          .withZone(ZoneOffset.UTC);
 
   /** Heap per station while a field or the holdings are built. */
   private static final long FIELD_BYTES = 512;
@@ -123,14 +115,8 @@ public final class PageRoutes {
     reply(exchange, status.cluster(exchange.local()));
   }
 
-  /** The pages judge ages by this date. It is a header, so that bodies can be cached. */
-  private static void putDate(Exchange exchange) {
-    var now = Instant.ofEpochMilli(exchange.nowMicros() / 1_000);
-    exchange.request().response().putHeader("date", HTTP_DATE.format(now));
-  }
-
   private void stations(Exchange exchange) {
-    putDate(exchange);
+    exchange.putDate();
     var search = new StationSearch(exchange.params());
     reply(
         exchange,
@@ -175,7 +161,7 @@ public final class PageRoutes {
   }
 
   private void field(Exchange exchange) {
-    putDate(exchange);
+    exchange.putDate();
     exchange.then(
         sites(exchange, FieldRequest.stations(exchange.params())),
         sites -> exchange.then(hash(sites), hash -> serveField(exchange, sites, hash)));
