@@ -63,6 +63,7 @@ import org.mesohub.query.scan.StoredKeyScan;
 import org.mesohub.query.scan.StoredRowScan;
 import org.mesohub.query.scan.VisibilityFilter;
 import org.mesohub.query.series.ChunkScans;
+import org.mesohub.query.series.PeriodFiles;
 import org.mesohub.query.series.SeriesPlanner;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.Fold;
@@ -149,13 +150,14 @@ public final class QueryEngine {
 
   /** An engine that answers queries over many days from station-major tiles, where they exist. */
   public QueryEngine withTiles(TileStore store, TileSettings settings) {
-    var tiles = new SeriesPlanner(store, settings, chunks, new TileInput());
+    var tiles =
+        new SeriesPlanner(new PeriodFiles(store, settings, chunks, new TileInput()), settings);
     return new QueryEngine(chunks, rank, listed, workers, lookAhead, tiles);
   }
 
   /** The periods whose tile files are valid in a state. */
   public Set<String> tilePeriods(CatalogueState at) {
-    return series == null ? Set.of() : series.periodNames(at);
+    return series == null ? Set.of() : series.files().periodNames(at);
   }
 
   private final class TileInput implements ChunkScans {

@@ -12,11 +12,17 @@ import org.mesohub.query.tile.TileReader;
  * What a query reads of one period.
  *
  * @param scan with the range narrowed to the period
+ * @param index of the key file
  * @param files of the scan's columns
  * @param tiles those that may have selected stations, ascending
  */
 record PeriodRead(
-    TileReader reader, ScanContext scan, String keyFile, List<String> files, List<Integer> tiles) {
+    TileReader reader,
+    ScanContext scan,
+    String keyFile,
+    TileIndex index,
+    List<String> files,
+    List<Integer> tiles) {
   TimeRange range() {
     return scan.scope().range();
   }
@@ -31,9 +37,14 @@ record PeriodRead(
         && scan.scope().has(keys.station(block));
   }
 
-  /** The same for the station ids of one tile. */
-  PeriodRead only(int tile, TileIndex.Entry entry) {
+  /** One read for the station ids of each tile. */
+  List<PeriodRead> byTile() {
+    return tiles.stream().map(this::only).toList();
+  }
+
+  private PeriodRead only(int tile) {
+    TileIndex.Entry entry = index.tiles().get(tile);
     ScanContext narrowed = scan.withScope(scan.scope().withIds(entry.firstId(), entry.lastId()));
-    return new PeriodRead(reader, narrowed, keyFile, files, List.of(tile));
+    return new PeriodRead(reader, narrowed, keyFile, index, files, List.of(tile));
   }
 }
