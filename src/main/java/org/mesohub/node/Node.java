@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.WorkerExecutor;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -50,6 +51,7 @@ import org.mesohub.retrieval.Blocking;
 import org.mesohub.retrieval.CachedChunks;
 import org.mesohub.retrieval.IdleThreads;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.retrieval.Preparer;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.retrieval.StationDirectory;
 import org.mesohub.retrieval.StationRegister;
@@ -92,6 +94,9 @@ public final class Node {
   /** Scan tasks of a query that may run ahead of its reader. */
   private static final int LOOK_AHEAD = 2;
 
+  /** A member that lags further behind its leader prepares nothing for queries. */
+  private static final Duration PREPARE_LAG_MAX = Duration.ofSeconds(10);
+
   private final NodeConfig config;
   private final Profiles profiles;
   private final Vertx vertx;
@@ -111,6 +116,7 @@ public final class Node {
   private @Nullable Ingest ingest;
   private @Nullable Upkeep upkeep;
   private @Nullable TileCache tiles;
+  private @Nullable Preparer preparer;
   private @Nullable Scrub scrub;
   private @Nullable DamageMonitor damage;
   private @Nullable StationMonitor monitor;
@@ -284,6 +290,7 @@ public final class Node {
     Engine engine = engine(catalogue, localStore, pins, disk, cluster);
     ingest = ingest(engine);
     ingest.committer().limitTo(engine.featureLevel);
+    preparer = preparer(engine, cluster);
     ObjectModule objects = objects(engine);
     startMaintenance(engine, objects, unguarded, cluster);
     var metrics = new NodeMetrics(registry);
@@ -329,6 +336,7 @@ public final class Node {
                     started(alerts).api(),
                     started(mqtt)::status,
                     join))
+        .onSuccess(ready -> started(preparer).start())
         .compose(ready -> Future.join(started(alerts).start(), started(mqtt).start()));
   }
 
@@ -418,6 +426,15 @@ public final class Node {
             profiles),
         engine.space,
         clockMicros);
+  }
+
+  private Preparer preparer(Engine engine, @Nullable ClusterModule cluster) {
+    var activity =
+        new Preparer.Activity(
+            () -> cluster == null || cluster.leadership().within(PREPARE_LAG_MAX),
+            started(ingest)::isBusy,
+            () -> engine.retrieval.running() > 0);
+    return new Preparer(engine.catalogue::rows, engine.pins, activity, System::nanoTime);
   }
 
   private ObjectModule objects(Engine engine) {
@@ -659,6 +676,9 @@ public final class Node {
     }
     if (monitor != null) {
       step("the overview", monitor::close);
+    }
+    if (preparer != null) {
+      step("the preparation", preparer::close);
     }
     if (tiles != null) {
       step("tile builds", tiles::close);
