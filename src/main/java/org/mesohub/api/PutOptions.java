@@ -26,6 +26,7 @@ import org.mesohub.format.ReadSettings;
  * @param caller the {@link Caller#name} whose quotas the put counts towards; empty for the
  *     principal's
  * @param preview whether a dry run returns a {@link PutPreview}, also of input that it cannot read
+ * @param series the series that the put belongs to; null for none
  */
 public record PutOptions(
     @Nullable Token token,
@@ -39,9 +40,19 @@ public record PutOptions(
     boolean passedOn,
     NetworkScope scope,
     String caller,
-    @Internal(shared = true) boolean preview) {
+    @Internal(shared = true) boolean preview,
+    @Internal(shared = true) @Nullable Series series) {
   @Internal
   public PutOptions {}
+
+  /**
+   * Identifies puts of files that take effect in the order in which they are opened, and may share
+   * commits. After one has failed or was cancelled, the later ones store nothing. Await {@link
+   * PutSession#announce} before the input of each. Open a put before finishing the previous one, or
+   * that one does not wait to share its commit.
+   */
+  @Internal(shared = true)
+  public static final class Series {}
 
   /**
    * Facts that some formats do not state.
@@ -85,7 +96,8 @@ public record PutOptions(
         passedOn,
         scope,
         "",
-        false);
+        false,
+        null);
   }
 
   /** For any network. */
@@ -164,7 +176,8 @@ public record PutOptions(
         .passedOn(passedOn)
         .scope(scope)
         .caller(caller)
-        .preview(preview);
+        .preview(preview)
+        .series(series);
   }
 
   /**
@@ -192,6 +205,7 @@ public record PutOptions(
     private NetworkScope scope = ALL;
     private String caller = "";
     private boolean preview;
+    private @Nullable Series series;
 
     private Builder(String principal) {
       this.principal = principal;
@@ -259,6 +273,12 @@ public record PutOptions(
       return this;
     }
 
+    @Internal(shared = true)
+    public Builder series(@Nullable Series series) {
+      this.series = series;
+      return this;
+    }
+
     public PutOptions build() {
       return new PutOptions(
           token,
@@ -272,7 +292,8 @@ public record PutOptions(
           passedOn,
           scope,
           caller,
-          preview);
+          preview,
+          series);
     }
   }
 }
