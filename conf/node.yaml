@@ -149,6 +149,13 @@ compaction:
   # How long a day must be unchanged first: 1s to 7d.
   idle: 30s
 
+tuning:
+  # Whether the node exercises its code before clients do: an idle leader with many rows queries itself for about 15 s, and a member
+  # of a cluster runs a temporary node at start-up. Without it, first requests take seconds.
+  warmUp: true
+  # Whether commits of concurrent writers are delayed, by at most 750 ms, while queries lack CPU.
+  commitPacing: true
+
 # Other clusters whose rows queries include; cluster.id must be set. Peers can also be added at runtime (mesohub peer add). Each has
 #   cluster              its name (its cluster.id)
 #   endpoints            host:port of the public ports of its nodes, tried in turn when one is unreachable

@@ -1,6 +1,9 @@
 package org.mesohub.api;
 
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.query.ReadProfile;
 
 /**
  * The originator of a request, for access control and fair queueing.
@@ -9,12 +12,26 @@ import java.util.function.BooleanSupplier;
  * @param deadlineNanos of the request, by {@link System#nanoTime}; Long.MAX_VALUE for none
  * @param scope the networks that it may read and change
  * @param revoked whether its credentials have been removed or changed since the call began
+ * @param profile counts what its reads do; null for none
  */
-public record Caller(String name, long deadlineNanos, NetworkScope scope, BooleanSupplier revoked) {
+public record Caller(
+    String name,
+    long deadlineNanos,
+    NetworkScope scope,
+    BooleanSupplier revoked,
+    @Internal(shared = true) @Nullable ReadProfile profile) {
   private static final BooleanSupplier NEVER = () -> false;
 
   /** An unnamed caller with access to all networks and no deadline. */
   public static final Caller ANYBODY = new Caller("", Long.MAX_VALUE);
+
+  @Internal
+  public Caller {}
+
+  /** Without a profile. */
+  public Caller(String name, long deadlineNanos, NetworkScope scope, BooleanSupplier revoked) {
+    this(name, deadlineNanos, scope, revoked, null);
+  }
 
   /** A caller with access to all networks. */
   public Caller(String name, long deadlineNanos) {
@@ -29,6 +46,11 @@ public record Caller(String name, long deadlineNanos, NetworkScope scope, Boolea
   }
 
   public Caller within(NetworkScope other) {
-    return new Caller(name, deadlineNanos, other, revoked);
+    return new Caller(name, deadlineNanos, other, revoked, profile);
+  }
+
+  @Internal(shared = true)
+  public Caller profiled(ReadProfile counts) {
+    return new Caller(name, deadlineNanos, scope, revoked, counts);
   }
 }

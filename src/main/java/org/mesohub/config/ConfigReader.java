@@ -100,7 +100,8 @@ final class ConfigReader {
             profiles == null ? null : folder.resolve(profiles),
             AlertReader.read(root, folder),
             SenderReader.read(root, folder),
-            MqttReader.read(root, folder));
+            MqttReader.read(root, folder),
+            tuning(root.section("tuning")));
     if (!config.listen().isLoopback() && config.isOpen()) {
       root.problem(
           "listen",
@@ -195,6 +196,16 @@ final class ConfigReader {
             section.value("idle", Duration.ofSeconds(30), idle));
     section.end();
     return compaction;
+  }
+
+  private static NodeConfig.Tuning tuning(Section section) {
+    var usual = NodeConfig.Tuning.DEFAULT;
+    var tuning =
+        new NodeConfig.Tuning(
+            section.value("warmUp", usual.warmUp(), ValueSyntax.BOOL),
+            section.value("commitPacing", usual.commitPacing(), ValueSyntax.BOOL));
+    section.end();
+    return tuning;
   }
 
   private static NodeConfig.Objects objects(Section section) {

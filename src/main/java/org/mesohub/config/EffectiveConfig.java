@@ -105,6 +105,9 @@ public final class EffectiveConfig {
     out.append("compaction:\n");
     line(out, 1, "enabled", config.compaction().enabled());
     line(out, 1, "idle", Units.formatDuration(config.compaction().idle()));
+    out.append("tuning:\n");
+    line(out, 1, "warmUp", config.tuning().warmUp());
+    line(out, 1, "commitPacing", config.tuning().commitPacing());
     federation(out, config.federation());
     AlertReader.render(out, config.alerts());
     SenderReader.render(out, config.senders());

@@ -38,6 +38,7 @@ import org.mesohub.tls.PublicTls;
  * @param alerts the alert rules and the mail server
  * @param senders stations that send over HTTP
  * @param mqtt subscriptions to brokers
+ * @param tuning optimizations that can be turned off
  */
 public record NodeConfig(
     String nodeId,
@@ -67,7 +68,19 @@ public record NodeConfig(
     @Internal(shared = true) @Nullable Path profiles,
     @Internal(shared = true) AlertSettings alerts,
     @Internal(shared = true) SenderSettings senders,
-    @Internal(shared = true) MqttSettings mqtt) {
+    @Internal(shared = true) MqttSettings mqtt,
+    @Internal(shared = true) Tuning tuning) {
+
+  /**
+   * Optimizations that can be turned off.
+   *
+   * @param warmUp whether the node exercises its code with requests of its own
+   * @param commitPacing whether commits are delayed while queries lack CPU
+   */
+  @Internal(shared = true)
+  public record Tuning(boolean warmUp, boolean commitPacing) {
+    public static final Tuning DEFAULT = new Tuning(true, true);
+  }
 
   /**
    * Access for callers without a token, and how callers' addresses are found.
@@ -168,7 +181,8 @@ public record NodeConfig(
         null,
         AlertSettings.NONE,
         SenderSettings.NONE,
-        MqttSettings.NONE);
+        MqttSettings.NONE,
+        Tuning.DEFAULT);
   }
 
   /** Without anonymous access, and with default logging. */
@@ -691,6 +705,7 @@ public record NodeConfig(
     private AlertSettings alerts;
     private SenderSettings senders;
     private MqttSettings mqtt;
+    private Tuning tuning;
 
     private Builder(NodeConfig from) {
       nodeId = from.nodeId;
@@ -721,6 +736,7 @@ public record NodeConfig(
       alerts = from.alerts;
       senders = from.senders;
       mqtt = from.mqtt;
+      tuning = from.tuning;
     }
 
     public Builder nodeId(String nodeId) {
@@ -867,6 +883,12 @@ public record NodeConfig(
       return this;
     }
 
+    @Internal(shared = true)
+    public Builder tuning(Tuning tuning) {
+      this.tuning = tuning;
+      return this;
+    }
+
     public NodeConfig build() {
       return new NodeConfig(
           nodeId,
@@ -896,7 +918,8 @@ public record NodeConfig(
           profiles,
           alerts,
           senders,
-          mqtt);
+          mqtt,
+          tuning);
     }
   }
 }

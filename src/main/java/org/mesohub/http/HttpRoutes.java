@@ -95,15 +95,27 @@ public final class HttpRoutes {
       Readiness readiness,
       @Nullable PrometheusMeterRegistry registry,
       @Nullable Web web) {
+    return router(
+        vertx, readiness, registry, web, web == null ? null : new MetadataCaches(vertx, web));
+  }
+
+  /**
+   * @param caches null if {@code web} is
+   */
+  static Router router(
+      Vertx vertx,
+      Readiness readiness,
+      @Nullable PrometheusMeterRegistry registry,
+      @Nullable Web web,
+      @Nullable MetadataCaches caches) {
     var routes = new HttpRoutes(vertx, readiness, registry);
     Router router = Router.router(vertx);
     if (registry != null) {
       router.route().handler(rc -> time(registry, rc));
     }
-    if (web != null) {
+    if (web != null && caches != null) {
       // Not a route for OPTIONS alone: that would turn every 404 into 405.
       router.route().handler(HttpRoutes::screen);
-      var caches = new MetadataCaches(vertx, web);
       INTERFACES.forEach(one -> one.mount(vertx, router, web, caches));
       var assets = new StaticAssets(vertx, web);
       getOrHead(router, "/pages/:file").handler(assets::file);

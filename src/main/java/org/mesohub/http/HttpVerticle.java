@@ -7,6 +7,8 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.http.metadata.MetadataCaches;
 
 /**
  * The node's HTTP router for health, metrics and data. It opens no port: the gRPC server mounts it,
@@ -16,6 +18,7 @@ public final class HttpVerticle extends VerticleBase implements Handler<HttpServ
   private final Readiness readiness;
   private final @Nullable PrometheusMeterRegistry registry;
   private final @Nullable Web web;
+  private volatile @Nullable MetadataCaches caches;
   private volatile @Nullable Router router;
 
   /**
@@ -38,8 +41,15 @@ public final class HttpVerticle extends VerticleBase implements Handler<HttpServ
 
   @Override
   public Future<?> start() {
-    router = HttpRoutes.router(vertx, readiness, registry, web);
+    caches = web == null ? null : new MetadataCaches(vertx, web);
+    router = HttpRoutes.router(vertx, readiness, registry, web, caches);
     return Future.succeededFuture();
+  }
+
+  /** A second router, which shares the metadata caches and counts no requests. After deployment. */
+  @Internal(shared = true)
+  public Handler<HttpServerRequest> unmetered(Web other) {
+    return HttpRoutes.router(vertx, readiness, null, other, caches);
   }
 
   @Override

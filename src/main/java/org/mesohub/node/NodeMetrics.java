@@ -33,6 +33,7 @@ import org.mesohub.host.DiskSpaceMonitor;
 import org.mesohub.http.WebGuard;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Membership;
+import org.mesohub.query.ReadProfile;
 import org.mesohub.recovery.LogGuard;
 import org.mesohub.replication.Repair;
 import org.mesohub.replication.ReplicationCounters;
@@ -90,6 +91,11 @@ final class NodeMetrics {
     gauge("mesohub.tiles.bytes", tiles, TileCache::bytes);
     gauge("mesohub.tiles.pending", tiles, TileCache::pending);
     counter("mesohub.tiles.built", tiles, TileCache::built);
+  }
+
+  void reads(ReadProfile totals) {
+    counter("mesohub.query.tile.days", totals, t -> t.get(ReadProfile.Count.TILE_DAYS));
+    counter("mesohub.query.chunk.days", totals, t -> t.get(ReadProfile.Count.CHUNK_DAYS));
   }
 
   private void log(RatisLog log) {

@@ -83,6 +83,7 @@ final class Ports {
   private final WebGuard webGuard;
   private final InfluxState influx = new InfluxState();
   private volatile @Nullable ConsoleListener consoles;
+  private volatile @Nullable WarmupPort warmupPort;
 
   /** Completes with the reason when the node has stopped for good. */
   final CompletableFuture<String> fatal = new CompletableFuture<>();
@@ -166,6 +167,7 @@ final class Ports {
             webGuard,
             alerts,
             mqtt);
+    warmupPort = new WarmupPort(vertx, services, http, this::guard, federation, clockMicros);
     return vertx
         .deployVerticle(http)
         .compose(
@@ -319,6 +321,11 @@ final class Ports {
     if (listener != null) {
       listener.configure(next.senders(), config.networks().aliases());
     }
+  }
+
+  /** Available once the ports are open. */
+  WarmupPort warmupPort() {
+    return Objects.requireNonNull(warmupPort);
   }
 
   /** The public port; 0 before it is open. */

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -98,10 +99,11 @@ public final class QueryEngine {
   private final ResultColumns resultColumns;
   private final VersionRank rank;
   private final ListedStations listed;
-  private final DayHashCache runNames = new DayHashCache();
+  private final DayHashCache runNames;
   private final @Nullable Executor workers;
   private final int lookAhead;
   private final @Nullable SeriesPlanner series;
+  private final ScanCounter counter;
 
   /** An engine that computes on the thread that pulls. */
   public QueryEngine(ChunkSource chunks) {
@@ -146,6 +148,28 @@ public final class QueryEngine {
     this.workers = workers;
     this.lookAhead = lookAhead;
     this.series = series;
+    this.runNames = new DayHashCache();
+    this.counter = ScanCounter.NONE;
+  }
+
+  private QueryEngine(QueryEngine shared, ScanCounter counter) {
+    this.listed = shared.listed;
+    this.chunks = shared.chunks;
+    this.planner = shared.planner;
+    this.planColumns = shared.planColumns;
+    this.resultColumns = shared.resultColumns;
+    this.rank = shared.rank;
+    this.workers = shared.workers;
+    this.lookAhead = shared.lookAhead;
+    this.series = shared.series;
+    this.runNames = shared.runNames;
+    this.counter = counter;
+  }
+
+  /** A view of this engine that reports the days and chunks of its scans. */
+  @Internal(shared = true)
+  public QueryEngine counting(ObjLongConsumer<ReadProfile.Count> counts) {
+    return new QueryEngine(this, new ScanCounter(counts));
   }
 
   /** An engine that answers queries over many days from station-major tiles, where they exist. */
@@ -198,7 +222,7 @@ public final class QueryEngine {
         return openSeries(series, at, query, renamed, scope, new QueryPlan(List.of(), columns));
       }
     }
-    QueryPlan plan = planner.plan(at, scope);
+    QueryPlan plan = counter.chunks(at, planner.plan(at, scope));
     RowPredicate stated = predicate(at, query, plan);
     Shape shape =
         shape(
@@ -311,11 +335,12 @@ public final class QueryEngine {
     ScanContext scan = scan(at, scope, columns, predicate, returned, at.commit(), false, false);
     Function<KeyScope, List<ScanTask>> fromChunks =
         part -> {
-          QueryPlan plan = planner.plan(at, part);
+          QueryPlan plan = counter.chunks(at, planner.plan(at, part));
           return JoinedTasks.of(
               plan, scan.withScope(part).keeping(keeps(plan, part, returned.size())));
         };
-    return tiles.tasks(at, query, scan, projection, fromChunks);
+    return counter.tiles(
+        at, scope.range(), fromChunks, rest -> tiles.tasks(at, query, scan, projection, rest));
   }
 
   /**
@@ -359,8 +384,9 @@ public final class QueryEngine {
     if (scope.stations() != StationMatcher.EVERY) {
       Query keys = Query.of(selection.filteredBy(null, List.of())).hinting(ScanHint.BY_STATION);
       Projection stored = Projection.identity(List.copyOf(some));
+      var uncounted = new QueryEngine(this, ScanCounter.NONE);
       return new ColumnProbe(some, 0)
-          .empty(seriesTasks(tiles, at, keys, scope, columns, RowPredicate.TRUE, stored));
+          .empty(uncounted.seriesTasks(tiles, at, keys, scope, columns, RowPredicate.TRUE, stored));
     }
     return emptyByWindows(at, scope, some);
   }
@@ -469,7 +495,7 @@ public final class QueryEngine {
   private long count(CatalogueState at, Query query, RenamedIds renamed) {
     long commit = commit(at, query.asOfCommit());
     KeyScope scope = KeyScope.of(renamed.selection());
-    QueryPlan plan = planner.plan(at, scope);
+    QueryPlan plan = counter.chunks(at, planner.plan(at, scope));
     RowPredicate predicate = predicate(at, query.selecting(renamed.selection()), plan);
     ScanContext scan =
         scan(at, scope, plan, predicate, Set.of(), commit, false, keeps(plan, scope, 0));
@@ -629,7 +655,7 @@ public final class QueryEngine {
       boolean keeps,
       Query query) {
     KeyScope scope = storedKeys(keys, renamed);
-    QueryPlan plan = planner.plan(at, scope);
+    QueryPlan plan = counter.chunks(at, planner.plan(at, scope));
     long commit = commit(at, query.asOfCommit());
     ScanContext scan =
         scan(at, scope, plan, RowPredicate.TRUE, projection.stored(), commit, false, keeps)

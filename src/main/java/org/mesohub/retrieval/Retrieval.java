@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.mesohub.Internal;
 import org.mesohub.admission.RelayTurns;
 import org.mesohub.admission.Turns;
 import org.mesohub.api.AnswerStream;
@@ -24,6 +25,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.QueryEngine;
+import org.mesohub.query.ReadProfile;
 import org.mesohub.query.Selection;
 
 /**
@@ -41,6 +43,7 @@ public final class Retrieval {
   private final Supplier<Future<?>> freshness;
   private final Caller caller;
   private final QueueDelay delay;
+  private final ReadProfile totals;
 
   /**
    * @param queriesMax answers of clients in progress at once; more wait for their {@link Turns}
@@ -60,7 +63,8 @@ public final class Retrieval {
         0,
         catalogue::linearizable,
         Caller.ANYBODY,
-        new QueueDelay());
+        new QueueDelay(),
+        new ReadProfile());
   }
 
   private Retrieval(
@@ -72,7 +76,9 @@ public final class Retrieval {
       int clusters,
       Supplier<Future<?>> freshness,
       Caller caller,
-      QueueDelay delay) {
+      QueueDelay delay,
+      ReadProfile totals) {
+    this.totals = totals;
     this.delay = delay;
     this.caller = caller;
     this.all = all;
@@ -88,19 +94,30 @@ public final class Retrieval {
   /** The same from this node's state as it is, however old; the limits are shared. */
   public Retrieval asItIs() {
     return new Retrieval(
-        catalogue, engine, pins, workers, all, clusters, Future::succeededFuture, caller, delay);
+        catalogue,
+        engine,
+        pins,
+        workers,
+        all,
+        clusters,
+        Future::succeededFuture,
+        caller,
+        delay,
+        totals);
   }
 
   /**
    * The same for somebody, whose queries take turns with those of others; the limits are shared.
    */
   public Retrieval calledBy(Caller other) {
-    return new Retrieval(catalogue, engine, pins, workers, all, clusters, freshness, other, delay);
+    return new Retrieval(
+        catalogue, engine, pins, workers, all, clusters, freshness, other, delay, totals);
   }
 
   /** The same for queries that came through so many other clusters, which have their own turns. */
   public Retrieval relayed(int through) {
-    return new Retrieval(catalogue, engine, pins, workers, all, through, freshness, caller, delay);
+    return new Retrieval(
+        catalogue, engine, pins, workers, all, through, freshness, caller, delay, totals);
   }
 
   /** Whether somebody waits for a place among the answers in progress. */
@@ -111,6 +128,32 @@ public final class Retrieval {
   /** How long the next query of a client will wait for a place, as far as the last ones tell. */
   public long expectedNanos(String caller) {
     return all.expectedNanos(caller);
+  }
+
+  /** What the reads of all clients have done; the node's own reads are not counted. */
+  @Internal(shared = true)
+  public ReadProfile totals() {
+    return totals;
+  }
+
+  private void report(ReadProfile.Count count, long amount) {
+    // The node's own callers have no name, or one in parentheses.
+    if (!caller.name().isEmpty() && !caller.name().startsWith("(")) {
+      totals.add(count, amount);
+    }
+    ReadProfile own = caller.profile();
+    if (own != null) {
+      own.add(count, amount);
+    }
+  }
+
+  /** Runs a read on an engine that reports its scans. */
+  private <T> T profiled(Function<QueryEngine, T> read) {
+    long begin = System.nanoTime();
+    T result = read.apply(engine.counting(this::report));
+    report(ReadProfile.Count.READS, 1);
+    report(ReadProfile.Count.PLAN_NANOS, System.nanoTime() - begin);
+    return result;
   }
 
   /** Starts a range query. */
@@ -139,6 +182,7 @@ public final class Retrieval {
   }
 
   private PreparedRead pinned(Query query, boolean latest) {
+    report(ReadProfile.Count.PREPARED, 1);
     return pins.pin(catalogue::rows)
         .handTo(
             pinned ->
@@ -207,7 +251,9 @@ public final class Retrieval {
                 pinned(
                         state ->
                             new Counted(
-                                engine.count(state, selection, asOfCommit, quality),
+                                profiled(
+                                    counting ->
+                                        counting.count(state, selection, asOfCommit, quality)),
                                 asOfCommit == 0 ? state.commit() : asOfCommit))
                     .onComplete(done -> turns.leave(caller)));
   }
@@ -291,7 +337,11 @@ public final class Retrieval {
     return read.handTo(
         pinned ->
             new PrefetchingResultStream(
-                latest ? engine.latest(pinned.state(), query) : engine.open(pinned.state(), query),
+                profiled(
+                    counting ->
+                        latest
+                            ? counting.latest(pinned.state(), query)
+                            : counting.open(pinned.state(), query)),
                 () -> engine.count(pinned.state(), query),
                 workers,
                 () -> {

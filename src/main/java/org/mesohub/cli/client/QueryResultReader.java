@@ -65,6 +65,11 @@ public final class QueryResultReader implements AutoCloseable {
     return end;
   }
 
+  /** As {@link ResponseReader#serverTiming}. */
+  public @Nullable String serverTiming() {
+    return messages.serverTiming();
+  }
+
   /** Whether more rows or the end come within some time; blocks until then. */
   public boolean goesOnWithin(long nanos) {
     return messages.comesWithin(nanos);

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.query.ReadProfile;
 
 /**
  * A blocking reader of a server stream. The event loop buffers at most {@link #READ_AHEAD} unread
@@ -97,6 +98,11 @@ public final class ResponseReader<R> implements AutoCloseable {
       response.fetch(1);
     }
     return item.message();
+  }
+
+  /** The node's profile of the read; null before the end, and from older releases. */
+  public @Nullable String serverTiming() {
+    return response.trailers().get(ReadProfile.HEADER);
   }
 
   /** Stops the node from going on; without effect at the end. */

@@ -10,6 +10,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.object.ObjectGet;
+import org.mesohub.cli.option.ExplainOption;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Spec;
 public final class GetCommand implements Callable<Integer> {
   /** Options that apply only to stored rows. */
   private static final String ROW_OPTIONS =
-      "--zone --headings --as-of --units --qc --derive --raw --history --count";
+      "--explain --zone --headings --as-of --units --qc --derive --raw --history --count";
 
   private static final String OBJECT_REFUSES =
       "--station --network --from --to --bbox --where --var --format --limit --rejects";
@@ -45,6 +46,7 @@ public final class GetCommand implements Callable<Integer> {
 
   @Spec @Nullable CommandSpec spec;
   @Mixin ReadOptions read = new ReadOptions();
+  @Mixin ExplainOption explain = new ExplainOption();
   @Mixin ObjectGet object = new ObjectGet();
 
   @Option(
@@ -115,6 +117,7 @@ public final class GetCommand implements Callable<Integer> {
         try (QueryResultReader answer = open(client, query)) {
           print(answer.header().getCount() + "\n");
           answer.next(); // no rows, but the outcomes of peers
+          explain.print(console, answer.serverTiming());
           return answer.header().getCount() == 0
               ? notices.print(answer.end(), contents, "")
               : PeerOutcomeText.tell(console, answer.peers(), output.quiet);
@@ -192,6 +195,7 @@ public final class GetCommand implements Callable<Integer> {
         double seconds = meter.seconds();
         meter.aside(() -> console.message(Progress.download(contents.rows(), seconds)));
       }
+      meter.aside(() -> explain.print(console, answer.serverTiming()));
       return answer.end();
     }
   }

@@ -5,6 +5,7 @@ import java.util.concurrent.Callable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
+import org.mesohub.cli.option.ExplainOption;
 import org.mesohub.format.RowStyle;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
@@ -22,6 +23,7 @@ public final class LatestCommand implements Callable<Integer> {
   private final Console console;
 
   @Mixin ReadOptions read = new ReadOptions();
+  @Mixin ExplainOption explain = new ExplainOption();
 
   public LatestCommand(Console console) {
     this.console = console;
@@ -49,7 +51,7 @@ public final class LatestCommand implements Callable<Integer> {
     }
   }
 
-  private static QueryEnd write(NodeClient client, QueryRequest query, ResultWriter writer)
+  private QueryEnd write(NodeClient client, QueryRequest query, ResultWriter writer)
       throws IOException {
     var request =
         LatestRequest.newBuilder()
@@ -67,6 +69,7 @@ public final class LatestCommand implements Callable<Integer> {
         QueryResultReader.open(client, ObservationServiceGrpcClient.Latest, request)) {
       ReadOptions.requireCommit(query.getAsOfCommit(), answer.header().getCommit());
       writer.write(answer);
+      explain.print(console, answer.serverTiming());
       return answer.end();
     }
   }

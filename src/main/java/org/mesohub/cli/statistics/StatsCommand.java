@@ -12,6 +12,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.cli.option.ExplainOption;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
@@ -52,6 +53,7 @@ public final class StatsCommand implements Callable<Integer>, RefusesOptions {
 
   @Mixin StatsOptions options = new StatsOptions();
   @Mixin ReadOptions read = new ReadOptions();
+  @Mixin ExplainOption explain = new ExplainOption();
 
   public StatsCommand(Console console) {
     this.console = console;
@@ -80,6 +82,7 @@ public final class StatsCommand implements Callable<Integer>, RefusesOptions {
         var messages = ResponseReader.open(client, ObservationServiceGrpcClient.Stats, request)) {
       QueryEnd end =
           read.output.write(console, contents::rows, out -> write(messages, format, contents, out));
+      explain.print(console, messages.serverTiming());
       return notices(client, tested).print(end, contents, NO_PERIOD);
     }
   }

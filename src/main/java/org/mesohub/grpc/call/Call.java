@@ -27,6 +27,7 @@ import org.mesohub.grpc.Statuses;
 import org.mesohub.grpc.wire.Messages;
 import org.mesohub.http.Outflow;
 import org.mesohub.http.StallWatch;
+import org.mesohub.query.ReadProfile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,6 +94,7 @@ public final class Call {
   private boolean longErrors;
 
   private Runnable cleanup = () -> {};
+  private @Nullable ReadProfile profile;
 
   Call(
       Vertx vertx,
@@ -195,6 +197,14 @@ public final class Call {
   /** Who takes turns with others: a principal, or, where nobody has to prove who it is, a host. */
   public Caller caller() {
     return caller;
+  }
+
+  /** The caller of a read, whose profile becomes a trailer of the response. */
+  public Caller reader() {
+    if (profile == null) {
+      profile = new ReadProfile();
+    }
+    return caller.profiled(profile);
   }
 
   public CallAudit audit() {
@@ -350,6 +360,10 @@ public final class Call {
 
   public void end() {
     if (done(GrpcStatus.OK)) {
+      if (profile != null) {
+        long nanos = System.nanoTime() - startedNanos;
+        trailers().set(ReadProfile.HEADER, profile.serverTiming(nanos, caller.scope().isAll()));
+      }
       outflow.end(response::end, JsonResponseHandler.isJson(bytes.response()), stalls);
     }
   }

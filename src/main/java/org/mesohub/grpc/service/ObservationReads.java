@@ -77,7 +77,7 @@ public final class ObservationReads {
   /** The node for a read that may be so stale, and may ask others. */
   NodeApi reading(Call call, long maxStalenessMillis, Scope scope) {
     NodeApi reaching =
-        reading(maxStalenessMillis).calledBy(call.caller()).reaching(ReadCalls.reach(call, scope));
+        reading(maxStalenessMillis).calledBy(call.reader()).reaching(ReadCalls.reach(call, scope));
     boolean redirects =
         ProxyHeaders.PEERS.equals(call.request().headers().get(ProxyHeaders.REDIRECT));
     return redirects ? reaching.redirecting() : reaching;

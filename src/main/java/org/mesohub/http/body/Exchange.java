@@ -51,6 +51,7 @@ import org.mesohub.http.WebGuard;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
+import org.mesohub.query.ReadProfile;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
 import org.mesohub.web.FormulaGuardParam;
@@ -78,7 +79,7 @@ public final class Exchange {
 
   /** Headers and trailers that cross-origin scripts may read. */
   private static final String EXPOSED =
-      "etag, %s, %s, accept-ranges, content-range"
+      "etag, %s, %s, accept-ranges, content-range, server-timing"
           .formatted(ResponseMetadata.COMMIT, ResponseMetadata.TRAILERS);
 
   private static final Pattern TOKEN = Pattern.compile("(?i)([?&])(token|apikey)=[^&]*");
@@ -93,6 +94,8 @@ public final class Exchange {
   private final OptionSyntax syntax;
   private final ErrorFormat errors;
   private final Context context;
+  private final ReadProfile profile = new ReadProfile();
+  private final long startedNanos = System.nanoTime();
   private NodeApi node;
   private Completeness completeness;
   private Caller caller = Caller.ANYBODY;
@@ -153,7 +156,7 @@ public final class Exchange {
           token = inHeader != null || inUrl.isEmpty() ? inHeader : inUrl;
           caller = web.access().reader(token, host(), rc.request());
           view = NetworkView.of(caller.scope(), web.federation());
-          node = source.calledBy(caller);
+          node = source.calledBy(caller.profiled(profile));
           completeness = completeness(PartialPolicy.allows(rc.request(), web.partialAllowed()));
           route.run();
         });
@@ -569,7 +572,15 @@ public final class Exchange {
     SendBudget.Account account =
         web.guard().sendBudget().open(name, String.valueOf(request.path()), request.connection());
     BodySource releasing = BodySource.closing(body, this::release);
-    new BodyPump(vertx(), allowedMillis, account, request, releasing, head, this::refuse).start();
+    Runnable timedHead =
+        () -> {
+          head.run();
+          String timing =
+              profile.serverTiming(System.nanoTime() - startedNanos, caller.scope().isAll());
+          rc.response().putHeader(ReadProfile.HEADER, timing);
+        };
+    new BodyPump(vertx(), allowedMillis, account, request, releasing, timedHead, this::refuse)
+        .start();
   }
 
   /** A partial response is neither stored nor validated. */

@@ -1,0 +1,76 @@
+package org.mesohub.query;
+
+import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.mesohub.Internal;
+
+/** Counts what reads did: those of one request, or all of a node. Thread-safe. */
+@Internal(shared = true)
+public final class ReadProfile {
+  /** The name of the HTTP header and the gRPC trailer that carry {@link #serverTiming}. */
+  public static final String HEADER = "server-timing";
+
+  /** What is counted. */
+  public enum Count {
+    /** Reads whose result was looked up in the cache. */
+    PREPARED,
+    /** Reads that were run. */
+    READS,
+    PLAN_NANOS,
+    /** Days with rows that a scan reads from tiles. */
+    TILE_DAYS,
+    /** Days with rows that a scan reads from chunks. */
+    CHUNK_DAYS,
+    CHUNKS
+  }
+
+  private final AtomicLongArray counts = new AtomicLongArray(Count.values().length);
+
+  public void add(Count count, long amount) {
+    counts.addAndGet(count.ordinal(), amount);
+  }
+
+  public long get(Count count) {
+    return counts.get(count.ordinal());
+  }
+
+  /**
+   * The counts in the syntax of {@code Server-Timing}.
+   *
+   * @param detailed whether to include the days and chunks, which cover all networks
+   */
+  public String serverTiming(long totalNanos, boolean detailed) {
+    var metrics = new StringJoiner(", ").add(duration("total", totalNanos));
+    if (get(Count.READS) > 0) {
+      metrics.add(duration("plan", get(Count.PLAN_NANOS)));
+    } else if (get(Count.PREPARED) > 0) {
+      metrics.add("cache;desc=\"hit\"");
+    }
+    if (detailed && get(Count.TILE_DAYS) > 0) {
+      metrics.add("tiles;desc=\"" + amount(Count.TILE_DAYS, "day") + "\"");
+    }
+    if (detailed && get(Count.CHUNK_DAYS) > 0) {
+      String days = amount(Count.CHUNK_DAYS, "day");
+      metrics.add("chunks;desc=\"" + days + " in " + amount(Count.CHUNKS, "chunk") + "\"");
+    }
+    return metrics.toString();
+  }
+
+  private String amount(Count count, String noun) {
+    long amount = get(count);
+    return amount + " " + noun + (amount == 1 ? "" : "s");
+  }
+
+  private static String duration(String name, long nanos) {
+    long tenths = nanos / 100_000;
+    return name + ";dur=" + tenths / 10 + "." + tenths % 10;
+  }
+
+  /** A value of {@link #serverTiming} as a line for people. */
+  public static String describe(String serverTiming) {
+    return serverTiming
+        .replaceAll(";dur=([0-9.]+)", " $1 ms")
+        .replaceAll(";desc=\"([^\"]*)\"", ": $1")
+        .replace(", ", "; ");
+  }
+}
