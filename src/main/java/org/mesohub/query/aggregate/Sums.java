@@ -1,7 +1,9 @@
 package org.mesohub.query.aggregate;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.MathContext;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +24,22 @@ import org.mesohub.observation.Trace;
 public final class Sums {
   private static final int GROUP_BYTES = 2 * Long.BYTES + 1;
   private static final int CARRY_BYTES = 160;
+  private static final int SCALE_BITS = (2 << CellState.SCALE_MAX) - 1;
+  private static final long DIGITS_MAX = Decimal.pow10(CellState.SCALE_MAX) - 1;
+
+  /** Two numbers of so many bits add up without overflow. */
+  private static final int SMALL_BITS = 62;
+
+  /** By scale and the low six bits of a state: what takes a cell to that scale; 0 for no value. */
+  private static final long[][] FACTORS = new long[CellState.SCALE_MAX + 1][Long.SIZE];
+
+  static {
+    for (int scale = 0; scale < FACTORS.length; scale++) {
+      for (int own = 0; own <= scale; own++) {
+        FACTORS[scale][own] = Decimal.pow10(scale - own);
+      }
+    }
+  }
 
   private final Map<Integer, BigDecimal> carries = new HashMap<>();
   private final IntFunction<@Nullable Trace> traceOfGroup;
@@ -66,19 +84,69 @@ public final class Sums {
   public void add(int group, byte[] states, long[] unscaled, int from, int to) {
     reserve(group);
     Trace trace = traceOfGroup.apply(group);
-    if (trace != null) {
-      addAmounts(group, trace, states, unscaled, from, to);
+    if (addSmall(group, trace, states, unscaled, from, to)) {
       return;
     }
-    if (sums[group] == 0 && from < to && states[from] >= 0) {
-      scales[group] = (byte) Math.max(scales[group], CellState.scale(states[from]));
+    for (int row = from; row < to; row++) {
+      if (states[row] >= 0) {
+        counts[group]++;
+        if (trace == null || unscaled[row] != 0) {
+          addTerm(group, trace, unscaled[row], CellState.scale(states[row]));
+        }
+      }
     }
-    int row = from;
-    while ((row = addAtScale(group, states, unscaled, row, to)) < to) {
-      counts[group]++;
-      add(group, unscaled[row], CellState.scale(states[row]));
-      row++;
+  }
+
+  /**
+   * Adds a run without a branch per row.
+   *
+   * @return false, with nothing added, if the sum might overflow or a value might be a trace
+   */
+  private boolean addSmall(
+      int group, @Nullable Trace trace, byte[] states, long[] unscaled, int from, int to) {
+    long seen = 0;
+    for (int row = from; row < to; row++) {
+      seen |= 1L << states[row];
     }
+    // A negative zero has its scale 32 bits higher; states without a value are in the top bits.
+    int ownScales = (int) (seen | seen >>> CellState.NEGATIVE_ZERO) & SCALE_BITS;
+    if (ownScales == 0) {
+      return true;
+    }
+    int scale = Math.max(scales[group], bits(ownScales) - 1);
+    if (trace != null && scale >= Trace.CODE.scale()) {
+      return false;
+    }
+    long sum = 0;
+    long magnitudes = 0;
+    int count = to - from;
+    if (seen == 1L << scale) {
+      for (int row = from; row < to; row++) {
+        sum += unscaled[row];
+        magnitudes |= Math.abs(unscaled[row]);
+      }
+    } else {
+      long[] factors = FACTORS[scale];
+      for (int row = from; row < to; row++) {
+        sum += unscaled[row] * factors[states[row] & (Long.SIZE - 1)];
+        magnitudes |= Math.abs(unscaled[row]);
+        count += states[row] >> Byte.SIZE;
+      }
+    }
+    long widest = Decimal.pow10(scale - Integer.numberOfTrailingZeros(ownScales));
+    long rescale = Decimal.pow10(scale - scales[group]);
+    if (bits(magnitudes) + bits(widest) + bits(count) > SMALL_BITS
+        || bits(Math.abs(sums[group])) + bits(rescale) > SMALL_BITS) {
+      return false;
+    }
+    sums[group] = sums[group] * rescale + sum;
+    scales[group] = (byte) scale;
+    counts[group] += count;
+    return true;
+  }
+
+  private static int bits(long magnitude) {
+    return Long.SIZE - Long.numberOfLeadingZeros(magnitude);
   }
 
   /**
@@ -96,20 +164,6 @@ public final class Sums {
     counts[group] = count;
   }
 
-  private void addAmounts(
-      int group, Trace trace, byte[] states, long[] unscaled, int from, int to) {
-    int count = 0;
-    for (int row = from; row < to; row++) {
-      if (states[row] >= 0) {
-        count++;
-        if (unscaled[row] != 0) {
-          addTerm(group, trace, unscaled[row], CellState.scale(states[row]));
-        }
-      }
-    }
-    counts[group] += count;
-  }
-
   /** Adds a value or a partial sum, either of which may be a trace. */
   private void addTerm(int group, @Nullable Trace trace, long unscaled, int scale) {
     if (trace != null && trace.matches(unscaled, scale)) {
@@ -122,29 +176,6 @@ public final class Sums {
       sums[group] = 0;
     }
     add(group, unscaled, scale);
-  }
-
-  /** Adds values up to the first that has another scale or overflows, and returns its row. */
-  private int addAtScale(int group, byte[] states, long[] unscaled, int from, int to) {
-    int scale = scales[group];
-    long sum = sums[group];
-    int count = 0;
-    int row = from;
-    for (; row < to; row++) {
-      if (states[row] == scale) {
-        long next = sum + unscaled[row];
-        if (overflows(sum, unscaled[row], next)) {
-          break;
-        }
-        sum = next;
-        count++;
-      } else if (states[row] >= 0) {
-        break;
-      }
-    }
-    sums[group] = sum;
-    counts[group] += count;
-    return row;
   }
 
   private void add(int group, long unscaled, int scale) {
@@ -239,6 +270,33 @@ public final class Sums {
   /** The part of a sum that overflowed; null for none. */
   public @Nullable BigDecimal carried(int group) {
     return carries.isEmpty() ? null : carries.get(group);
+  }
+
+  /** Whether a decimal cell can hold a group's sum. */
+  @Internal
+  public boolean fitsCell(int group) {
+    return count(group) == 0
+        || (carried(group) == null && -DIGITS_MAX <= sums[group] && sums[group] <= DIGITS_MAX);
+  }
+
+  /** Cells that add up to a group's sum: none without values, and one if it {@link #fitsCell}. */
+  @Internal
+  public List<Decimal> terms(int group) {
+    if (fitsCell(group)) {
+      return count(group) == 0 ? List.of() : List.of(new Decimal(sums[group], scales[group]));
+    }
+    BigDecimal sum = sum(group);
+    BigInteger whole = sum.toBigInteger();
+    BigDecimal fraction = sum.subtract(new BigDecimal(whole));
+    var terms = new ArrayList<Decimal>();
+    terms.add(new Decimal(fraction.unscaledValue().longValueExact(), fraction.scale()));
+    BigInteger max = BigInteger.valueOf(DIGITS_MAX);
+    while (whole.signum() != 0) {
+      BigInteger term = whole.min(max).max(max.negate());
+      terms.add(new Decimal(term.longValueExact(), 0));
+      whole = whole.subtract(term);
+    }
+    return terms;
   }
 
   /** Empties all groups. */

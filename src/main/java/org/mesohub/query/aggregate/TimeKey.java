@@ -2,6 +2,7 @@ package org.mesohub.query.aggregate;
 
 import java.util.Arrays;
 import java.util.function.LongUnaryOperator;
+import org.mesohub.Internal;
 
 /** Groups by a bucket of times, or of other values that are ordered as longs. */
 public final class TimeKey extends GroupKey {
@@ -20,6 +21,13 @@ public final class TimeKey extends GroupKey {
   private int runFrom;
 
   private int runTo;
+
+  /** By number, for {@link #numberOf}: the times that are known to be in the bucket. */
+  private long[] firsts = {};
+
+  private long[] lasts = {};
+  private int known;
+  private int recent;
 
   /**
    * @param bucketOf the bucket of a time in microseconds, by which groups are also sorted; every
@@ -42,6 +50,36 @@ public final class TimeKey extends GroupKey {
   public void read(long[] timeMicros) {
     this.timeMicros = timeMicros;
     runTo = 0;
+  }
+
+  /**
+   * The number of a time's bucket, from 0 in the order of first occurrence. A series that passes
+   * through the buckets of an earlier one computes none of them.
+   */
+  @Internal
+  public int numberOf(long time) {
+    for (int number = recent; number <= recent + 1 && number < known; number++) {
+      if (time >= firsts[number] && time <= lasts[number]) {
+        recent = number;
+        return number;
+      }
+    }
+    recent = buckets.number(bucket(time));
+    if (recent == known) {
+      firsts = known == firsts.length ? Arrays.copyOf(firsts, 2 * known + 16) : firsts;
+      lasts = known == lasts.length ? Arrays.copyOf(lasts, firsts.length) : lasts;
+      firsts[known] = first;
+      lasts[known++] = last;
+    }
+    firsts[recent] = Math.min(firsts[recent], first);
+    lasts[recent] = Math.max(lasts[recent], last);
+    return recent;
+  }
+
+  /** The latest time that is known to be in a bucket of {@link #numberOf}. */
+  @Internal
+  public long knownLast(int number) {
+    return lasts[number];
   }
 
   @Override

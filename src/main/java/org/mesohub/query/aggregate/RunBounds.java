@@ -1,0 +1,45 @@
+package org.mesohub.query.aggregate;
+
+import java.util.Arrays;
+import org.mesohub.Internal;
+
+/** Finds where a run of rows ends without visiting each row. */
+@Internal(shared = true)
+public final class RunBounds {
+  private RunBounds() {}
+
+  /** The row after the equal codes that begin at {@code from}, at most {@code to}. */
+  public static int end(int[] codes, int from, int to) {
+    int change = Arrays.mismatch(codes, from, to - 1, codes, from + 1, to);
+    return change < 0 ? to : from + change + 1;
+  }
+
+  /**
+   * The first row from {@code from} on whose time is after {@code last}, or {@code to}. Takes
+   * constant time where the step is regular.
+   *
+   * @param times ascending
+   */
+  public static int after(long[] times, int from, int to, long last) {
+    if (from == to || times[from] > last) {
+      return from;
+    }
+    if (times[to - 1] <= last) {
+      return to;
+    }
+    double steps = (double) (last - times[from]) / (double) (times[from + 1] - times[from]);
+    int guess = from + (int) Math.min(steps, to - from - 2);
+    // Invariant: times[low] <= last < times[high].
+    int low = times[guess] <= last ? guess : from;
+    int high = times[guess + 1] > last ? guess + 1 : to - 1;
+    while (high - low > 1) {
+      int middle = (low + high) >>> 1;
+      if (times[middle] <= last) {
+        low = middle;
+      } else {
+        high = middle;
+      }
+    }
+    return high;
+  }
+}
