@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.aggregate.TimeKey;
@@ -34,19 +35,35 @@ public sealed interface ScanHint {
 
   /**
    * Only sums and counts by station and time bucket are needed, in any order. A scan that uses this
-   * has {@link #columns} as its header. Each of its rows stands for consecutive rows of one
-   * station, bucket and set of sources, and has the time of the first. The rows of a federated
-   * result may be those of the {@link #grid} instead.
+   * has {@link #columns} as its header. Each of its rows stands for rows of one station, bucket
+   * and set of sources, and has the time of one of them. The rows of a federated result may be
+   * those of the {@link #grid} instead.
    *
    * @param quantities decimal columns, in the units in which they are summed
    * @param interval identifies the buckets in cache keys
    * @param buckets returns a new key on each call
    * @param stepMicros of a {@link SumGrid} whose steps each lie within one bucket; 0 for none
+   * @param byStation false if the consumer ignores station ids, so that a row may also stand for
+   *     other stations of its network
    */
-  record Sums(List<Column> quantities, String interval, Supplier<TimeKey> buckets, long stepMicros)
+  record Sums(
+      List<Column> quantities,
+      String interval,
+      Supplier<TimeKey> buckets,
+      long stepMicros,
+      @Internal(shared = true) boolean byStation)
       implements ScanHint {
     /** The variable of all its columns, which their sensor numbers distinguish. */
     private static final String VARIABLE = "(partial sums)";
+
+    @Internal(shared = true)
+    public Sums {}
+
+    /** By station. */
+    public Sums(
+        List<Column> quantities, String interval, Supplier<TimeKey> buckets, long stepMicros) {
+      this(quantities, interval, buckets, stepMicros, true);
+    }
 
     /** Without a grid. */
     public Sums(List<Column> quantities, String interval, Supplier<TimeKey> buckets) {
@@ -60,7 +77,7 @@ public sealed interface ScanHint {
 
     /** The same for a consumer that needs the exact sources of each row. */
     public Sums withoutGrid() {
-      return new Sums(quantities, interval, buckets);
+      return new Sums(quantities, interval, buckets, 0, byStation);
     }
 
     /** For each quantity its sum, then the number of its values. */
@@ -80,7 +97,7 @@ public sealed interface ScanHint {
 
     @Override
     public String toString() {
-      return "Sums" + quantities + " by " + interval;
+      return "Sums" + quantities + " by " + interval + (byStation ? "" : " over stations");
     }
   }
 }
