@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.plan.ChunkSlice;
+import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.QueryPlan;
 import org.mesohub.query.result.HitCursor;
@@ -43,6 +46,13 @@ public final class LatestScan {
   /** Per station the time of its newest matching row. */
   public NavigableMap<StationKey, Long> find(QueryPlan plan) {
     findBackwards(plan.units());
+    return found;
+  }
+
+  /** The same of the rows in a range, which some tasks read in any order. */
+  public NavigableMap<StationKey, Long> find(
+      TimeRange range, Function<KeyScope, List<ScanTask>> tasks) {
+    collect(ScanTask.chain(tasks.apply(scan.scope().within(range))));
     return found;
   }
 
