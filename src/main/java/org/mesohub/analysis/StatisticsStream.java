@@ -1,11 +1,14 @@
 package org.mesohub.analysis;
 
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
@@ -15,6 +18,7 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.BatchConsumer;
 import org.mesohub.statistics.Aggregation;
 import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.Workers;
 import org.mesohub.statistics.Workspace;
 
 /** Aggregates a read, then streams the result. At most one {@link #next} is in flight. */
@@ -24,11 +28,15 @@ public final class StatisticsStream {
 
   private static final int KEY_VALUES = 32;
 
+  /** More threads would wait for the scan. */
+  private static final int THREADS = Math.min(4, Runtime.getRuntime().availableProcessors());
+
   private final Vertx vertx;
   private final StatisticsPlan plan;
   private final PreparedRead read;
   private final Workspace workspace;
   private @Nullable Future<Aggregation> aggregated;
+  private @Nullable Future<List<StatisticsRow>> page;
   private volatile @Nullable AnswerStream input;
   private volatile boolean closed;
 
@@ -44,23 +52,37 @@ public final class StatisticsStream {
     this.workspace = workspace;
   }
 
-  /** Encodes the next rows on a worker; at the end there are none. */
+  /**
+   * Encodes the next rows on a worker, while another computes those after them; at the end there
+   * are none.
+   */
   public <T> Future<T> next(Function<List<StatisticsRow>, T> encode) {
-    if (aggregated == null) {
-      aggregated = read.begin().compose(this::aggregate);
-    }
-    int rows = PAGE_VALUES / (KEY_VALUES + plan.request().columns().size());
-    return aggregated.compose(
-        result -> vertx.executeBlocking(() -> encode.apply(result.next(rows)), false));
+    Future<Aggregation> all =
+        aggregated == null ? read.begin().compose(this::aggregate) : aggregated;
+    aggregated = all;
+    int count = PAGE_VALUES / (KEY_VALUES + plan.request().columns().size());
+    return (page == null ? compute(all, count) : page)
+        .compose(
+            rows -> {
+              page = rows.size() < count ? Future.succeededFuture(List.of()) : compute(all, count);
+              return vertx.executeBlocking(() -> encode.apply(rows), false);
+            });
+  }
+
+  private Future<List<StatisticsRow>> compute(Future<Aggregation> all, int count) {
+    return all.compose(result -> vertx.executeBlocking(() -> result.next(count), false));
   }
 
   private Future<Aggregation> aggregate(AnswerStream answer) {
     input = answer;
+    Context context = vertx.getOrCreateContext();
+    var workers =
+        new Workers(task -> context.executeBlocking(Executors.callable(task), false), THREADS);
     var aggregation =
         new Aggregation(
-            plan.request(), answer.header().columns(), plan.stations().items(), workspace);
+            plan.request(), answer.header().columns(), plan.stations().items(), workspace, workers);
     Promise<Void> end = Promise.promise();
-    drain(answer, new Feed(aggregation), end);
+    drain(answer, new Feed(aggregation, null), end);
     return end.future().andThen(done -> answer.close()).map(aggregation);
   }
 
@@ -82,11 +104,25 @@ public final class StatisticsStream {
             end::fail);
   }
 
-  private record Feed(Aggregation aggregation) implements BatchConsumer<Boolean> {
+  /**
+   * @param step what the workers do to each batch first; null for nothing
+   */
+  private record Feed(Aggregation aggregation, @Nullable UnaryOperator<AnswerBatch> step)
+      implements BatchConsumer<Boolean> {
     @Override
     public Boolean apply(AnswerBatch batch) {
-      aggregation.add(batch.rows());
+      UnaryOperator<AnswerBatch> first = step;
+      if (first == null) {
+        aggregation.add(batch.rows());
+      } else {
+        aggregation.add(batch.rows(), () -> first.apply(batch).rows());
+      }
       return true;
+    }
+
+    @Override
+    public Function<AnswerBatch, Boolean> after(UnaryOperator<AnswerBatch> earlier) {
+      return step == null ? new Feed(aggregation, earlier) : compose(earlier);
     }
 
     @Override

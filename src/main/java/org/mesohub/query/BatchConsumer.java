@@ -1,6 +1,8 @@
 package org.mesohub.query;
 
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.mesohub.Internal;
 
 /**
  * An encoder of batches that may have nothing to send for one, as while it aggregates. A stream may
@@ -9,4 +11,14 @@ import java.util.function.Function;
 public interface BatchConsumer<T> extends Function<AnswerBatch, T> {
   /** Whether a result can be dropped. */
   boolean isEmpty(T result);
+
+  /**
+   * A consumer that applies a step to each batch first.
+   *
+   * @param step thread-safe, as a consumer may defer it to other threads
+   */
+  @Internal(shared = true)
+  default Function<AnswerBatch, T> after(UnaryOperator<AnswerBatch> step) {
+    return compose(step);
+  }
 }

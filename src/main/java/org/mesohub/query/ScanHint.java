@@ -35,9 +35,9 @@ public sealed interface ScanHint {
 
   /**
    * Only sums and counts by station and time bucket are needed, in any order. A scan that uses this
-   * has {@link #columns} as its header. Each of its rows stands for rows of one station, bucket
-   * and set of sources, and has the time of one of them. The rows of a federated result may be
-   * those of the {@link #grid} instead.
+   * has {@link #columns} as its header. Each of its rows stands for rows of one station, bucket and
+   * set of sources, and has the time of one of them. The rows of a federated result may be those of
+   * the {@link #grid} instead.
    *
    * @param quantities decimal columns, in the units in which they are summed
    * @param interval identifies the buckets in cache keys

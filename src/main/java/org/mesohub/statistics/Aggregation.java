@@ -1,58 +1,62 @@
 package org.mesohub.statistics;
 
-import java.time.ZoneId;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Spliterator;
-import java.util.Spliterators;
-import java.util.TreeSet;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
-import org.mesohub.statistics.series.PeriodResult;
-import org.mesohub.statistics.series.Series;
-import org.mesohub.statistics.series.SeriesInput;
-import org.mesohub.statistics.series.SummaryStore;
-import org.mesohub.statistics.time.Periods;
-import org.mesohub.statistics.time.ZoneChoice;
+import org.mesohub.query.aggregate.RunBounds;
+import org.mesohub.statistics.series.SharedWorkspace;
 
 /**
  * Computes statistics in two passes. The first takes rows, each station's in time order, and holds
  * one open period per series; finished periods spill. The second reads them back by network,
  * station, variable and time. Used by one thread at a time.
+ *
+ * <p>With {@link Workers}, both passes run on one {@link Partition} of the stations per thread.
+ * Every series still gets its rows in order, so the result does not depend on the threads.
  */
 public final class Aggregation {
-  private static final int STATION_BYTES = 200;
+  /** The most input that is collected for the workers before they run. */
+  private static final long ROUND_BYTES_MAX = 4 << 20;
+
+  private static final int BATCH_BYTES = 1_024;
+  private static final int KEY_BYTES = Long.BYTES + Integer.BYTES;
+  private static final int CELL_BYTES = Long.BYTES + 1;
+  private static final int TEXT_BYTES = 48;
 
   private final StatisticsRequest request;
-  private final Workspace workspace;
-  private final SummaryStore store;
-  private final List<SeriesInput> inputs;
-  private final RemovedValues removed;
-  private final AdjustedPeriods adjusted;
+  private final List<Column> columns;
+  private final SharedWorkspace workspace;
+  private final Workers workers;
+  private final long roundBytesMax;
   private final Map<StationKey, StationFacts> facts = new HashMap<>();
-  private final Map<StationKey, @Nullable Series[]> stations = new HashMap<>();
-  private final Map<Calendar, Periods> calendars = new HashMap<>();
-  private final Deque<Supplier<Iterator<StatisticsRow>>> pending = new ArrayDeque<>();
-  private @Nullable Iterator<StationKey> remaining;
-  private Iterator<StatisticsRow> current = Collections.emptyIterator();
-  private long stateBytes;
+
+  /** Each is made for its first station. */
+  private final @Nullable Partition[] partitions;
+
+  private final List<Input> round = new ArrayList<>();
+  private long roundBytes;
+  private boolean ended;
+  private volatile long removed;
+
+  private static final class Input {
+    final Supplier<ObservationBatch> source;
+    @Nullable ObservationBatch rows;
+
+    Input(Supplier<ObservationBatch> source, @Nullable ObservationBatch rows) {
+      this.source = source;
+      this.rows = rows;
+    }
+  }
 
   /**
    * @param columns those of the result of {@link StatisticsRequest#query}
@@ -63,177 +67,132 @@ public final class Aggregation {
       List<Column> columns,
       List<StationFacts> listed,
       Workspace workspace) {
+    this(request, columns, listed, workspace, Workers.NONE);
+  }
+
+  /** An aggregation that may hold batches until a later call, and fail for them then. */
+  @Internal(shared = true)
+  public Aggregation(
+      StatisticsRequest request,
+      List<Column> columns,
+      List<StationFacts> listed,
+      Workspace workspace,
+      Workers workers) {
     this.request = request;
-    this.workspace = workspace;
-    this.store = new SummaryStore(workspace);
-    var byName = new LinkedHashMap<List<String>, SeriesInput>();
-    for (Subject subject : request.subjects()) {
-      Stream.concat(Stream.of(subject), subject.namesake().stream())
-          .flatMap(one -> SeriesInput.of(request, one, columns).stream())
-          .forEach(input -> byName.putIfAbsent(input.identity(), input));
-    }
-    this.inputs = List.copyOf(byName.values());
-    this.removed =
-        new RemovedValues(
-            columns,
-            column ->
-                request.subjects().stream().anyMatch(one -> one.reads(column))
-                    || inputs.stream().anyMatch(one -> one.readsExtreme(column)),
-            !request.removesValues());
-    this.adjusted = new AdjustedPeriods(columns, inputs);
+    this.columns = columns;
+    this.workspace = new SharedWorkspace(workspace, workers.threads());
+    this.workers = workers;
+    this.roundBytesMax =
+        workers.threads() == 1 ? 0 : Math.min(ROUND_BYTES_MAX, workspace.bufferBytes() / 2);
+    this.partitions = new Partition[workers.threads()];
     listed.forEach(station -> facts.put(station.key(), station));
   }
 
   public void add(ObservationBatch batch) {
-    inputs.forEach(input -> input.read(batch));
-    removed.read(batch);
-    int[] station = batch.station();
-    for (int from = 0, to; from < batch.rows(); from = to) {
-      to = from + 1;
-      while (to < batch.rows() && station[to] == station[from]) {
-        to++;
-      }
-      add(batch.stationAt(from), from, to);
-      if (removed.isPossible()) {
-        removed.add(from, to, periods(batch.stationAt(from)).range());
-      }
-      if (adjusted.isPossible()) {
-        adjusted.add(batch, from, to, periods(batch.stationAt(from)));
-      }
-    }
-    workspace.hold(
-        stateBytes
-            + store.bytes()
-            + adjusted.bytes()
-            + stations.size() * (STATION_BYTES + 4L * inputs.size()));
+    add(new Input(() -> batch, batch), bytes(batch));
   }
 
-  private void add(StationKey station, int from, int to) {
-    @Nullable Series[] all = stations.computeIfAbsent(station, absent -> new Series[inputs.size()]);
-    for (int i = 0; i < all.length; i++) {
-      Series series = all[i];
-      if (series == null) {
-        series = inputs.get(i).open(from, to, () -> periods(station), store);
-        all[i] = series;
-      } else {
-        stateBytes -= series.bytes();
-      }
-      if (series != null) {
-        series.add(from, to);
-        stateBytes += series.bytes();
-      }
+  /**
+   * Adds rows that any of the workers may compute, as those with derived variables.
+   *
+   * @param stored what they are computed from, which is held until then
+   */
+  @Internal(shared = true)
+  public void add(ObservationBatch stored, Supplier<ObservationBatch> computed) {
+    add(new Input(computed, null), 2 * bytes(stored));
+  }
+
+  private void add(Input input, long bytes) {
+    round.add(input);
+    if (roundBytes + bytes > roundBytesMax) {
+      runRound();
+    } else {
+      roundBytes += bytes;
+      workspace.hold(bytes);
     }
   }
 
-  private record Calendar(ZoneId zone, boolean isFallback) {}
+  private static long bytes(ObservationBatch batch) {
+    long bytes = BATCH_BYTES + (long) KEY_BYTES * batch.rows();
+    for (ColumnVector cells : batch.columns()) {
+      bytes += (long) CELL_BYTES * batch.rows();
+      if (cells instanceof ColumnVector.Texts texts) {
+        for (String text : texts.dictionary()) {
+          bytes += TEXT_BYTES + text.length();
+        }
+      }
+    }
+    return bytes;
+  }
 
-  private Periods periods(StationKey station) {
-    StationFacts known = facts.get(station);
-    ZoneChoice choice = request.timing().zone();
-    String listed = known == null ? "" : known.zone();
-    double longitude = known == null ? Double.NaN : known.longitude();
-    return calendars.computeIfAbsent(
-        new Calendar(choice.of(station, listed, longitude), choice.fallsBack(listed, longitude)),
-        key -> request.timing().in(key.zone, key.isFallback));
+  private void runRound() {
+    workers.forEach(
+        round.stream().filter(input -> input.rows == null).toList(),
+        input -> input.rows = input.source.get());
+    for (Input input : round) {
+      ObservationBatch batch = Objects.requireNonNull(input.rows);
+      for (int from = 0, to; from < batch.rows(); from = to) {
+        to = RunBounds.end(batch.station(), from, batch.rows());
+        partition(batch.stationAt(from)).assign(batch, from, to);
+      }
+    }
+    round.clear();
+    workers.forEach(partitions(), Partition::addAssigned);
+    workspace.hold(-roundBytes);
+    roundBytes = 0;
+  }
+
+  /** Consecutive ids, which a scan delivers together, go to different partitions. */
+  private Partition partition(StationKey station) {
+    int number = Math.floorMod(station.station().hashCode(), partitions.length);
+    Partition partition = partitions[number];
+    if (partition == null) {
+      partition = new Partition(request, columns, facts, workspace);
+      partitions[number] = partition;
+    }
+    return partition;
+  }
+
+  private List<Partition> partitions() {
+    return Arrays.stream(partitions).filter(Objects::nonNull).toList();
   }
 
   /** The next result rows, once all input was added; fewer than {@code count} only at the end. */
   public List<StatisticsRow> next(int count) {
-    Iterator<StationKey> keys = remaining == null ? sortedStations() : remaining;
-    remaining = keys;
+    if (!ended) {
+      end();
+    }
+    List<Partition> all = partitions();
     var rows = new ArrayList<StatisticsRow>();
     while (rows.size() < count) {
-      if (current.hasNext()) {
-        rows.add(current.next());
-      } else if (!pending.isEmpty()) {
-        current = pending.remove().get();
-      } else if (keys.hasNext()) {
-        enqueue(keys.next());
-      } else {
+      Partition first = null;
+      for (Partition partition : all) {
+        if (partition.needsRows()) {
+          workers.forEach(all, one -> one.computeRows(count));
+        }
+        first = partition.precedes(first) ? partition : first;
+      }
+      if (first == null) {
         break;
       }
+      first.takeStation(rows, count);
     }
     return rows;
+  }
+
+  private void end() {
+    ended = true;
+    runRound();
+    if (request.listsEmpty()) {
+      facts.keySet().forEach(station -> partition(station).list(station));
+    }
+    workers.forEach(partitions(), Partition::end);
+    removed = partitions().stream().mapToLong(Partition::removedValues).sum();
   }
 
   /** The values in the range that failed a check and were left out; valid after {@link #next}. */
   @Internal(shared = true)
   public long removedValues() {
-    return removed.count() + inputs.stream().mapToLong(SeriesInput::removed).sum();
-  }
-
-  private Iterator<StationKey> sortedStations() {
-    stations.values().stream()
-        .flatMap(Arrays::stream)
-        .filter(Objects::nonNull)
-        .forEach(Series::end);
-    var keys = new TreeSet<>(stations.keySet());
-    for (StationKey listed : facts.keySet()) {
-      if (request.subjects().stream().anyMatch(subject -> isExpected(listed, subject))) {
-        periods(listed); // a missing zone must fail before the first row
-        keys.add(listed);
-      }
-    }
-    return keys.iterator();
-  }
-
-  /** Whether a station is listed even if it has no values in the range. */
-  private boolean isExpected(StationKey station, Subject subject) {
-    StationFacts known = facts.get(station);
-    return request.listsEmpty()
-        && known != null
-        && !Collections.disjoint(known.variables(), subject.variables());
-  }
-
-  private void enqueue(StationKey station) {
-    @Nullable Series[] all = stations.remove(station);
-    var found = new HashSet<String>();
-    for (int i = 0; all != null && i < all.length; i++) {
-      Series series = all[i];
-      SeriesInput input = inputs.get(i);
-      if (series != null && !(series.hasOnlyExtremes() && hasValues(all, input.subject()))) {
-        found.add(input.subject().variable());
-        int index = i;
-        pending.add(
-            () -> rows(station, input.name(), series.unit(), results(station, index, series)));
-      }
-    }
-    for (Subject subject : request.subjects()) {
-      if (isExpected(station, subject) && found.add(subject.variable())) {
-        pending.add(() -> rows(station, subject.label(), "", Collections.emptyIterator()));
-      }
-    }
-  }
-
-  private Iterator<PeriodResult> results(StationKey station, int input, Series series) {
-    Iterator<PeriodResult> results = series.finish();
-    return !adjusted.isPossible()
-        ? results
-        : StreamSupport.stream(
-                Spliterators.spliteratorUnknownSize(results, Spliterator.ORDERED), false)
-            .map(
-                one ->
-                    adjusted.has(station, input, one.period())
-                        ? new PeriodResult(
-                            one.period(),
-                            one.values(),
-                            one.coverage(),
-                            AdjustedPeriods.marked(one.basis()))
-                        : one)
-            .iterator();
-  }
-
-  /** Whether some series of a station has values of the subject itself. */
-  private boolean hasValues(@Nullable Series[] all, Subject subject) {
-    return IntStream.range(0, all.length)
-        .filter(i -> inputs.get(i).subject().variable().equals(subject.variable()))
-        .mapToObj(i -> all[i])
-        .anyMatch(series -> series != null && !series.hasOnlyExtremes());
-  }
-
-  private Iterator<StatisticsRow> rows(
-      StationKey station, String variable, String unit, Iterator<PeriodResult> results) {
-    var rows = new PeriodRows(request, station, periods(station), variable, unit, results);
-    return request.isNormals() ? Normals.of(rows, request.minCoverage()).iterator() : rows;
+    return removed;
   }
 }

@@ -4,6 +4,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.mesohub.Internal;
 
 /** The kinds of statistics. */
 public enum Measure {
@@ -49,7 +50,8 @@ public enum Measure {
   }
 
   /** Whether it is computed from extremes. */
-  boolean needsExtremes() {
+  @Internal
+  public boolean needsExtremes() {
     return switch (this) {
       case MIN, MAX, MIN_TIME, MAX_TIME, MEAN_MIN, MEAN_MAX, HDD, CDD, GDD -> true;
       default -> false;

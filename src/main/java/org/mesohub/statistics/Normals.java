@@ -1,13 +1,12 @@
 package org.mesohub.statistics;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.series.Digits;
@@ -27,6 +26,10 @@ final class Normals {
           new Statistic("record_max", Measure.MAX, 0),
           new Statistic("record_max_time", Measure.MAX_TIME, 0),
           new Statistic("years", Measure.COUNT, 0));
+
+  private static final Comparator<String> LABEL_ORDER =
+      Comparator.<String>comparingInt(Periods.SEASONS::indexOf)
+          .thenComparing(Comparator.naturalOrder());
 
   private final StatisticsRow first;
   private final int width;
@@ -68,10 +71,7 @@ final class Normals {
    * @param rows all periods of one series, empty ones too, with the values of {@link #inputs}
    */
   static List<StatisticsRow> of(Iterator<StatisticsRow> rows, double minCoverage) {
-    var byLabel =
-        new TreeMap<String, Normals>(
-            Comparator.<String>comparingInt(Periods.SEASONS::indexOf)
-                .thenComparing(Comparator.naturalOrder()));
+    var byLabel = new HashMap<String, Normals>();
     rows.forEachRemaining(
         row -> {
           String label = row.period().length() > 4 ? row.period().substring(5) : "year";
@@ -79,6 +79,7 @@ final class Normals {
         });
     return byLabel.entrySet().stream()
         .filter(entry -> hasExtreme(entry.getValue().min, entry.getValue().max))
+        .sorted(Map.Entry.comparingByKey(LABEL_ORDER))
         .map(entry -> entry.getValue().row(entry.getKey()))
         .toList();
   }
@@ -131,11 +132,12 @@ final class Normals {
   }
 
   private StatisticsRow row(String label) {
-    double[] values =
-        DoubleStream.concat(
-                IntStream.range(0, width).mapToDouble(i -> Digits.round(sums[i] / counts[i])),
-                DoubleStream.of(min, minTime, max, maxTime, years))
-            .toArray();
+    var values = new double[width + RECORDS.size()];
+    for (int i = 0; i < width; i++) {
+      values[i] = Digits.round(sums[i] / counts[i]);
+    }
+    System.arraycopy(
+        new double[] {min, minTime, max, maxTime, years}, 0, values, width, RECORDS.size());
     String basis = String.join(" ", bases).strip();
     return new StatisticsRow(
         first.station(),

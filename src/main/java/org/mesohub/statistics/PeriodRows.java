@@ -2,6 +2,7 @@ package org.mesohub.statistics;
 
 import java.util.Iterator;
 import java.util.NoSuchElementException;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
@@ -15,7 +16,7 @@ final class PeriodRows implements Iterator<StatisticsRow> {
   private final Periods periods;
   private final String variable;
   private final String unit;
-  private final Iterator<PeriodResult> results;
+  private final Supplier<@Nullable PeriodResult> results;
   private final double[] nothing;
   private final boolean listsEmpty;
   private final double minCoverage;
@@ -30,7 +31,7 @@ final class PeriodRows implements Iterator<StatisticsRow> {
       Periods periods,
       String variable,
       String unit,
-      Iterator<PeriodResult> results) {
+      Supplier<@Nullable PeriodResult> results) {
     this.station = station;
     this.periods = periods;
     this.variable = variable;
@@ -48,7 +49,7 @@ final class PeriodRows implements Iterator<StatisticsRow> {
 
   private void advance() {
     do {
-      ahead = results.hasNext() ? results.next() : null;
+      ahead = results.get();
     } while (ahead != null && !listsEmpty && ahead.coverage() < minCoverage);
   }
 

@@ -191,7 +191,22 @@ public final class StatisticsRequest {
 
   /** Whether some requested statistic is of a kind. */
   public boolean has(Predicate<Measure> kind) {
-    return statistics.stream().map(Statistic::measure).anyMatch(kind);
+    return has(statistics, kind);
+  }
+
+  /** Whether some of the {@link #computed} statistics is of a kind. */
+  @Internal
+  public boolean computes(Predicate<Measure> kind) {
+    return has(computed, kind);
+  }
+
+  private static boolean has(List<Statistic> some, Predicate<Measure> kind) {
+    for (Statistic statistic : some) {
+      if (kind.test(statistic.measure())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The rows to aggregate, with a margin for values over an interval, counters and cadences. */
@@ -243,9 +258,7 @@ public final class StatisticsRequest {
   /** The variables that give the extremes of a subject's summaries; empty if none is needed. */
   @Internal
   public List<String> extremes(Subject subject) {
-    return computed.stream().anyMatch(one -> one.measure().needsExtremes())
-        ? Subject.extremes(subject.variable())
-        : List.of();
+    return computes(Measure::needsExtremes) ? Subject.extremes(subject.variable()) : List.of();
   }
 
   /** The rows that make the result depend on the clock, without conditions; null if none can. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ForkJoinPool;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
@@ -30,6 +31,7 @@ final class Observations {
   final List<StationFacts> stations = new ArrayList<>();
   int batchRows = 50;
   long bufferBytes = 1 << 20;
+  int threads = 1;
   boolean byStation;
   long heldMax;
   int spills;
@@ -83,7 +85,8 @@ final class Observations {
             .toList();
     List<Column> columns =
         rows.stream().flatMap(row -> row.cells.keySet().stream()).distinct().toList();
-    var aggregation = new Aggregation(request, columns, stations, new Heap());
+    var workers = new Workers(ForkJoinPool.commonPool(), threads);
+    var aggregation = new Aggregation(request, columns, stations, new Heap(), workers);
     for (int from = 0; from < sorted.size(); from += batchRows) {
       aggregation.add(
           batch(columns, sorted.subList(from, Math.min(sorted.size(), from + batchRows))));

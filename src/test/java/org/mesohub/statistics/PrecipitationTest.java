@@ -45,6 +45,7 @@ class PrecipitationTest {
     }
     data.batchRows = 1 + random.nextInt(99);
     data.bufferBytes = random.nextInt(999);
+    data.threads = 1 + data.batchRows % 2;
     return random;
   }
 

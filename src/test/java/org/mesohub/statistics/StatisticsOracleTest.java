@@ -55,6 +55,7 @@ class StatisticsOracleTest {
     data.batchRows = 1 + random.nextInt(300);
     data.bufferBytes = 1 << random.nextInt(16);
     data.byStation = random.nextBoolean();
+    data.threads = 1 + data.batchRows % 4;
     var groups = new TreeMap<String, List<Sample>>();
     for (String id : List.of("A", "B")) {
       var station = new StationKey("n", id);

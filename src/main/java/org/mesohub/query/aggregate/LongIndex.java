@@ -43,6 +43,11 @@ final class LongIndex {
     }
   }
 
+  void clear() {
+    Arrays.fill(slots, 0);
+    size = 0;
+  }
+
   long key(int number) {
     return keys[number];
   }

@@ -28,7 +28,7 @@ public final class RunBounds {
       return to;
     }
     double steps = (double) (last - times[from]) / (double) (times[from + 1] - times[from]);
-    int guess = from + (int) Math.min(steps, to - from - 2);
+    int guess = from + Math.max(0, Math.min((int) steps, to - from - 2));
     // Invariant: times[low] <= last < times[high].
     int low = times[guess] <= last ? guess : from;
     int high = times[guess + 1] > last ? guess + 1 : to - 1;

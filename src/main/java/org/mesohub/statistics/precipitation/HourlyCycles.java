@@ -37,7 +37,9 @@ final class HourlyCycles implements ReportDecoder {
 
   @Override
   public void finish() {
-    emit(Long.MAX_VALUE);
+    if (reports.size() > 0) {
+      emit(Long.MAX_VALUE);
+    }
   }
 
   /** Emits the cycles that a report at {@code next} cannot belong to. */

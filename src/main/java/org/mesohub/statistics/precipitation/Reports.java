@@ -127,25 +127,41 @@ public final class Reports {
   }
 
   public void read(ObservationBatch batch) {
+    begin(batch);
+    convert(0, batch.rows());
+  }
+
+  /** As {@link #read}, but a row has its {@link #millimetres} only after {@link #convert}. */
+  @Internal
+  public void begin(ObservationBatch batch) {
     vectors = batch.columns();
     times = batch.timeMicros();
     for (int kind = 0; kind < millimetres.length; kind++) {
       if (millimetres[kind].length < batch.rows()) {
         millimetres[kind] = new double[batch.rows()];
       }
-      Arrays.fill(millimetres[kind], 0, batch.rows(), Double.NaN);
-    }
-    stored.forEach(column -> convert(column, batch.rows()));
-    if (metarPosition >= 0) {
-      judgeDryHours((ColumnVector.Texts) vectors.get(metarPosition), batch.rows());
     }
   }
 
-  private void convert(Stored column, int rows) {
+  /** Reads the rows {@code from} to {@code to - 1} of the batch. */
+  @Internal
+  public void convert(int from, int to) {
+    for (double[] ofKind : millimetres) {
+      Arrays.fill(ofKind, from, to, Double.NaN);
+    }
+    for (Stored column : stored) {
+      convert(column, from, to);
+    }
+    if (metarPosition >= 0) {
+      judgeDryHours((ColumnVector.Texts) vectors.get(metarPosition), from, to);
+    }
+  }
+
+  private void convert(Stored column, int from, int to) {
     ColumnVector cells = vectors.get(column.position);
     byte[] states = cells.states();
     double[] out = millimetres[column.kind];
-    for (int row = 0; row < rows; row++) {
+    for (int row = from; row < to; row++) {
       if (states[row] >= 0 && Double.isNaN(out[row]) && !hasUnknownPeriod(column, row)) {
         double value =
             cells instanceof ColumnVector.Decimals decimals
@@ -157,9 +173,9 @@ public final class Reports {
   }
 
   /** The text decides whether an hour without an amount, or with zero, was dry. */
-  private void judgeDryHours(ColumnVector.Texts metars, int rows) {
+  private void judgeDryHours(ColumnVector.Texts metars, int from, int to) {
     double[] hourly = millimetres[metarKind];
-    for (int row = 0; row < rows; row++) {
+    for (int row = from; row < to; row++) {
       if (metars.isPresent(row) && (Double.isNaN(hourly[row]) || hourly[row] == 0)) {
         String report = metars.dictionary()[metars.codes()[row]];
         boolean dry = hourly[row] == 0 ? DryReports.allowsZero(report) : DryReports.isDry(report);

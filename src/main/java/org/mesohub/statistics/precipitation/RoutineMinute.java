@@ -1,8 +1,5 @@
 package org.mesohub.statistics.precipitation;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.IntStream;
 import org.mesohub.statistics.time.Micros;
 
 /**
@@ -18,53 +15,70 @@ final class RoutineMinute {
   private static final double FREQUENT = 0.6;
   private static final int CERTAIN = 4;
 
+  /** The bits of the minutes 51 to 59. */
+  private static final long BEFORE_THE_HOUR = (1L << 60) - (1L << 51);
+
   /** Reports by minute from 1 to 60; earlier days count less. */
   private final float[] weights = new float[61];
+
+  /** A bit for each minute that has a weight. */
+  private long weighted;
 
   private int minute = 60;
   private boolean restarts;
   private boolean single;
 
+  /** Takes at least one report. */
   void learn(ReportQueue reports) {
-    for (int m = 1; m <= 60; m++) {
+    for (long rest = weighted; rest != 0; rest &= rest - 1) {
+      int m = Long.numberOfTrailingZeros(rest);
+      weighted &= weights[m] < 0.1f ? ~(1L << m) : -1;
       weights[m] = weights[m] < 0.1f ? 0 : weights[m] / 4;
     }
     int falls = 0;
-    for (int i = 0; i < reports.size(); i++) {
-      weights[1 + Math.floorMod(Math.floorDiv(reports.time(i), Micros.MINUTE) - 1, 60)]++;
+    for (int i = 0, m = 0; i < reports.size(); i++) {
+      if (i == 0 || reports.time(i) - reports.time(i - 1) != Micros.HOUR) {
+        m = 1 + Math.floorMod(Math.floorDiv(reports.time(i), Micros.MINUTE) - 1, 60);
+        weighted |= 1L << m;
+      }
+      weights[m]++;
       falls += falls(reports, i) ? 1 : 0;
     }
-    List<Integer> candidates = candidates();
-    single = candidates.size() == 1;
+    long candidates = candidates();
+    single = Long.bitCount(candidates) == 1;
     int fewest = Integer.MAX_VALUE;
-    for (int candidate : candidates) {
-      int inside = fallsInsideCycles(reports, candidate);
-      if (inside < fewest && (candidate >= USUAL || candidates.get(0) < USUAL)) {
+    for (long rest = candidates; rest != 0; rest ^= Long.highestOneBit(rest)) {
+      int candidate = last(rest);
+      int inside = falls == 0 ? 0 : fallsInsideCycles(reports, candidate);
+      if (inside < fewest && (candidate >= USUAL || last(candidates) < USUAL)) {
         fewest = inside;
         minute = candidate;
       }
     }
     restarts = 3 * fewest <= falls || (single && fewest == 1);
-    minute = restarts ? minute : candidates.get(0);
+    minute = restarts ? minute : last(candidates);
   }
 
-  /** Descending. */
-  private List<Integer> candidates() {
+  /** A bit for each minute. */
+  private long candidates() {
     float most = 0;
-    for (float weight : weights) {
-      most = Math.max(most, weight);
+    for (long rest = weighted; rest != 0; rest &= rest - 1) {
+      most = Math.max(most, weights[Long.numberOfTrailingZeros(rest)]);
     }
-    var candidates = new ArrayList<Integer>();
-    for (int m = 60; m >= 1; m--) {
-      if (weights[m] >= FREQUENT * most) {
-        candidates.add(m);
+    long candidates = 0;
+    for (long rest = weighted; rest != 0; rest &= rest - 1) {
+      if (weights[Long.numberOfTrailingZeros(rest)] >= FREQUENT * most) {
+        candidates |= Long.lowestOneBit(rest);
       }
     }
     // In a few hours, two special reports at one minute prove nothing.
-    if (most < CERTAIN && candidates.get(0) < USUAL) {
-      IntStream.range(51, 60).filter(m -> weights[m] > 0).forEach(m -> candidates.add(0, m));
-    }
-    return candidates;
+    return most < CERTAIN && last(candidates) < USUAL
+        ? candidates | (weighted & BEFORE_THE_HOUR)
+        : candidates;
+  }
+
+  private static int last(long minutes) {
+    return Long.SIZE - 1 - Long.numberOfLeadingZeros(minutes);
   }
 
   private static boolean falls(ReportQueue reports, int i) {

@@ -9,6 +9,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.query.GaugeRules;
+import org.mesohub.query.VariableNames;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
@@ -26,6 +27,8 @@ final class AmountInput implements SeriesInput {
   private final Subject subject;
   final TableDates dates;
   private final int rulesPosition;
+  private final List<String> kindNames;
+  private final boolean needsReportMaxima;
   private ColumnVector.@Nullable Texts rules;
   private long removed;
 
@@ -35,6 +38,9 @@ final class AmountInput implements SeriesInput {
     this.reports = new Reports(header, subject::matches, subject.amountUnit());
     this.dates = new TableDates(header);
     this.rulesPosition = header.indexOf(GaugeRules.COLUMN);
+    this.kindNames = reports.kinds().stream().map(VariableNames::of).toList();
+    this.needsReportMaxima =
+        !subject.isAllPrecipitation() && request.computes(AmountInput::isMaximum);
   }
 
   @Override
@@ -54,9 +60,14 @@ final class AmountInput implements SeriesInput {
 
   @Override
   public void read(ObservationBatch batch) {
-    reports.read(batch);
+    reports.begin(batch);
     dates.read(batch);
     rules = rulesPosition < 0 ? null : (ColumnVector.Texts) batch.columns().get(rulesPosition);
+  }
+
+  @Override
+  public void select(int from, int to) {
+    reports.convert(from, to);
   }
 
   /** A cell of {@link GaugeRules#COLUMN} in the current batch; empty for none. */
@@ -74,8 +85,12 @@ final class AmountInput implements SeriesInput {
 
   /** The maximum of a named variable is its greatest report, as it is without totals. */
   boolean needsReportMaxima() {
-    return !subject.isAllPrecipitation()
-        && request.computed().stream().anyMatch(one -> isMaximum(one.measure()));
+    return needsReportMaxima;
+  }
+
+  /** The variable of a kind of report in results. */
+  String kindName(int kind) {
+    return kindNames.get(kind);
   }
 
   static boolean isMaximum(Measure measure) {

@@ -2,18 +2,16 @@ package org.mesohub.statistics.series;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
-import org.mesohub.query.VariableNames;
 import org.mesohub.statistics.Measure;
+import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.statistics.precipitation.Gauge;
@@ -163,7 +161,7 @@ final class AmountSeries implements Series {
   }
 
   @Override
-  public Iterator<PeriodResult> finish() {
+  public Supplier<@Nullable PeriodResult> finish() {
     Supplier<@Nullable Summary> totals;
     if (direct == null) {
       totals = reconciled();
@@ -172,10 +170,10 @@ final class AmountSeries implements Series {
       totals = log.read();
     }
     Units.Conversion conversion = Units.conversion(input.subject().amountUnit(), unit());
-    return Stream.generate(totals)
-        .takeWhile(Objects::nonNull)
-        .map(one -> result(new PeriodTotals.Total(Objects.requireNonNull(one)), conversion))
-        .iterator();
+    return () -> {
+      Summary next = totals.get();
+      return next == null ? null : result(new PeriodTotals.Total(next), conversion);
+    };
   }
 
   private Supplier<@Nullable Summary> reconciled() {
@@ -208,13 +206,13 @@ final class AmountSeries implements Series {
     Summary summary = total.summary();
     TimeRange period = periods.closed(summary.period(), summary.first(), summary.last());
     Maximum report = greatestReport(summary.period());
+    List<Statistic> statistics = input.request.computed();
+    var values = new double[statistics.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = value(statistics.get(i).measure(), total, report, conversion);
+    }
     return new PeriodResult(
-        period,
-        input.request.computed().stream()
-            .mapToDouble(one -> value(one.measure(), total, report, conversion))
-            .toArray(),
-        total.coverage(period, periods),
-        VariableNames.of(kinds.get(total.kind())));
+        period, values, total.coverage(period, periods), input.kindName(total.kind()));
   }
 
   private @Nullable Maximum greatestReport(TimeRange period) {

@@ -59,22 +59,28 @@ final class DailyExtremes {
     }
   }
 
-  /** A sample is both; a report of extremes may lack one, which is NaN. */
-  void add(long time, double low, double high) {
+  /** Makes the day of a time the open one, and returns its end. */
+  long open(long time) {
     if (time >= dayEnd) {
       endDay();
       dayEnd = periods.day(time).toMicros();
-      min = low;
-      max = high;
+      min = Double.NaN;
+      max = Double.NaN;
     }
-    reports++;
+    return dayEnd;
+  }
+
+  /** The extremes of some reports of one day; either may be NaN. */
+  void add(long time, double low, double high, int count) {
+    open(time);
+    reports += count;
     min = low < min || Double.isNaN(min) ? low : min;
     max = high > max || Double.isNaN(max) ? high : max;
   }
 
   /** A summary may lack any of its values, which are NaN. */
   void addSummary(long time, double low, double average, double high) {
-    add(time, low, high);
+    add(time, low, high, 1);
     mean = average;
   }
 

@@ -1,7 +1,7 @@
 package org.mesohub.statistics.series;
 
-import java.util.Iterator;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
@@ -66,7 +66,7 @@ final class DatedSeries implements Series {
   }
 
   @Override
-  public Iterator<PeriodResult> finish() {
+  public Supplier<@Nullable PeriodResult> finish() {
     return byDate != null && certain ? byDate.finish() : byTime.finish();
   }
 }

@@ -76,6 +76,10 @@ final class QuantityCells {
     converted.clear();
   }
 
+  int rows() {
+    return batch.rows();
+  }
+
   long[] times() {
     return batch.timeMicros();
   }

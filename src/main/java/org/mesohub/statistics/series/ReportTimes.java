@@ -41,6 +41,21 @@ final class ReportTimes {
     last = time;
   }
 
+  /** Takes each run of equal gaps at once. */
+  void add(Samples samples) {
+    long[] times = samples.times;
+    for (int i = 0, size = samples.size; i < size; ) {
+      add(times[i++]);
+      int start = i;
+      for (long step = count > 1 ? gap : -1; i < size && times[i] - times[i - 1] == step; ) {
+        i++;
+      }
+      count += i - start;
+      repeats += i - start;
+      last = times[i - 1];
+    }
+  }
+
   /** A value whose gap to the one before lies in no period, but shows the cadence. */
   void addOutside(long time) {
     long before = Math.max(last, lastOutside);

@@ -2,7 +2,11 @@ package org.mesohub.statistics.series;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Compass;
 import org.mesohub.statistics.WindRose;
 
 /**
@@ -33,14 +37,25 @@ final class RoseCounts {
   /** Fewer reports show no step but the usual one of 10 degrees. */
   private static final int REPORTS_MIN = 8;
 
+  /** The first slot of each step's multiples, then the first of the sectors. */
+  private static final int[] FIRST_SLOTS = new int[STEPS.size() + 1];
+
+  static {
+    for (int i = 0; i < STEPS.size(); i++) {
+      FIRST_SLOTS[i + 1] = FIRST_SLOTS[i] + STEPS.get(i).multiples();
+    }
+  }
+
+  /** By number of sectors: the {@link #slots} of the whole degrees from 0 to 360. */
+  private static final Map<Integer, int[][]> WHOLE_DEGREES = new ConcurrentHashMap<>();
+
   private final WindRose rose;
   private final int classes;
+  private final double[] speeds;
+  private final int[][] wholeDegrees;
 
-  /** By step: the reports on each of its multiples, by speed class. */
-  private final int[][] onStep = new int[STEPS.size()][];
-
-  /** By step, and last for no step: the other reports, by cell. */
-  private final int[][] offStep;
+  /** By slot and speed class. */
+  private final int[] counts;
 
   private long reports;
   private double @Nullable [] cells;
@@ -48,54 +63,98 @@ final class RoseCounts {
   RoseCounts(WindRose rose) {
     this.rose = rose;
     this.classes = rose.cells() / rose.sectors();
-    this.offStep = new int[STEPS.size() + 1][rose.cells()];
-    Arrays.setAll(onStep, i -> new int[STEPS.get(i).multiples() * classes]);
+    this.speeds = rose.speeds().stream().mapToDouble(Double::doubleValue).toArray();
+    this.wholeDegrees =
+        WHOLE_DEGREES.computeIfAbsent(
+            rose.sectors(),
+            sectors ->
+                IntStream.rangeClosed(0, 360)
+                    .mapToObj(degrees -> slots(degrees, sectors))
+                    .toArray(int[][]::new));
+    this.counts = new int[sectorSlots(STEPS.size() + 1, rose.sectors()) * classes];
   }
 
-  void add(double degrees, double speed) {
-    int cell = rose.cell(degrees, speed);
-    for (int i = 0; i < onStep.length; i++) {
+  /**
+   * Where a direction is counted if the reports have each of the steps, and last if they have none:
+   * with its multiple of the step, or else with its sector.
+   */
+  private static int[] slots(double degrees, int sectors) {
+    var slots = new int[STEPS.size() + 1];
+    int sector = Compass.sector(degrees, sectors);
+    for (int i = 0; i < slots.length; i++) {
+      slots[i] = sectorSlots(i, sectors) + sector;
+    }
+    for (int i = 0; i < STEPS.size(); i++) {
       Step step = STEPS.get(i);
       long multiple = Math.round(degrees / step.degrees);
       if (Math.abs(degrees - multiple * step.degrees) <= step.tolerance) {
-        onStep[i][Math.floorMod(multiple, step.multiples()) * classes + cell % classes]++;
-      } else {
-        offStep[i][cell]++;
+        slots[i] = FIRST_SLOTS[i] + Math.floorMod(multiple, step.multiples());
       }
     }
-    offStep[onStep.length][cell]++;
-    reports++;
-    cells = null;
+    return slots;
   }
 
-  /** The reports in a {@link WindRose#cell}, which may be a fraction. */
+  private static int sectorSlots(int step, int sectors) {
+    return FIRST_SLOTS[STEPS.size()] + step * sectors;
+  }
+
+  /** A speed on a border belongs to the faster class, and NaN to the first. */
+  void add(double degrees, double speed) {
+    int speedClass = 0;
+    if (classes > 1) {
+      double shown = Digits.round(speed);
+      for (double limit : speeds) {
+        speedClass += shown >= limit ? 1 : 0;
+      }
+    }
+    int whole = (int) degrees;
+    boolean isListed = whole == degrees && whole >= 0 && whole < wholeDegrees.length;
+    for (int slot : isListed ? wholeDegrees[whole] : slots(degrees, rose.sectors())) {
+      counts[slot * classes + speedClass]++;
+    }
+    reports++;
+  }
+
+  /** The reports in a {@link WindRose#cell}, which may be a fraction. After the last report. */
   double count(int cell) {
     if (cells == null) {
       int step = step();
-      cells = Arrays.stream(offStep[step]).asDoubleStream().toArray();
-      if (step < onStep.length) {
-        spread(STEPS.get(step), onStep[step], cells);
+      int first = sectorSlots(step, rose.sectors()) * classes;
+      cells = new double[rose.cells()];
+      for (int i = 0; i < cells.length; i++) {
+        cells[i] = counts[first + i];
+      }
+      if (step < STEPS.size()) {
+        spread(STEPS.get(step), onStep(step), cells);
       }
     }
     return cells[cell];
   }
 
+  /** The reports on each multiple of a step, by speed class. */
+  private int[] onStep(int step) {
+    return Arrays.copyOfRange(counts, FIRST_SLOTS[step] * classes, FIRST_SLOTS[step + 1] * classes);
+  }
+
   /** The position of the reports' step, or the number of steps if they show none. */
   private int step() {
-    for (int i = 0; i < onStep.length && reports >= REPORTS_MIN; i++) {
-      if (Arrays.stream(onStep[i]).sum() >= SHARE_MIN * reports) {
+    for (int i = 0; i < STEPS.size() && reports >= REPORTS_MIN; i++) {
+      if (Arrays.stream(onStep(i)).sum() >= SHARE_MIN * reports) {
         return i;
       }
     }
     // METARs may be mixed with finer reports.
-    return 2L * Arrays.stream(onStep[0]).sum() > reports ? 0 : onStep.length;
+    return 2L * Arrays.stream(onStep(0)).sum() > reports ? 0 : STEPS.size();
   }
 
-  private void spread(Step step, int[] counts, double[] into) {
+  private void spread(Step step, int[] onStep, double[] into) {
     double width = 360.0 / rose.sectors();
     // Eight compass points in 16 sectors stay whole: each is the centre of a sector.
     double span = step.degrees % width == 0 ? width : step.degrees;
-    for (int at = 0; at < counts.length; at++) {
+    for (int at = 0; at < onStep.length; at++) {
+      if (onStep[at] == 0) {
+        continue;
+      }
       int multiple = at / classes;
       // Measured from the anticlockwise border of sector 0.
       double from = multiple * step.degrees + (width - span) / 2;
@@ -103,25 +162,18 @@ final class RoseCounts {
         double overlap =
             Math.min(from + span, (sector + 1) * width) - Math.max(from, sector * width);
         into[Math.floorMod(sector, rose.sectors()) * classes + at % classes] +=
-            counts[at] * overlap / span;
+            onStep[at] * overlap / span;
       }
     }
   }
 
   void clear() {
-    if (reports > 0) {
-      Arrays.stream(onStep).forEach(counts -> Arrays.fill(counts, 0));
-      Arrays.stream(offStep).forEach(counts -> Arrays.fill(counts, 0));
-    }
+    Arrays.fill(counts, 0);
     reports = 0;
     cells = null;
   }
 
   long bytes() {
-    long counts = (offStep.length + 2L) * rose.cells();
-    for (int[] multiples : onStep) {
-      counts += multiples.length;
-    }
-    return Integer.BYTES * counts;
+    return Integer.BYTES * (counts.length + 2L * rose.cells());
   }
 }

@@ -19,7 +19,9 @@ final class Scalars {
   private final @Nullable Trace storedTrace;
   private final @Nullable Trace shownTrace;
   private final Sums exact;
-  private @Nullable Percentiles percentiles;
+  private final @Nullable Percentiles percentiles;
+  private final boolean needsSum;
+  private final boolean needsMoments;
   private long count;
   private double min = Double.NaN;
   private double max = Double.NaN;
@@ -38,11 +40,45 @@ final class Scalars {
     this.shownTrace = Trace.of(variable, unit);
     this.exact = Sums.of(Column.decimal(variable, 0, storedUnit), 0);
     this.percentiles = request.has(one -> one == Measure.PERCENTILE) ? new Percentiles() : null;
+    this.needsSum = request.computes(one -> one == Measure.MEAN || one == Measure.SUM);
+    this.needsMoments = request.has(one -> one == Measure.STD);
   }
 
   /** Makes sum and mean exact; to be called for all values or for none. */
   void addToSum(ColumnVector.Decimals cells, int from, int to) {
-    exact.add(0, cells.states(), cells.unscaled(), from, to);
+    if (needsSum) {
+      exact.add(0, cells.states(), cells.unscaled(), from, to);
+    }
+  }
+
+  /** Whether {@link #add(Samples)} reads the values, and not only their number. */
+  boolean needsValues() {
+    return needsMoments || percentiles != null;
+  }
+
+  /** Adds values that are also {@link #addToSum added to the sum}, but not to the extremes. */
+  void add(Samples samples) {
+    if (needsMoments) {
+      addMoments(samples.amounts, samples.size);
+    }
+    for (int i = 0; percentiles != null && i < samples.size; i++) {
+      percentiles.add(samples.values[i]);
+    }
+    count += samples.size;
+  }
+
+  private void addMoments(double[] amounts, int size) {
+    double first = count == 0 ? amounts[0] : origin;
+    double sum = deviations;
+    double sumOfSquares = squares;
+    for (int i = 0; i < size; i++) {
+      double deviation = amounts[i] - first;
+      sum += deviation;
+      sumOfSquares += deviation * deviation;
+    }
+    origin = first;
+    deviations = sum;
+    squares = sumOfSquares;
   }
 
   void add(long time, double value) {
@@ -50,12 +86,16 @@ final class Scalars {
     if (count++ == 0) {
       origin = amount;
     }
-    addExtremes(time, value, value);
+    addExtremes(time, value, time, value);
     deviations += amount - origin;
     squares += (amount - origin) * (amount - origin);
     if (percentiles != null) {
       percentiles.add(value);
     }
+  }
+
+  boolean hasTraces() {
+    return storedTrace != null;
   }
 
   /** A stored value, with a trace as zero. */
@@ -74,14 +114,14 @@ final class Scalars {
   }
 
   /** Candidates for the extremes alone; either may be NaN. */
-  void addExtremes(long time, double low, double high) {
+  void addExtremes(long lowTime, double low, long highTime, double high) {
     if (low < min || Double.isNaN(min)) {
       min = low;
-      minTime = time;
+      minTime = lowTime;
     }
     if (high > max || Double.isNaN(max)) {
       max = high;
-      maxTime = time;
+      maxTime = highTime;
     }
   }
 
@@ -128,7 +168,9 @@ final class Scalars {
     deviations = 0;
     squares = 0;
     exact.clear();
-    percentiles = percentiles == null ? null : new Percentiles();
+    if (percentiles != null) {
+      percentiles.clear();
+    }
   }
 
   long bytes() {

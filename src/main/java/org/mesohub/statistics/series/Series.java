@@ -1,6 +1,7 @@
 package org.mesohub.statistics.series;
 
-import java.util.Iterator;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One variable at one station. */
 public interface Series {
@@ -21,6 +22,6 @@ public interface Series {
   /** Processes the rows that are held back. Once, after the last row of all stations. */
   default void end() {}
 
-  /** The periods that have values, in time order. Once, after {@link #end}. */
-  Iterator<PeriodResult> finish();
+  /** Supplies the periods that have values, in time order, then null. Once, after {@link #end}. */
+  Supplier<@Nullable PeriodResult> finish();
 }

@@ -32,6 +32,9 @@ public interface SeriesInput {
 
   void read(ObservationBatch batch);
 
+  /** Announces the rows of the batch that {@link #open} and {@link Series#add} get next. */
+  default void select(int from, int to) {}
+
   /** Whether a column holds the extremes of its summaries. */
   default boolean readsExtreme(Column column) {
     return false;

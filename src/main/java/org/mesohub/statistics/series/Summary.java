@@ -1,7 +1,6 @@
 package org.mesohub.statistics.series;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.mesohub.observation.TimeRange;
 
 /**
@@ -39,8 +38,12 @@ record Summary(
             in.get() != 0,
             new long[in.getInt()],
             new double[in.getInt()]);
-    Arrays.setAll(summary.timing, i -> in.getLong());
-    Arrays.setAll(summary.values, i -> in.getDouble());
+    for (int i = 0; i < summary.timing.length; i++) {
+      summary.timing[i] = in.getLong();
+    }
+    for (int i = 0; i < summary.values.length; i++) {
+      summary.values[i] = in.getDouble();
+    }
     return summary;
   }
 }

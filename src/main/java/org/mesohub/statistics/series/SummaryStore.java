@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.statistics.Workspace;
 
 /**
  * The finished periods of all series, in one buffer each. When these are full they are appended to
@@ -17,16 +16,15 @@ public final class SummaryStore {
   private static final int LINK_BYTES = Long.BYTES + Integer.BYTES;
   private static final int WRITE_BYTES = 256 << 10;
 
-  private final Workspace workspace;
+  private final SharedWorkspace workspace;
   private final List<Log> buffered = new ArrayList<>();
   private long bytes;
-  private long fileBytes;
 
   private record Extent(long offset, int length) {
     static final Extent NONE = new Extent(0, 0);
   }
 
-  public SummaryStore(Workspace workspace) {
+  public SummaryStore(SharedWorkspace workspace) {
     this.workspace = workspace;
   }
 
@@ -37,20 +35,28 @@ public final class SummaryStore {
 
   private void spill() {
     var out = new ByteArrayOutputStream();
+    var written = new ArrayList<Log>();
     for (Log log : buffered) {
       ByteBuffer buffer = log.release();
       if (buffer != null) {
-        log.spilled = new Extent(fileBytes, buffer.position());
-        fileBytes += buffer.position();
+        log.spilled = new Extent(out.size(), buffer.position());
+        written.add(log);
         out.write(buffer.array(), 0, buffer.position());
       }
       if (out.size() >= WRITE_BYTES) {
-        workspace.append(out.toByteArray());
-        out.reset();
+        write(out, written);
       }
     }
-    workspace.append(out.toByteArray());
+    write(out, written);
     buffered.clear();
+  }
+
+  /** Appends the buffers of some logs, and moves their extents to where that put them. */
+  private void write(ByteArrayOutputStream out, List<Log> logs) {
+    long offset = workspace.append(out.toByteArray());
+    logs.forEach(log -> log.spilled = new Extent(offset + log.spilled.offset, log.spilled.length));
+    logs.clear();
+    out.reset();
   }
 
   /** The periods of one series. */

@@ -1,14 +1,18 @@
 package org.mesohub.statistics.series;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -24,6 +28,8 @@ import org.mesohub.statistics.time.Periods;
 
 /** One quantity, with the companion of its subject and the marks of derived values. */
 final class ValueInput implements SeriesInput {
+  private static final Pattern MAXIMA = Pattern.compile(".*_(maximum|of_gust)|peak_wind_speed");
+
   final StatisticsRequest request;
   final QuantityCells cells;
   final TableDates dates;
@@ -32,7 +38,12 @@ final class ValueInput implements SeriesInput {
   /** Whether each value is the mean of a day or more. */
   final boolean holdsMeans;
 
+  final Samples samples = new Samples();
   private final Subject subject;
+  private final boolean holdsMaxima;
+
+  /** The companion's cells in the current batch, by unit. */
+  private final Map<String, ColumnVector.Decimals> coalesced = new HashMap<>();
 
   /** Of the same level and sensor; the nearest interval first, as loggers sample directions. */
   private final List<QuantityCells> companions;
@@ -44,6 +55,7 @@ final class ValueInput implements SeriesInput {
   ValueInput(StatisticsRequest request, Subject subject, QuantityCells cells, List<Column> header) {
     this.request = request;
     this.subject = subject;
+    this.holdsMaxima = MAXIMA.matcher(subject.variable()).matches();
     this.cells = cells;
     this.dates = new TableDates(header);
     Column own = cells.column();
@@ -93,6 +105,7 @@ final class ValueInput implements SeriesInput {
     dates.read(batch);
     reported.read(batch);
     companions.forEach(companion -> companion.read(batch));
+    coalesced.clear();
     marks = marksPosition < 0 ? null : (ColumnVector.Texts) batch.columns().get(marksPosition);
   }
 
@@ -101,22 +114,33 @@ final class ValueInput implements SeriesInput {
     return holdsMeans && reported.reads(column);
   }
 
-  /** The companion's value by row of the current batch; NaN where it has none. */
-  IntToDoubleFunction companion(String unit) {
-    var vectors = new ArrayList<ColumnVector.Decimals>();
-    for (QuantityCells companion : companions) {
-      if (Units.convertible(companion.column().unit(), unit)) {
-        vectors.add(companion.in(unit));
-      }
+  /** The companion's cells in the current batch: each row's first value. */
+  ColumnVector.Decimals companion(String unit) {
+    return coalesced.computeIfAbsent(unit, this::coalesce);
+  }
+
+  private ColumnVector.Decimals coalesce(String unit) {
+    List<ColumnVector.Decimals> vectors =
+        companions.stream()
+            .filter(companion -> Units.convertible(companion.column().unit(), unit))
+            .map(companion -> companion.in(unit))
+            .toList();
+    if (vectors.size() == 1) {
+      return vectors.get(0);
     }
-    return row -> {
-      for (ColumnVector.Decimals vector : vectors) {
-        if (vector.isPresent(row)) {
-          return QuantityCells.value(vector, row);
+    var states = new byte[cells.rows()];
+    var digits = new long[states.length];
+    Arrays.fill(states, CellState.ABSENT);
+    for (ColumnVector.Decimals vector : vectors) {
+      for (int row = 0; row < states.length; row++) {
+        if (states[row] < 0) {
+          states[row] = vector.states()[row];
+          digits[row] = vector.unscaled()[row];
         }
       }
-      return Double.NaN;
-    };
+    }
+    Column column = Column.decimal(subject.variable(), 0, unit);
+    return new ColumnVector.Decimals(column, states.length, states, digits);
   }
 
   /** The unit in which the companion is stored in some rows; null if they have no value of it. */
@@ -177,8 +201,7 @@ final class ValueInput implements SeriesInput {
     if (subject.kind() != Subject.Kind.DAILY_EXTREMES) {
       return own;
     }
-    IntToDoubleFunction minima = companion(unit);
-    return own.or(row -> !Double.isNaN(minima.applyAsDouble(row)));
+    return own.or(companion(unit)::isPresent);
   }
 
   /** An array as long as the current batch, shared by the series. */
@@ -190,7 +213,7 @@ final class ValueInput implements SeriesInput {
 
   /** Whether each value is the highest of its time. */
   boolean holdsMaxima() {
-    return subject.variable().matches(".*_(maximum|of_gust)|peak_wind_speed");
+    return holdsMaxima;
   }
 
   boolean holdsMinima() {

@@ -1,18 +1,18 @@
 package org.mesohub.statistics.series;
 
 import java.util.Arrays;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Compass;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.Statistic;
@@ -47,6 +47,7 @@ final class ValueSeries implements Series {
   /** Whether a value stands for much more than a period, so that it is no total of one. */
   private final boolean exceedsPeriods;
 
+  private final boolean needsExtremes;
   private boolean hasMeans;
   private @Nullable String speedUnit;
   private TimeRange period = new TimeRange(0, Long.MIN_VALUE);
@@ -92,8 +93,9 @@ final class ValueSeries implements Series {
     this.wind =
         kind == Subject.Kind.DIRECTION
                 || (kind == Subject.Kind.WIND_SPEED && request.has(Measure::isWind))
-            ? new WindVectors(request.has(one -> one == Measure.ROSE) ? request.rose() : null)
+            ? new WindVectors(request, kind)
             : null;
+    this.needsExtremes = request.computes(Measure::needsExtremes);
   }
 
   @Override
@@ -154,39 +156,64 @@ final class ValueSeries implements Series {
   }
 
   private int firstAt(long[] time, int from, int to, long instant) {
-    int found = Arrays.binarySearch(time, from, to, instant + shift);
-    return found < 0 ? -found - 1 : found;
+    return RunBounds.after(time, from, to, instant + shift - 1);
   }
 
+  /** Adds rows of one period. A statistic that is not requested costs nothing. */
   private void addNumbers(long[] time, ColumnVector.Decimals cells, int from, int to) {
+    Samples samples = input.samples;
+    samples.select(time, cells, from, to);
+    if (samples.size == 0) {
+      return;
+    }
+    if (needsExtremes || scalars.needsValues() || weights != null || wind != null) {
+      samples.readValues(cells, scalars);
+    }
+    times.add(samples);
     scalars.addToSum(cells, from, to);
-    IntToDoubleFunction directions = wind == null ? row -> Double.NaN : input.companion("deg");
-    for (int row = from; row < to; row++) {
-      double value = QuantityCells.value(cells, row);
-      if (!Double.isNaN(value)) {
-        times.add(time[row]);
-        addValue(time[row], value);
-        if (wind != null) {
-          wind.add(directions.applyAsDouble(row), conversion.apply(value));
-        }
-      }
+    scalars.add(samples);
+    if (days != null) {
+      addDays(days, samples);
+    } else if (needsExtremes) {
+      addToExtremes(samples, 0, samples.size);
+    }
+    for (int i = 0; weights != null && i < samples.size; i++) {
+      weights.add(samples.times[i], samples.amounts[i]);
+    }
+    if (wind != null) {
+      samples.readCompanions(input.companion("deg"));
+      wind.add(samples, conversion);
     }
   }
 
-  private void addValue(long time, double value) {
-    scalars.add(time, value);
-    if (days != null) {
-      days.add(time - shift, scalars.measured(value), scalars.measured(value));
+  private void addDays(DailyExtremes daily, Samples samples) {
+    for (int from = 0, to; from < samples.size; from = to) {
+      long time = samples.times[from] - shift;
+      to = firstAt(samples.times, from + 1, samples.size, daily.open(time));
+      if (!needsExtremes) {
+        daily.add(time, Double.NaN, Double.NaN, to - from);
+        continue;
+      }
+      addToExtremes(samples, from, to);
+      if (scalars.hasTraces()) {
+        samples.findExtremes(samples.amounts, from, to);
+      }
+      daily.add(time, samples.amounts[samples.lowest], samples.amounts[samples.highest], to - from);
     }
-    if (weights != null) {
-      weights.add(time, scalars.measured(value));
-    }
+  }
+
+  private void addToExtremes(Samples samples, int from, int to) {
+    samples.findExtremes(samples.values, from, to);
+    scalars.addExtremes(
+        samples.times[samples.lowest],
+        samples.values[samples.lowest],
+        samples.times[samples.highest],
+        samples.values[samples.highest]);
   }
 
   private void addSummaries(
       SummaryExtremes extremes, long[] time, ColumnVector.Decimals means, int from, int to) {
     scalars.addToSum(means, from, to);
-    IntToDoubleFunction directions = wind == null ? row -> Double.NaN : input.companion("deg");
     IntToDoubleFunction minima = input.reported.minima(storedUnit);
     IntToDoubleFunction maxima = input.reported.maxima(storedUnit);
     IntPredicate hasValue = input.hasValue(storedUnit);
@@ -209,7 +236,7 @@ final class ValueSeries implements Series {
           weights.add(time[row], mean);
         }
         if (wind != null) {
-          wind.add(directions.applyAsDouble(row), conversion.apply(mean));
+          wind.add(QuantityCells.value(input.companion("deg"), row), conversion.apply(mean));
         }
       }
     }
@@ -217,9 +244,9 @@ final class ValueSeries implements Series {
 
   private void addDirections(long[] time, ColumnVector.Decimals cells, int from, int to) {
     speedUnit = speedUnit == null ? input.companionUnit(from, to) : speedUnit;
-    IntToDoubleFunction speeds = speedUnit == null ? row -> Double.NaN : input.companion(speedUnit);
+    ColumnVector.Decimals speeds = speedUnit == null ? null : input.companion(speedUnit);
     for (int row = from; row < to; row++) {
-      double speed = speeds.applyAsDouble(row);
+      double speed = speeds == null ? Double.NaN : QuantityCells.value(speeds, row);
       if (cells.isPresent(row) || speed == 0) {
         times.add(time[row]);
         Objects.requireNonNull(wind).add(QuantityCells.value(cells, row), speed);
@@ -228,9 +255,9 @@ final class ValueSeries implements Series {
   }
 
   private void addExtremes(long[] time, ColumnVector.Decimals maxima, int from, int to) {
-    IntToDoubleFunction minima = input.companion(storedUnit);
+    ColumnVector.Decimals minima = input.companion(storedUnit);
     for (int row = from; row < to; row++) {
-      double minimum = minima.applyAsDouble(row);
+      double minimum = QuantityCells.value(minima, row);
       double maximum = QuantityCells.value(maxima, row);
       if (Double.isNaN(minimum) && Double.isNaN(maximum)) {
         continue;
@@ -238,13 +265,13 @@ final class ValueSeries implements Series {
       times.add(time[row]);
       if (Double.isNaN(minimum + maximum)) {
         halves++;
-        scalars.addExtremes(time[row], minimum, maximum);
+        scalars.addExtremes(time[row], minimum, time[row], maximum);
       } else {
         scalars.add(time[row], minimum);
         scalars.add(time[row], maximum);
       }
       if (days != null) {
-        days.add(time[row] - shift, minimum, maximum);
+        days.add(time[row] - shift, minimum, maximum, 1);
       }
     }
   }
@@ -335,12 +362,13 @@ final class ValueSeries implements Series {
   }
 
   @Override
-  public Iterator<PeriodResult> finish() {
+  public Supplier<@Nullable PeriodResult> finish() {
     close();
-    return Stream.generate(log.read())
-        .takeWhile(Objects::nonNull)
-        .map(one -> result(Objects.requireNonNull(one)))
-        .iterator();
+    Supplier<@Nullable Summary> finished = log.read();
+    return () -> {
+      Summary next = finished.get();
+      return next == null ? null : result(next);
+    };
   }
 
   private PeriodResult result(Summary summary) {

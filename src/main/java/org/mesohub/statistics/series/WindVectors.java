@@ -3,12 +3,16 @@ package org.mesohub.statistics.series;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Compass;
+import org.mesohub.observation.Units;
+import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.Statistic;
-import org.mesohub.statistics.WindRose;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.Subject;
 
 /** The wind of one period. A calm has no direction, and is a zero vector. */
 final class WindVectors {
   private final @Nullable RoseCounts rose;
+  private final boolean needsSums;
   private boolean undirected;
   private long calms;
   private long directions;
@@ -18,11 +22,21 @@ final class WindVectors {
   private double east;
   private double north;
 
-  /**
-   * @param rose null if none is requested
-   */
-  WindVectors(@Nullable WindRose rose) {
-    this.rose = rose == null ? null : new RoseCounts(rose);
+  WindVectors(StatisticsRequest request, Subject.Kind kind) {
+    this.rose = request.has(one -> one == Measure.ROSE) ? new RoseCounts(request.rose()) : null;
+    this.needsSums =
+        request.has(
+            one ->
+                one == Measure.VECTOR_SPEED
+                    || one == Measure.VECTOR_DIRECTION
+                    || (one == Measure.MEAN && kind == Subject.Kind.DIRECTION));
+  }
+
+  /** Speeds, whose companions are directions. */
+  void add(Samples speeds, Units.Conversion conversion) {
+    for (int i = 0; i < speeds.size; i++) {
+      add(speeds.companions[i], conversion.apply(speeds.values[i]));
+    }
   }
 
   /** Either may be NaN. */
@@ -33,19 +47,23 @@ final class WindVectors {
     } else if (Double.isNaN(degrees)) {
       undirected = true;
     } else {
-      double sine = Compass.east(degrees);
-      double cosine = Compass.north(degrees);
       directions++;
-      unitEast += sine;
-      unitNorth += cosine;
       if (rose != null) {
-        rose.add(degrees, Digits.round(speed));
+        rose.add(degrees, speed);
       }
-      if (!Double.isNaN(speed)) {
-        vectors++;
-        east += speed * sine;
-        north += speed * cosine;
+      if (needsSums) {
+        addToSums(Compass.east(degrees), Compass.north(degrees), speed);
       }
+    }
+  }
+
+  private void addToSums(double sine, double cosine, double speed) {
+    unitEast += sine;
+    unitNorth += cosine;
+    if (!Double.isNaN(speed)) {
+      vectors++;
+      east += speed * sine;
+      north += speed * cosine;
     }
   }
 

@@ -24,8 +24,10 @@ public final class Gaps {
 
   /** Gaps are rounded, so that jitter does not hide the reporting interval. */
   public void add(long micros, long count) {
-    long unit = micros < 45 * Micros.SECOND ? Micros.SECOND : Micros.MINUTE;
-    long gap = Math.max(unit, (micros + unit / 2) / unit * unit);
+    long gap =
+        micros < 45 * Micros.SECOND
+            ? Math.max(1, (micros + Micros.SECOND / 2) / Micros.SECOND) * Micros.SECOND
+            : (micros + Micros.MINUTE / 2) / Micros.MINUTE * Micros.MINUTE;
     int at = 0;
     while (at < size && pairs[at] != gap) {
       at += 2;

@@ -135,6 +135,9 @@ public final class Periods {
       case ALL -> range;
       case SECONDS -> part(time, count * Micros.SECOND);
       case DAYS -> {
+        if (count == 1) {
+          yield day(time);
+        }
         LocalDate date = date(time);
         LocalDate first =
             date.minusDays(Math.floorMod(date.toEpochDay() - firstDate.toEpochDay(), count));
@@ -174,6 +177,10 @@ public final class Periods {
 
   /** The day that contains a time. */
   public TimeRange day(long time) {
+    if (steady.contains(time)) {
+      long start = time - Math.floorMod(time - dayOffset, Micros.DAY);
+      return new TimeRange(start, start + Micros.DAY);
+    }
     LocalDate date = date(time);
     return new TimeRange(start(date), start(date.plusDays(1)));
   }

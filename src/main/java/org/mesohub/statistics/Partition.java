@@ -1,0 +1,269 @@
+package org.mesohub.statistics;
+
+import java.time.ZoneId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.statistics.series.PeriodResult;
+import org.mesohub.statistics.series.Series;
+import org.mesohub.statistics.series.SeriesInput;
+import org.mesohub.statistics.series.SharedWorkspace;
+import org.mesohub.statistics.series.SummaryStore;
+import org.mesohub.statistics.time.Periods;
+import org.mesohub.statistics.time.ZoneChoice;
+
+/**
+ * The series of some stations of an {@link Aggregation}. Partitions share no mutable state but the
+ * workspace. Used by one thread at a time.
+ */
+final class Partition {
+  private static final int STATION_BYTES = 200;
+
+  private final StatisticsRequest request;
+  private final SharedWorkspace workspace;
+  private final SummaryStore store;
+  private final List<SeriesInput> inputs;
+  private final RemovedValues removed;
+  private final AdjustedPeriods adjusted;
+  private final Map<StationKey, StationFacts> facts;
+  private final Map<StationKey, @Nullable Series[]> stations = new HashMap<>();
+  private final Map<Calendar, Periods> calendars = new HashMap<>();
+  private final List<Run> assigned = new ArrayList<>();
+  private final List<StationKey> expected = new ArrayList<>();
+  private final Deque<Supplier<Iterator<StatisticsRow>>> pending = new ArrayDeque<>();
+  private final Deque<StatisticsRow> computed = new ArrayDeque<>();
+  private Iterator<StationKey> remaining = Collections.emptyIterator();
+  private Iterator<StatisticsRow> current = Collections.emptyIterator();
+  private boolean exhausted;
+  private long stateBytes;
+  private long heldBytes;
+
+  /** Consecutive rows of one station. */
+  private record Run(ObservationBatch batch, int from, int to) {}
+
+  Partition(
+      StatisticsRequest request,
+      List<Column> columns,
+      Map<StationKey, StationFacts> facts,
+      SharedWorkspace workspace) {
+    this.request = request;
+    this.facts = facts;
+    this.workspace = workspace;
+    this.store = new SummaryStore(workspace);
+    var byName = new LinkedHashMap<List<String>, SeriesInput>();
+    for (Subject subject : request.subjects()) {
+      Stream.concat(Stream.of(subject), subject.namesake().stream())
+          .flatMap(one -> SeriesInput.of(request, one, columns).stream())
+          .forEach(input -> byName.putIfAbsent(input.identity(), input));
+    }
+    this.inputs = List.copyOf(byName.values());
+    this.removed =
+        new RemovedValues(
+            columns,
+            column ->
+                request.subjects().stream().anyMatch(one -> one.reads(column))
+                    || inputs.stream().anyMatch(one -> one.readsExtreme(column)),
+            !request.removesValues());
+    this.adjusted = new AdjustedPeriods(columns, inputs);
+  }
+
+  /** Queues the rows {@code from} to {@code to - 1}, which are one station's. */
+  void assign(ObservationBatch batch, int from, int to) {
+    assigned.add(new Run(batch, from, to));
+  }
+
+  /** Aggregates the queued rows. */
+  @SuppressWarnings("ReferenceEquality")
+  void addAssigned() {
+    ObservationBatch batch = null;
+    for (Run run : assigned) {
+      if (run.batch != batch) {
+        declareMemory();
+        batch = run.batch;
+        inputs.forEach(input -> input.read(run.batch));
+        removed.read(batch);
+      }
+      StationKey station = batch.stationAt(run.from);
+      add(station, run.from, run.to);
+      if (removed.isPossible()) {
+        removed.add(run.from, run.to, periods(station).range());
+      }
+      if (adjusted.isPossible()) {
+        adjusted.add(batch, run.from, run.to, periods(station));
+      }
+    }
+    assigned.clear();
+    declareMemory();
+  }
+
+  private void declareMemory() {
+    long before = heldBytes;
+    heldBytes =
+        stateBytes
+            + store.bytes()
+            + adjusted.bytes()
+            + stations.size() * (STATION_BYTES + 4L * inputs.size());
+    workspace.hold(heldBytes - before);
+  }
+
+  private void add(StationKey station, int from, int to) {
+    @Nullable Series[] all = stations.computeIfAbsent(station, absent -> new Series[inputs.size()]);
+    for (int i = 0; i < all.length; i++) {
+      inputs.get(i).select(from, to);
+      Series series = all[i];
+      if (series == null) {
+        series = inputs.get(i).open(from, to, () -> periods(station), store);
+        all[i] = series;
+      } else {
+        stateBytes -= series.bytes();
+      }
+      if (series != null) {
+        series.add(from, to);
+        stateBytes += series.bytes();
+      }
+    }
+  }
+
+  private record Calendar(ZoneId zone, boolean isFallback) {}
+
+  private Periods periods(StationKey station) {
+    StationFacts known = facts.get(station);
+    ZoneChoice choice = request.timing().zone();
+    String listed = known == null ? "" : known.zone();
+    double longitude = known == null ? Double.NaN : known.longitude();
+    return calendars.computeIfAbsent(
+        new Calendar(choice.of(station, listed, longitude), choice.fallsBack(listed, longitude)),
+        key -> request.timing().in(key.zone, key.isFallback));
+  }
+
+  /** Adds a station to the result even if it has no values, provided it has a variable. */
+  void list(StationKey station) {
+    if (request.subjects().stream().anyMatch(subject -> isExpected(station, subject))) {
+      periods(station); // a missing zone must fail before the first row
+      expected.add(station);
+    }
+  }
+
+  /** Ends the first pass. */
+  void end() {
+    stations.values().stream()
+        .flatMap(Arrays::stream)
+        .filter(Objects::nonNull)
+        .forEach(Series::end);
+    var keys = new TreeSet<>(stations.keySet());
+    keys.addAll(expected);
+    remaining = keys.iterator();
+  }
+
+  /** The values in the range that failed a check and were left out; valid after {@link #end}. */
+  long removedValues() {
+    return removed.count() + inputs.stream().mapToLong(SeriesInput::removed).sum();
+  }
+
+  /** Whether {@link #computeRows} must run before the next station is known. */
+  boolean needsRows() {
+    return computed.isEmpty() && !exhausted;
+  }
+
+  /** Computes result rows until it holds {@code count}, or all that are left. */
+  void computeRows(int count) {
+    while (computed.size() < count && !exhausted) {
+      if (current.hasNext()) {
+        computed.add(current.next());
+      } else if (!pending.isEmpty()) {
+        current = pending.remove().get();
+      } else if (remaining.hasNext()) {
+        enqueue(remaining.next());
+      } else {
+        exhausted = true;
+      }
+    }
+  }
+
+  /** Whether it holds a row that comes before those of another partition, which must hold one. */
+  boolean precedes(@Nullable Partition other) {
+    return !computed.isEmpty()
+        && (other == null
+            || computed.element().station().compareTo(other.computed.element().station()) < 0);
+  }
+
+  /** Moves the computed rows of the next station to a list, until that has {@code count}. */
+  void takeStation(List<StatisticsRow> rows, int count) {
+    StationKey station = computed.element().station();
+    do {
+      rows.add(computed.remove());
+    } while (rows.size() < count
+        && !computed.isEmpty()
+        && computed.element().station().equals(station));
+  }
+
+  /** Whether a station is listed even if it has no values in the range. */
+  private boolean isExpected(StationKey station, Subject subject) {
+    StationFacts known = facts.get(station);
+    return request.listsEmpty()
+        && known != null
+        && !Collections.disjoint(known.variables(), subject.variables());
+  }
+
+  private void enqueue(StationKey station) {
+    @Nullable Series[] all = stations.remove(station);
+    var found = new HashSet<String>();
+    for (int i = 0; all != null && i < all.length; i++) {
+      Series series = all[i];
+      SeriesInput input = inputs.get(i);
+      if (series != null && !(series.hasOnlyExtremes() && hasValues(all, input.subject()))) {
+        found.add(input.subject().variable());
+        int index = i;
+        pending.add(
+            () -> rows(station, input.name(), series.unit(), results(station, index, series)));
+      }
+    }
+    for (Subject subject : request.subjects()) {
+      if (isExpected(station, subject) && found.add(subject.variable())) {
+        pending.add(() -> rows(station, subject.label(), "", () -> null));
+      }
+    }
+  }
+
+  private Supplier<@Nullable PeriodResult> results(StationKey station, int input, Series series) {
+    Supplier<@Nullable PeriodResult> results = series.finish();
+    return () -> {
+      PeriodResult one = results.get();
+      return one != null && adjusted.has(station, input, one.period())
+          ? new PeriodResult(
+              one.period(), one.values(), one.coverage(), AdjustedPeriods.marked(one.basis()))
+          : one;
+    };
+  }
+
+  /** Whether some series of a station has values of the subject itself. */
+  private boolean hasValues(@Nullable Series[] all, Subject subject) {
+    return IntStream.range(0, all.length)
+        .filter(i -> inputs.get(i).subject().variable().equals(subject.variable()))
+        .mapToObj(i -> all[i])
+        .anyMatch(series -> series != null && !series.hasOnlyExtremes());
+  }
+
+  private Iterator<StatisticsRow> rows(
+      StationKey station, String variable, String unit, Supplier<@Nullable PeriodResult> results) {
+    var rows = new PeriodRows(request, station, periods(station), variable, unit, results);
+    return request.isNormals() ? Normals.of(rows, request.minCoverage()).iterator() : rows;
+  }
+}
