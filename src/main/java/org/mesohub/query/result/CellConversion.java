@@ -10,7 +10,7 @@ import org.mesohub.query.InvalidQueryException;
 
 /** Converts the cells of one column to the unit of another. */
 public final class CellConversion {
-  private static final int TABLE_ROWS_MIN = 2_048;
+  private static final int TABLE_ROWS_MIN = 256;
 
   private CellConversion() {}
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
@@ -12,9 +12,9 @@ import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.TileSettings;
 import org.mesohub.query.plan.KeyScope;
+import org.mesohub.query.result.HitCursor;
 import org.mesohub.query.result.PartialSums;
 import org.mesohub.query.result.Projection;
-import org.mesohub.query.result.Review;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.scan.ScanTask;
 
@@ -93,7 +93,7 @@ public final class SeriesPlanner {
     if (scan.columns().size() <= COLUMNS_MAX) {
       for (PeriodRead read : files.reads(at, periods(at, scan.scope()), scan, query.selection())) {
         reads.add(read);
-        parts.add(byStation && !read.tiles().isEmpty() ? read.byTile() : List.of(read));
+        parts.add(byStation || read.tiles().isEmpty() ? read.byTile() : List.of(read));
       }
     }
     var shared =
@@ -101,7 +101,7 @@ public final class SeriesPlanner {
             positions(projection.stored(), scan),
             byStation,
             ExtremeFilter.of(query, projection.review(), scan, reads),
-            sums(PartialSums.of(query, projection), scan, projection.review()),
+            SumScan.Plan.of(PartialSums.of(query, projection), projection.review()),
             settings,
             fromChunks);
     var tasks = new ArrayList<ScanTask>();
@@ -118,29 +118,25 @@ public final class SeriesPlanner {
   }
 
   private static List<ScanTask> tasks(List<PeriodRead> parts, SeriesScan.Shared shared) {
-    List<ScanTask> each =
-        parts.stream()
-            .map(part -> new ScanTask(() -> new SeriesScan(part, shared), true, List.of()))
-            .toList();
-    int step = shared.sums() != null || shared.extremes() != null ? REDUCED_TILES : 1;
+    SumScan.Plan sums = shared.sums();
+    int step = sums != null || shared.extremes() != null ? REDUCED_TILES : 1;
     var tasks = new ArrayList<ScanTask>();
-    for (int from = 0; from < each.size(); from += step) {
-      List<ScanTask> some = each.subList(from, Math.min(each.size(), from + step));
-      tasks.add(new ScanTask(() -> ScanTask.chain(some), true, List.of(), shared.rowsMax()));
+    for (int from = 0; from < parts.size(); from += step) {
+      List<PeriodRead> some = parts.subList(from, Math.min(parts.size(), from + step));
+      Supplier<HitCursor> cursor =
+          sums == null
+              ? () -> ScanTask.chain(some.stream().map(part -> task(part, shared)).toList())
+              : () -> new SumScan(some, sums, shared);
+      tasks.add(new ScanTask(cursor, true, List.of(), shared.rowsMax()));
     }
     return tasks;
   }
 
-  private static int[] positions(Collection<Column> columns, ScanContext scan) {
-    return columns.stream().mapToInt(scan.columns()::indexOf).toArray();
+  private static ScanTask task(PeriodRead part, SeriesScan.Shared shared) {
+    return new ScanTask(() -> new SeriesScan(part, shared), true, List.of());
   }
 
-  /** Null unless blocks can be summed as they are stored. */
-  private static SeriesSums.@Nullable Plan sums(
-      @Nullable PartialSums sums, ScanContext scan, Review review) {
-    List<Column> stored = sums == null ? null : sums.storedColumns();
-    return sums == null || stored == null || !scan.predicate().isTrue()
-        ? null
-        : new SeriesSums.Plan(sums.hint(), positions(stored, scan), review);
+  private static int[] positions(Collection<Column> columns, ScanContext scan) {
+    return columns.stream().mapToInt(scan.columns()::indexOf).toArray();
   }
 }

@@ -42,7 +42,7 @@ final class SeriesScan implements HitCursor {
       int[] returned,
       boolean byStation,
       @Nullable ExtremeFilter extremes,
-      SeriesSums.@Nullable Plan sums,
+      SumScan.@Nullable Plan sums,
       TileSettings settings,
       Function<KeyScope, List<ScanTask>> fromChunks) {
     /** Most rows that one scan holds. */
@@ -89,11 +89,6 @@ final class SeriesScan implements HitCursor {
 
   private HitCursor fromTiles() throws IOException {
     OpenTile first = read.open(read.tiles().get(0));
-    SeriesSums.Plan sums = shared.sums;
-    if (sums != null && read.tiles().size() == 1) { // sums need no order
-      TimeRange range = take(rest.toMicros());
-      return () -> nextSums(first, sums, range);
-    }
     if (read.tiles().size() == 1 && isInOrder(first.keys)) {
       TimeRange range = take(rest.toMicros());
       return () -> nextAsStored(first, range);
@@ -145,33 +140,6 @@ final class SeriesScan implements HitCursor {
       }
     }
     return rows == null || rows.rows() == 0 ? null : rows.asAdded();
-  }
-
-  /** Partial sums, or the rows of a block that cannot be summed here. */
-  private @Nullable Hits nextSums(OpenTile tile, SeriesSums.Plan plan, TimeRange range) {
-    if (nextBlock == tile.keys.blocks()) {
-      return null;
-    }
-    int full = Math.max(0, batchRows - shared.settings.blockRows());
-    var sums = new SeriesSums(tile, plan, shared.returned);
-    for (; nextBlock < tile.keys.blocks() && sums.rows() <= full; nextBlock++) {
-      if (!read.selects(tile.keys, nextBlock, range)) {
-        continue;
-      }
-      var block = new SeriesBlock(tile, nextBlock);
-      int from = block.rowAt(range.fromMicros());
-      int to = block.rowAt(range.toMicros());
-      if (from < to && !sums.add(block, from, to)) {
-        if (sums.rows() > 0) {
-          break;
-        }
-        var rows = new SeriesRows(tile, shared.returned, to - from);
-        rows.add(block, from, to);
-        nextBlock++;
-        return rows.asAdded();
-      }
-    }
-    return sums.rows() == 0 ? null : sums.hits();
   }
 
   /** Returns false if the window has too many matches. */

@@ -116,6 +116,7 @@ public final class RowFunctions {
     if (quantities.isEmpty() || values != quantities.size() || !function.takesPartialSums()) {
       return null;
     }
+    boolean byStation = columns.stream().anyMatch(column -> column.source() == Source.STATION);
     for (int i = 0; i < arguments.size(); i++) {
       Key key = function.keys().get(i);
       if (columns.get(key.index()).type() == TableColumn.Type.TIME) {
@@ -125,11 +126,12 @@ public final class RowFunctions {
                 quantities,
                 arguments.get(i),
                 () -> Grouping.timeKey(key.rounding()),
-                key.rounding().gridHours() * HOUR_MICROS);
+                key.rounding().gridHours() * HOUR_MICROS,
+                byStation);
       }
     }
     return new ScanHint.Sums(
-        quantities, "", () -> new TimeKey(any -> 0, any -> Long.MAX_VALUE), Day.MICROS);
+        quantities, "", () -> new TimeKey(any -> 0, any -> Long.MAX_VALUE), Day.MICROS, byStation);
   }
 
   /**
