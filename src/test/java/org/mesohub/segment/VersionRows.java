@@ -98,7 +98,7 @@ public final class VersionRows {
   }
 
   /** Rows {@code [from, to)} as a batch with ascending stations and arrays longer than need be. */
-  static VersionBatch batch(List<Row> rows) {
+  public static VersionBatch batch(List<Row> rows) {
     var builder = new BatchBuilder(rows.size() + 3);
     var keys = new TreeSet<StationKey>();
     rows.forEach(row -> keys.add(row.key.station()));
@@ -148,7 +148,7 @@ public final class VersionRows {
     return rows;
   }
 
-  private static List<Row> of(VersionBatch batch) {
+  public static List<Row> of(VersionBatch batch) {
     ObservationBatch source = batch.rows();
     var rows = new ArrayList<Row>();
     for (int i = 0; i < source.rows(); i++) {

@@ -17,28 +17,11 @@ final class ChunkBudget {
   /** A cell of a wider batch counts this many times: such puts are slow, so more run at once. */
   private static final int WIDE_WEIGHT = 3;
 
-  /** Characters of a chunk in all, and those beyond the usual length of a row. */
-  private final long charsMax;
+  /** Characters of a chunk beyond the usual length of its rows. */
+  private static final long EXCESS_MAX = 1 << 20;
 
-  private final long excessMax;
   private long excess;
   private long cells;
-  private long chars;
-
-  private ChunkBudget(long charsMax, long excessMax) {
-    this.excessMax = excessMax;
-    this.charsMax = charsMax;
-  }
-
-  /** For stored chunks. */
-  static ChunkBudget stored() {
-    return new ChunkBudget(Long.MAX_VALUE, 1 << 20);
-  }
-
-  /** For spilled runs, of which 64 are open at once, each with all texts of a chunk. */
-  static ChunkBudget spilled() {
-    return new ChunkBudget(1 << 19, 1 << 17);
-  }
 
   /**
    * Charges rows from {@code from} on until the budget is spent or {@code to} is reached.
@@ -58,21 +41,18 @@ final class ChunkBudget {
     int row = from;
     do {
       cells += perRow;
-      int length = texts.of(row++);
-      chars += length;
-      excess += TextLengths.excess(length);
+      excess += TextLengths.excess(texts.of(row++));
     } while (row < to && !isSpent());
     return row;
   }
 
   boolean isSpent() {
-    return cells >= CELLS_MAX || chars >= charsMax || excess >= excessMax;
+    return cells >= CELLS_MAX || excess >= EXCESS_MAX;
   }
 
   /** Starts the next chunk. */
   void reset() {
     cells = 0;
-    chars = 0;
     excess = 0;
   }
 }

@@ -3,13 +3,17 @@ package org.mesohub.ingest.buffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.mesohub.observation.CellLimits;
+import org.mesohub.observation.Column;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.ChunkEncoder;
 import org.mesohub.segment.ChunkLimits;
@@ -34,10 +38,30 @@ public final class ParallelChunkEncoder {
 
   private final Executor workers;
   private final Consumer<EncodedChunk> sink;
-  private final Deque<FutureTask<List<EncodedChunk>>> tasks = new ArrayDeque<>();
+  private final Deque<FutureTask<Encoder>> tasks = new ArrayDeque<>();
+  private final Deque<Encoder> idle = new ArrayDeque<>();
   private List<VersionBatch> gathered = new ArrayList<>();
   private int gatheredRows;
-  private final ChunkBudget budget = ChunkBudget.stored();
+  private final ChunkBudget budget = new ChunkBudget();
+
+  /** Encodes one piece at a time. Its buffers, large enough to burden the collector, are reused. */
+  private static final class Encoder {
+    final Set<Column> columns;
+    final List<EncodedChunk> chunks = new ArrayList<>();
+    private final ChunkEncoder encoder;
+
+    Encoder(Set<Column> columns, int rows) {
+      this.columns = columns;
+      this.encoder = new ChunkEncoder(chunks::add, rows);
+    }
+
+    Encoder encode(List<VersionBatch> rows) {
+      chunks.clear();
+      rows.forEach(encoder::add);
+      encoder.finish();
+      return this;
+    }
+  }
 
   public ParallelChunkEncoder(Executor workers, Consumer<EncodedChunk> sink) {
     this.workers = workers;
@@ -82,7 +106,8 @@ public final class ParallelChunkEncoder {
       List<VersionBatch> only = gathered;
       gathered = new ArrayList<>();
       gatheredRows = 0;
-      encode(only).forEach(sink);
+      encoderOf(only).encode(only).chunks.forEach(sink);
+      idle.clear();
       return;
     }
     int pieces = (gatheredRows + PIECE_ROWS - 1) / PIECE_ROWS;
@@ -97,6 +122,7 @@ public final class ParallelChunkEncoder {
     while (!tasks.isEmpty()) {
       takeFirst();
     }
+    idle.clear();
   }
 
   /** Some of the rows gathered, by position among all of them. */
@@ -116,7 +142,9 @@ public final class ParallelChunkEncoder {
   }
 
   private void start(List<VersionBatch> rows) {
-    var task = new FutureTask<>(() -> encode(rows));
+    takeFinished();
+    Encoder encoder = encoderOf(rows);
+    var task = new FutureTask<>(() -> encoder.encode(rows));
     tasks.add(task);
     try {
       workers.execute(task);
@@ -125,25 +153,40 @@ public final class ParallelChunkEncoder {
     }
     if (tasks.size() == TASKS_MAX) {
       takeFirst();
+      takeFinished();
     }
   }
 
-  private static List<EncodedChunk> encode(List<VersionBatch> rows) {
-    var chunks = new ArrayList<EncodedChunk>();
-    int count = rows.stream().mapToInt(batch -> batch.rows().rows()).sum();
-    var encoder = new ChunkEncoder(chunks::add, count);
-    rows.forEach(encoder::add);
-    encoder.finish();
-    return chunks;
+  /** Without this, each piece would count as the second and be encoded on this thread. */
+  private void takeFinished() {
+    while (!tasks.isEmpty() && tasks.getFirst().isDone()) {
+      takeFirst();
+    }
+  }
+
+  /** An idle encoder only if it had the same columns, or it would keep the buffers of others. */
+  private Encoder encoderOf(List<VersionBatch> rows) {
+    Set<Column> columns = new HashSet<>();
+    int count = 0;
+    for (VersionBatch batch : rows) {
+      batch.rows().columns().forEach(cells -> columns.add(cells.column()));
+      count += batch.rows().rows();
+    }
+    Encoder used = idle.poll();
+    return used != null && used.columns.equals(columns) ? used : new Encoder(columns, count);
   }
 
   private void takeFirst() {
     // Does nothing for those that a worker has started; so two threads encode, and nobody waits for
     // a busy pool.
     tasks.descendingIterator().forEachRemaining(FutureTask::run);
-    FutureTask<List<EncodedChunk>> first = tasks.remove();
+    FutureTask<Encoder> first = tasks.remove();
     try {
-      first.get().forEach(sink);
+      Encoder done = first.get();
+      done.chunks.forEach(sink);
+      if (done.columns.size() <= CellLimits.NARROW_COLUMNS_MAX) {
+        idle.add(done);
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CancellationException("interrupted while rows were encoded");

@@ -65,6 +65,9 @@ public final class PutCollector implements RowSink {
   /** Heap of a distinct station in the tables of a reader and of this class, bytes. */
   private static final int STATION_BYTES = 256;
 
+  /** Weight of a row up to which a spill may be encoded: 32 columns, or fewer and short texts. */
+  private static final int NARROW_WEIGHT_MAX = 2;
+
   private static final int NOTES_MAX = 200;
   private static final int WARNINGS_MAX = 20;
 
@@ -150,18 +153,13 @@ public final class PutCollector implements RowSink {
     withoutPosition += withoutPosition(batch);
     rows += batch.rows();
     if (!staysInMemory && widensTooMuch(batch)) {
-      spill();
+      spill(false);
     }
     long all = buffer(batch);
     if (staysInMemory || (buffered < limits.rowsPerPutMax() && all <= sharedRowsMax())) {
       return;
     }
-    boolean narrow = buffered == size.rows();
-    if (narrow && all <= limits.rowsInMemoryMax() / 2) {
-      spillInBackground();
-    } else {
-      spill();
-    }
+    spill(all <= limits.rowsInMemoryMax() / 2);
   }
 
   /**
@@ -400,7 +398,7 @@ public final class PutCollector implements RowSink {
         : new PutOutcome.Span(new Day(Collections.min(days)), new Day(Collections.max(days)));
   }
 
-  /** Everything gathered, ready to be read in key order. Sorts or merges as needed. */
+  /** Everything gathered, ready to be read in key order. Sorts or spills the rest. */
   public PutRows rowsReady(Origin origin) {
     readerMemory.release();
     if (!spilled) {
@@ -411,19 +409,13 @@ public final class PutCollector implements RowSink {
           ? new PutRows.Few(all, withdrawals())
           : new PutRows.Sorted(Sorter.sort(all, origin).batch(), withdrawals());
     }
-    spill();
+    spill(false);
     Set<String> named =
         stations.stream().map(StationKey::network).collect(Collectors.toUnmodifiableSet());
     stationCount = stations.size();
     releaseStations();
     return new PutRows.Spilled(
-        spills.finish(merge -> memory.process(columns, merge)),
-        spillOrigin,
-        rows,
-        named,
-        Set.copyOf(columns),
-        withdrawals(),
-        false);
+        spills.finish(), spillOrigin, rows, named, Set.copyOf(columns), withdrawals(), false);
   }
 
   /** Whether rows may share a commit: they are few, and cannot fail it for the other puts. */
@@ -468,33 +460,40 @@ public final class PutCollector implements RowSink {
     return all;
   }
 
-  private void spill() {
+  /**
+   * @param background whether memory allows writing while the next rows are parsed. The rows being
+   *     written then take what is set aside for the sorted copy of the next.
+   */
+  private void spill(boolean background) {
     if (buffered == 0) {
       return;
     }
-    spills.await();
-    VersionBatch sorted = sortedForSpill();
-    if (buffered == size.rows()) {
-      releaseMemory(); // wide rows stay counted while they are encoded, which takes as much again
+    spilled = true;
+    noteStations();
+    boolean narrow =
+        columns.size() <= CellLimits.NARROW_COLUMNS_MAX
+            && buffered <= NARROW_WEIGHT_MAX * size.rows();
+    if (spills.isOrdered() && narrow) {
+      spillSorted(background);
+    } else {
+      spills.write(batches, !background);
+      releaseMemory();
     }
-    spills.write(sorted, true);
-    releaseMemory();
   }
 
-  /**
-   * Spills narrow rows while the next are parsed. The rows being written take the memory that is
-   * set aside for the sorted copy of the next, which is made only afterwards.
-   */
-  private void spillInBackground() {
-    boolean ordered = spills.await() <= 1;
-    VersionBatch sorted = sortedForSpill();
-    releaseMemory();
+  private void spillSorted(boolean background) {
+    boolean light = buffered == size.rows();
+    VersionBatch sorted = Sorter.sort(joined(), spillOrigin).batch();
     int count = sorted.rows().rows();
-    int end = ordered ? endOfFullChunks(sorted.rows()) : count;
+    int end = background ? endOfFullChunks(sorted.rows()) : count;
+    if (light) {
+      releaseMemory(); // others stay counted while they are encoded, which takes as much again
+    }
+    spills.writeSorted(Batches.slice(sorted, 0, end), !background);
+    releaseMemory();
     if (end < count) {
       buffer(Batches.slice(sorted, end, count).rows());
     }
-    spills.write(Batches.slice(sorted, 0, end), false);
   }
 
   /**
@@ -513,10 +512,8 @@ public final class PutCollector implements RowSink {
     return whole == 0 ? count : whole;
   }
 
-  private VersionBatch sortedForSpill() {
-    spilled = true;
-    ObservationBatch all = joined();
-    stations.addAll(all.stations());
+  private void noteStations() {
+    batches.forEach(batch -> stations.addAll(batch.stations()));
     if (stations.size() > STATIONS_MAX) {
       throw new ApiException(
           ApiException.Reason.INVALID,
@@ -525,7 +522,6 @@ public final class PutCollector implements RowSink {
               + " different stations; nothing was stored, check that its columns are right or put"
               + " it in parts");
     }
-    return Sorter.sort(all, spillOrigin).batch();
   }
 
   private void noteDays(ObservationBatch batch) {

@@ -1,6 +1,5 @@
 package org.mesohub.ingest.buffer;
 
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -99,13 +98,13 @@ public sealed interface PutRows extends AutoCloseable {
   }
 
   /**
-   * Sorted runs on disk, in input order.
+   * Rows on disk.
    *
-   * @param origin what the chunks of the runs name
+   * @param origin what spilled chunks name
    * @param lent whether somebody else deletes them
    */
   record Spilled(
-      List<SpillRun> runs,
+      Spill spill,
       Origin origin,
       long rows,
       Set<String> networks,
@@ -116,7 +115,7 @@ public sealed interface PutRows extends AutoCloseable {
     @Override
     public void close() {
       if (!lent) {
-        runs.forEach(SpillRun::delete);
+        spill.delete();
       }
     }
   }
@@ -125,7 +124,7 @@ public sealed interface PutRows extends AutoCloseable {
   default PutRows lend() {
     return this instanceof Spilled spilled
         ? new Spilled(
-            spilled.runs,
+            spilled.spill,
             spilled.origin,
             spilled.rows,
             spilled.networks,
@@ -143,7 +142,7 @@ public sealed interface PutRows extends AutoCloseable {
    */
   default VersionCursor windows(Origin origin) {
     if (this instanceof Spilled spilled) {
-      return new RebatchingCursor(SpillRun.merge(spilled.runs), origin);
+      return new RebatchingCursor(spilled.spill.open(origin), origin);
     }
     if (this instanceof Stamped) {
       throw new IllegalStateException("stamped rows have origins of their own");
@@ -162,10 +161,10 @@ public sealed interface PutRows extends AutoCloseable {
   default VersionCursor windows(
       Origin origin, Predicate<ChunkSummary> wanted, Consumer<EncodedChunk> sink) {
     return this instanceof Spilled spilled
-            && spilled.runs.size() == 1
+            && spilled.spill instanceof SpillRun run
             && spilled.origin.equals(origin)
             && spilled.withdrawals.equals(Withdrawals.NONE)
-        ? new RebatchingCursor(spilled.runs.get(0).openAfter(wanted, sink), origin)
+        ? new RebatchingCursor(run.openAfter(wanted, sink), origin)
         : windows(origin);
   }
 }

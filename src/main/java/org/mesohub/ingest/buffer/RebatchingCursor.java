@@ -16,7 +16,7 @@ import org.mesohub.segment.VersionCursor;
  */
 final class RebatchingCursor implements VersionCursor {
   /** Rows of a window, at least, but for the last. */
-  private static final int ROWS_MIN = 32_768;
+  static final int ROWS_MIN = 32_768;
 
   /** Cells of a window that is not narrow, unless its first batch has more. */
   private static final int CELLS_MAX = 1 << 19;

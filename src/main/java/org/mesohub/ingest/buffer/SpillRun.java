@@ -13,17 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.Batches;
-import org.mesohub.segment.BlockPieces;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkEncoder;
 import org.mesohub.segment.ChunkId;
@@ -31,32 +27,23 @@ import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.ChunkSummary;
 import org.mesohub.segment.EncodedChunk;
 import org.mesohub.segment.Merge;
+import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
 /**
- * A sorted run in a temporary file: encoded chunks, each behind its length. The file lives in the
- * node's spill folder, which is emptied at start.
+ * The only run of a put that arrives in key order: encoded chunks of narrow rows, each behind its
+ * length.
  *
- * @param file where it is
- * @param rows rows in it
  * @param full the leading chunks that are cut exactly as stored chunks would be
  * @param afterFull the first key behind those; null if there is none
  */
-public record SpillRun(Path file, long rows, List<ChunkSummary> full, @Nullable RowKey afterFull) {
-  static SpillRun write(Path folder, VersionBatch sorted) {
-    return write(folder, once(sorted));
-  }
-
-  /** Writes what a cursor gives. */
-  static SpillRun write(Path folder, VersionCursor sorted) {
-    try (sorted) {
-      return new SpillRun(Files.createTempFile(folder, "run-", ".spill"), 0, List.of(), null)
-          .append(sorted);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write a temporary run below " + folder, e);
-    }
+public record SpillRun(Path file, List<ChunkSummary> full, @Nullable RowKey afterFull)
+    implements Spill {
+  static SpillRun write(Path folder, VersionBatch sorted) throws IOException {
+    return new SpillRun(Files.createTempFile(folder, "run-", ".spill"), List.of(), null)
+        .append(sorted);
   }
 
   /** Whether some rows can be appended: this run ends with a full chunk, before their keys. */
@@ -67,11 +54,7 @@ public record SpillRun(Path file, long rows, List<ChunkSummary> full, @Nullable 
   }
 
   /** This run with more rows, in the same file. A failure deletes the file. */
-  SpillRun append(VersionBatch sorted) {
-    return append(once(sorted));
-  }
-
-  private SpillRun append(VersionCursor sorted) {
+  SpillRun append(VersionBatch sorted) throws IOException {
     boolean whole = false;
     var appender = new Appender(this);
     try {
@@ -81,18 +64,13 @@ public record SpillRun(Path file, long rows, List<ChunkSummary> full, @Nullable 
             new DataOutputStream(
                 new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16));
         var encoder = new ChunkEncoder(chunk -> appender.add(out, chunk));
-        ChunkBudget budget = ChunkBudget.spilled();
-        for (VersionBatch batch = sorted.next(); batch != null; batch = sorted.next()) {
-          add(batch, encoder, budget);
-        }
+        add(sorted, encoder);
         encoder.finish();
         out.writeInt(0);
         out.flush();
       }
       whole = true;
-      return new SpillRun(file, appender.rows, List.copyOf(appender.full), appender.afterFull);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write a temporary run below " + file.getParent(), e);
+      return new SpillRun(file, List.copyOf(appender.full), appender.afterFull);
     } finally {
       if (!whole) {
         delete();
@@ -103,18 +81,15 @@ public record SpillRun(Path file, long rows, List<ChunkSummary> full, @Nullable 
   private static final class Appender {
     private final List<ChunkSummary> full;
     private @Nullable RowKey afterFull;
-    private long rows;
 
     Appender(SpillRun run) {
       this.full = new ArrayList<>(run.full);
       this.afterFull = run.afterFull;
-      this.rows = run.rows;
     }
 
     void add(DataOutputStream out, EncodedChunk chunk) {
       writeChunk(out, chunk.bytes());
       ChunkSummary summary = chunk.summary();
-      rows += summary.rows();
       if (afterFull == null && summary.rows() == ChunkLimits.ROWS_MAX) {
         full.add(summary);
       } else if (afterFull == null) {
@@ -130,7 +105,7 @@ public record SpillRun(Path file, long rows, List<ChunkSummary> full, @Nullable 
    * @return the remaining rows
    */
   VersionCursor openAfter(Predicate<ChunkSummary> wanted, Consumer<EncodedChunk> sink) {
-    Reader reader = open(1);
+    Reader reader = reader();
     try {
       for (int i = 0; i < full.size() && hasUniqueKeys(i) && wanted.test(full.get(i)); i++) {
         byte[] bytes = reader.readBytes();
@@ -165,7 +140,8 @@ public record SpillRun(Path file, long rows, List<ChunkSummary> full, @Nullable 
     };
   }
 
-  private static void add(VersionBatch batch, ChunkEncoder encoder, ChunkBudget budget) {
+  private static void add(VersionBatch batch, ChunkEncoder encoder) {
+    var budget = new ChunkBudget();
     int rows = batch.rows().rows();
     int from = 0;
     while (from < rows) {
@@ -188,50 +164,37 @@ public record SpillRun(Path file, long rows, List<ChunkSummary> full, @Nullable 
     }
   }
 
-  /** Never fails, as its client waits for an answer: the folder is emptied at the next start. */
-  void delete() {
+  @Override
+  public void delete() {
     file.toFile().delete();
   }
 
-  /** Merges some runs, at most {@link ChunkLimits#FAN_IN_MAX}. */
-  static VersionCursor merge(List<SpillRun> runs) {
-    return new Merge(runs.stream().<VersionCursor>map(run -> run.open(runs.size())).toList());
+  @Override
+  public VersionCursor open(Origin origin) {
+    return new Merge(List.of(reader()));
   }
 
-  /**
-   * Reads the run, a block or a piece of one at a time.
-   *
-   * @param inputs how many runs are read at once
-   */
-  private Reader open(int inputs) {
+  /** Reads the run a block at a time; a key may be in several. */
+  Reader reader() {
     try {
       return new Reader(
-          inputs,
           new DataInputStream(new BufferedInputStream(Files.newInputStream(file), 1 << 16)));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read the temporary run " + file, e);
     }
   }
 
-  private static final class Reader implements VersionCursor {
+  static final class Reader implements VersionCursor {
     private final DataInputStream in;
     private @Nullable Chunk chunk;
     private int block;
-    private final int inputs;
 
-    /** The rest of a block that is too wide for one batch. */
-    private Iterator<VersionBatch> pieces = Collections.emptyIterator();
-
-    Reader(int inputs, DataInputStream in) {
-      this.inputs = inputs;
+    Reader(DataInputStream in) {
       this.in = in;
     }
 
     @Override
     public @Nullable VersionBatch next() {
-      if (pieces.hasNext()) {
-        return pieces.next();
-      }
       Chunk current = chunk;
       if (current == null || block == current.blocks()) {
         current = read();
@@ -241,23 +204,7 @@ public record SpillRun(Path file, long rows, List<ChunkSummary> full, @Nullable 
           return null;
         }
       }
-      Chunk.Block next = current.block(block);
-      if (BlockPieces.isUnnecessary(next, next.rows(), current.columns().size(), inputs)) {
-        return blockOf(current, block++);
-      }
-      pieces = piecesOf(current, current.block(block++));
-      return pieces.next();
-    }
-
-    private Iterator<VersionBatch> piecesOf(Chunk of, Chunk.Block wide) {
-      var keys =
-          new VersionBatch(
-              new ObservationBatch(
-                  wide.rows(), of.stations(), wide.station(), wide.timeMicros(), List.of()),
-              of.origins(),
-              wide.origin());
-      return new BlockPieces(
-          wide, IntStream.range(0, of.columns().size()).toArray(), null, keys, inputs);
+      return blockOf(current, block++);
     }
 
     private @Nullable Chunk read() {

@@ -1,48 +1,75 @@
 package org.mesohub.ingest.buffer;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.segment.Batches;
 import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.segment.VersionCursor;
 
 /**
- * The spilled runs of one put, in input order. One batch at a time may be written in the background
- * while the put parses the next. For one caller at a time.
+ * Spills the rows of one put. While they arrive in key order they are encoded as one {@link
+ * SpillRun}, whose chunks may be stored as they are. From the first spill that does not continue
+ * it, all rows are {@link PackedRuns}. One spill at a time may be written in the background while
+ * the put parses the next. For one caller at a time.
  */
 final class SpillWriter {
   private final Path folder;
   private final Executor background;
 
-  /** Held while a batch is written; guards the next three fields. */
+  /** Held while rows are written; guards the next five fields. */
   private final ReentrantLock lock = new ReentrantLock();
 
-  private final List<SpillRun> runs = new ArrayList<>();
-  private @Nullable VersionBatch pending;
+  private @Nullable SpillRun encoded;
+  private @Nullable PackedRunWriter packed;
+  private @Nullable Spill finished;
+  private @Nullable Write pending;
   private @Nullable Throwable failure;
   private volatile boolean discarded;
+
+  private interface Write {
+    void run() throws IOException;
+  }
 
   SpillWriter(Path folder, Executor background) {
     this.folder = folder;
     this.background = background;
   }
 
+  /** Whether the rows so far are encoded, so that sorted ones may continue them. Waits. */
+  boolean isOrdered() {
+    await();
+    return packed == null;
+  }
+
   /**
-   * Writes sorted rows.
+   * Writes narrow rows in key order.
    *
    * @param wait whether to write them on this thread; otherwise the next call reports a failure
    */
-  void write(VersionBatch sorted, boolean wait) {
+  void writeSorted(VersionBatch sorted, boolean wait) {
+    start(() -> addSorted(sorted), wait);
+  }
+
+  /** As {@link #writeSorted}, for any rows in input order. */
+  void write(List<ObservationBatch> batches, boolean wait) {
+    start(() -> packedRuns().add(batches), wait);
+  }
+
+  private void start(Write write, boolean wait) {
     await();
     lock.lock();
     try {
-      pending = sorted;
+      pending = write;
     } finally {
       lock.unlock();
     }
@@ -57,8 +84,8 @@ final class SpillWriter {
     }
   }
 
-  /** Completes the pending write, here if no other thread has begun it; returns the run count. */
-  int await() {
+  /** Completes the pending write, here if no other thread has begun it. */
+  private void await() {
     writePending();
     if (failure instanceof RuntimeException e) {
       throw e;
@@ -66,17 +93,18 @@ final class SpillWriter {
     if (failure instanceof Error e) {
       throw e;
     }
-    return runs.size();
   }
 
   private void writePending() {
     lock.lock();
     try {
-      VersionBatch sorted = pending;
+      Write write = pending;
       pending = null;
-      if (sorted != null && !discarded) {
-        add(sorted);
+      if (write != null && !discarded) {
+        write.run();
       }
+    } catch (IOException e) {
+      failure = unwritable(e);
     } catch (RuntimeException | Error e) {
       failure = e;
     } finally {
@@ -87,43 +115,66 @@ final class SpillWriter {
     }
   }
 
-  private void add(VersionBatch sorted) {
-    int last = runs.size() - 1;
-    if (last >= 0 && runs.get(last).isContinuedBy(sorted)) {
-      runs.set(last, runs.get(last).append(sorted));
+  private UncheckedIOException unwritable(IOException cause) {
+    return new UncheckedIOException("cannot write a temporary run below " + folder, cause);
+  }
+
+  private void addSorted(VersionBatch sorted) throws IOException {
+    if (encoded != null && encoded.isContinuedBy(sorted)) {
+      encoded = encoded.append(sorted);
+    } else if (encoded == null && packed == null && sorted.rows().rows() >= ChunkLimits.ROWS_MAX) {
+      encoded = SpillRun.write(folder, sorted);
     } else {
-      runs.add(SpillRun.write(folder, sorted));
+      packedRuns().add(List.of(sorted.rows()));
     }
   }
 
-  /**
-   * The runs, few enough to be read at once. Each pass merges all neighbours once, so a row is
-   * rewritten a logarithmic number of times and input order stays.
-   *
-   * @param admission runs a merge when there is memory for it
-   */
-  List<SpillRun> finish(Function<Supplier<SpillRun>, SpillRun> admission) {
-    while (await() > ChunkLimits.FAN_IN_MAX) {
-      for (int first = 0; first < runs.size() - 1; first++) {
-        List<SpillRun> oldest =
-            runs.subList(first, Math.min(first + ChunkLimits.FAN_IN_MAX, runs.size()));
-        SpillRun merged = admission.apply(() -> SpillRun.write(folder, SpillRun.merge(oldest)));
-        oldest.forEach(SpillRun::delete);
-        oldest.clear();
-        runs.add(first, merged);
+  /** Makes the writer when it is first needed, and moves the encoded rows there. */
+  private PackedRunWriter packedRuns() throws IOException {
+    PackedRunWriter writer = packed == null ? new PackedRunWriter(folder) : packed;
+    packed = writer;
+    SpillRun run = encoded;
+    if (run != null) {
+      try (VersionCursor blocks = run.reader()) {
+        for (VersionBatch block = blocks.next(); block != null; block = blocks.next()) {
+          writer.add(List.of(Batches.withOwnStations(block.rows())));
+        }
       }
+      run.delete();
+      encoded = null;
     }
-    return List.copyOf(runs);
+    return writer;
   }
 
-  /** Deletes the runs. Never waits: a write in progress deletes them when it ends. */
+  /** All that was written, at least one row. */
+  Spill finish() {
+    await();
+    lock.lock();
+    try {
+      Spill all = encoded == null ? packedRuns().finish() : encoded;
+      finished = all;
+      encoded = null;
+      packed = null;
+      return all;
+    } catch (IOException e) {
+      throw unwritable(e);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Deletes the files. Never waits: a write in progress deletes them when it ends. */
   void discard() {
     discarded = true;
     if (lock.tryLock()) {
       try {
         pending = null;
-        runs.forEach(SpillRun::delete);
-        runs.clear();
+        Stream.of(encoded, finished).filter(Objects::nonNull).forEach(Spill::delete);
+        if (packed != null) {
+          packed.delete();
+        }
+        encoded = null;
+        packed = null;
       } finally {
         lock.unlock();
       }

@@ -139,18 +139,17 @@ class OrderedSpillTest {
   void a_failed_background_write_fails_the_put() {
     var writer = new SpillWriter(spill.resolve("absent"), Runnable::run);
 
-    writer.write(sorted(new Row("A", 0, 1)), false);
+    writer.writeSorted(sorted(new Row("A", 0, 1)), false);
 
-    assertThatThrownBy(() -> writer.finish(merge -> merge.get()))
-        .isInstanceOf(UncheckedIOException.class);
+    assertThatThrownBy(() -> writer.finish()).isInstanceOf(UncheckedIOException.class);
   }
 
   @Test
   void a_discarded_put_leaves_no_file_though_a_write_was_queued() {
     List<Runnable> queued = new ArrayList<>();
     var writer = new SpillWriter(spill, queued::add);
-    writer.write(sorted(new Row("A", 0, 1)), false);
-    writer.write(sorted(new Row("A", 1, 1)), false);
+    writer.writeSorted(sorted(new Row("A", 0, 1)), false);
+    writer.writeSorted(sorted(new Row("A", 1, 1)), false);
 
     writer.discard();
     queued.forEach(Runnable::run);

@@ -1,19 +1,14 @@
 package org.mesohub.ingest.buffer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.ingest.IngestLimits;
@@ -30,7 +25,7 @@ import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
 class PutCollectorTest {
-  /** Runs before the merge: many more than are merged at once. */
+  /** Each is a spill, so there are hundreds of runs. */
   private static final int BATCHES = 700;
 
   private static final long START = 1_521_158_400_000_000L;
@@ -93,7 +88,7 @@ class PutCollectorTest {
 
     try (PutRows rows = collector.rowsReady(ORIGIN)) {
       assertThat(rows).isInstanceOf(PutRows.Spilled.class);
-      assertThat(((PutRows.Spilled) rows).runs()).hasSizeBetween(2, 64);
+      assertThat(spill.toFile().list()).hasSize(1);
       assertThat(read(rows)).isEqualTo(expected);
       assertThat(read(rows)).as("read again").isEqualTo(expected);
     }
@@ -102,27 +97,14 @@ class PutCollectorTest {
   }
 
   @Test
-  void a_merge_that_fails_leaves_no_file_behind() throws IOException {
+  void a_put_that_is_discarded_when_its_rows_are_ready_leaves_no_file_behind() {
     PutCollector collector = collector(new AtomicLong(), 1);
-    for (int run = 0; run < 100; run++) {
-      collector.batch(IngestWorld.batch(new IngestWorld.Row("A", run, 1)));
-    }
-    Set<Path> before = Set.copyOf(files());
-    collector.batch(IngestWorld.batch(new IngestWorld.Row("A", 100, 1)));
-    List<Path> last = new ArrayList<>(files());
-    last.removeAll(before);
-    Files.write(last.get(0), new byte[0]);
+    collector.batch(IngestWorld.batch(new IngestWorld.Row("A", 0, 1)));
+    assertThat(collector.rowsReady(ORIGIN)).isInstanceOf(PutRows.Spilled.class);
 
-    assertThatThrownBy(() -> collector.rowsReady(ORIGIN)).hasMessageContaining("ends too early");
     collector.discard();
 
     assertThat(spill).isEmptyDirectory();
-  }
-
-  private List<Path> files() throws IOException {
-    try (Stream<Path> files = Files.list(spill)) {
-      return files.toList();
-    }
   }
 
   private static List<Row> read(PutRows rows) {

@@ -419,12 +419,12 @@ class PutQueueTest {
   void a_put_is_answered_though_its_files_cannot_be_deleted(@TempDir Path folder)
       throws IOException {
     Files.createFile(folder.resolve("file"));
-    var run = new SpillRun(folder, 1, List.of(), null);
+    var run = new SpillRun(folder, List.of(), null);
     try (var world = new IngestWorld();
         var puts = new PutQueue(world.committer, (info, rows) -> failed(), Runnable::run, 1)) {
       var rows =
           new PutRows.Spilled(
-              List.of(run), Origin.local("s", ""), 1, Set.of(), Set.of(), Withdrawals.NONE, false);
+              run, Origin.local("s", ""), 1, Set.of(), Set.of(), Withdrawals.NONE, false);
       assertThat(puts.put(IngestWorld.info(null, "s", "?"), rows))
           .failsWithin(60, TimeUnit.SECONDS)
           .withThrowableThat()

@@ -1,0 +1,86 @@
+package org.mesohub.ingest.buffer;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.zip.CRC32C;
+
+/** Reads the items of one of the {@link PackedRuns}, and verifies its checksum at the end. */
+final class PackedRunReader {
+  private final FileChannel file;
+  private final PackedRuns.Run run;
+  private final CRC32C checksum = new CRC32C();
+
+  /** Has room for an eight-byte load behind its content. */
+  private final byte[] buffer;
+
+  private int at;
+  private int end;
+  private long filePosition;
+
+  /** The number of the last item. */
+  long number;
+
+  /**
+   * @param bufferBytes at least {@link PackedRuns#ITEM_BYTES_MAX}
+   */
+  PackedRunReader(FileChannel file, PackedRuns.Run run, int bufferBytes) {
+    this.file = file;
+    this.run = run;
+    this.buffer = new byte[(int) Math.min(bufferBytes, run.to() - run.from()) + Long.BYTES];
+    this.filePosition = run.from();
+  }
+
+  /** The code of the next item, or {@link PackedRuns#END}. */
+  int next() throws IOException {
+    if (end - at < PackedRuns.ITEM_BYTES_MAX && !refill()) {
+      return PackedRuns.END;
+    }
+    int tag = buffer[at] & 0xFF;
+    int width = 1 << (tag & 3);
+    int unused = Long.SIZE - Byte.SIZE * width;
+    number = (long) PackedRuns.LONG.get(buffer, at + 1) << unused >> unused;
+    at += 1 + width;
+    return tag >> 2;
+  }
+
+  /** The text of the last item, which was {@link PackedRuns#TEXT}. */
+  String text() throws IOException {
+    if (number < 0 || number > end - at + run.to() - filePosition) {
+      throw new IOException("a text is longer than its run");
+    }
+    var bytes = new byte[(int) number];
+    for (int done = 0; done < bytes.length && (at < end || refill()); ) {
+      int length = Math.min(bytes.length - done, end - at);
+      System.arraycopy(buffer, at, bytes, done, length);
+      at += length;
+      done += length;
+    }
+    return new String(bytes, StandardCharsets.UTF_8);
+  }
+
+  /** Returns whether any byte is left. */
+  private boolean refill() throws IOException {
+    if (filePosition == run.to()) {
+      return at < end;
+    }
+    int kept = end - at;
+    System.arraycopy(buffer, at, buffer, 0, kept);
+    int length = (int) Math.min(buffer.length - Long.BYTES - kept, run.to() - filePosition);
+    for (var into = ByteBuffer.wrap(buffer, kept, length); into.hasRemaining(); ) {
+      int read = file.read(into, filePosition);
+      if (read < 0) {
+        throw new IOException("it ends too early");
+      }
+      filePosition += read;
+    }
+    checksum.update(buffer, kept, length);
+    if (filePosition == run.to() && (int) checksum.getValue() != run.checksum()) {
+      throw new IOException("checksum mismatch");
+    }
+    at = 0;
+    end = kept + length;
+    return true;
+  }
+}

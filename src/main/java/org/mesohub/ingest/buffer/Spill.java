@@ -1,0 +1,17 @@
+package org.mesohub.ingest.buffer;
+
+import org.mesohub.segment.Origin;
+import org.mesohub.segment.VersionCursor;
+
+/** The rows of a put in a temporary file of the node's spill folder, which is emptied at start. */
+public sealed interface Spill permits SpillRun, PackedRuns {
+  /**
+   * Reads the rows in key order. Those of one key are in one batch, in input order.
+   *
+   * @param origin of rows that were spilled without one
+   */
+  VersionCursor open(Origin origin);
+
+  /** Never fails, as the client waits for a response and the folder is emptied anyway. */
+  void delete();
+}
