@@ -16,6 +16,12 @@ final class ChunkColumn {
   /** Scale form of a column whose cells have different scales. */
   static final int MIXED_SCALES = CellState.SCALE_MAX + 1;
 
+  /** Whole numbers up to this size are doubles. */
+  private static final long EXACT_MAX = 1L << 53;
+
+  /** In place of a scale: larger whole numbers, as {@link #below} is not monotonic at the limit. */
+  private static final int HUGE = CellState.SCALE_MAX + 1;
+
   final Column column;
 
   /** Cells that are not absent. */
@@ -173,14 +179,12 @@ final class ChunkColumn {
     }
   }
 
-  /** Scale per present cell. */
-  long[] scales() {
-    var scales = new long[present];
+  /** Writes the scale of each present cell; there must be room for one more. */
+  long[] scales(long[] scales) {
     int n = 0;
     for (int i = 0; i < size; i++) {
-      if (state[i] >= 0) {
-        scales[n++] = CellState.scale(state[i]);
-      }
+      scales[n] = CellState.scale(state[i]);
+      n -= ~state[i] >> 31;
     }
     return scales;
   }
@@ -198,54 +202,75 @@ final class ChunkColumn {
     return at < size && row[at] < to;
   }
 
-  /** Lower bound of present cells {@code [from, to)}, at least one. */
-  float lowerBound(int from, int to, long[] scales) {
-    if (column.kind() == ValueKind.FLOAT32) {
-      float min = Float.POSITIVE_INFINITY;
-      for (int i = from; i < to; i++) {
-        min = Math.min(min, Float.intBitsToFloat((int) value[i]));
-      }
-      return min;
-    }
-    double min = Double.POSITIVE_INFINITY;
-    if (scale != MIXED_SCALES) {
-      long least = Long.MAX_VALUE;
-      for (int i = from; i < to; i++) {
-        least = Math.min(least, value[i]);
-      }
-      min = below(least, scale);
-    } else {
-      for (int i = from; i < to; i++) {
-        min = Math.min(min, below(value[i], (int) scales[i]));
-      }
-    }
-    float bound = (float) min;
-    return bound > min ? Math.nextDown(bound) : bound;
+  /** Binary32 numbers that enclose some cells. */
+  record Bounds(float lower, float upper) {}
+
+  /** Of the present cells {@code [from, to)}, at least one. */
+  Bounds bounds(int from, int to, long[] scales) {
+    return column.kind() == ValueKind.FLOAT32
+        ? floatBounds(from, to)
+        : decimalBounds(from, to, scales);
   }
 
-  /** Upper bound of present cells {@code [from, to)}, at least one. */
-  float upperBound(int from, int to, long[] scales) {
-    if (column.kind() == ValueKind.FLOAT32) {
-      float max = Float.NEGATIVE_INFINITY;
-      for (int i = from; i < to; i++) {
-        max = Math.max(max, Float.intBitsToFloat((int) value[i]));
-      }
-      return max;
+  private Bounds floatBounds(int from, int to) {
+    float min = Float.POSITIVE_INFINITY;
+    float max = Float.NEGATIVE_INFINITY;
+    for (int i = from; i < to; i++) {
+      min = Math.min(min, Float.intBitsToFloat((int) value[i]));
+      max = Math.max(max, Float.intBitsToFloat((int) value[i]));
     }
-    double max = Double.NEGATIVE_INFINITY;
-    if (scale != MIXED_SCALES) {
-      long most = Long.MIN_VALUE;
-      for (int i = from; i < to; i++) {
-        most = Math.max(most, value[i]);
-      }
-      max = -below(-most, scale);
+    return new Bounds(min, max);
+  }
+
+  /** Only the extremes of each scale are converted. */
+  private Bounds decimalBounds(int from, int to, long[] scales) {
+    var least = new long[HUGE + 1];
+    var most = new long[HUGE + 1];
+    Arrays.fill(least, Long.MAX_VALUE);
+    Arrays.fill(most, Long.MIN_VALUE);
+    if (scale == MIXED_SCALES) {
+      extremesByScale(from, to, scales, least, most);
     } else {
-      for (int i = from; i < to; i++) {
-        max = Math.max(max, -below(-value[i], (int) scales[i]));
+      extremes(from, to, least, most);
+    }
+    double min = Double.POSITIVE_INFINITY;
+    double max = Double.NEGATIVE_INFINITY;
+    for (int group = 0; group <= HUGE; group++) {
+      if (least[group] <= most[group]) {
+        int digits = group == HUGE ? 0 : group;
+        min = Math.min(min, below(least[group], digits));
+        max = Math.max(max, -below(-most[group], digits));
       }
     }
-    float bound = (float) max;
-    return bound < max ? Math.nextUp(bound) : bound;
+    float lower = (float) min;
+    float upper = (float) max;
+    return new Bounds(
+        lower > min ? Math.nextDown(lower) : lower, upper < max ? Math.nextUp(upper) : upper);
+  }
+
+  private void extremes(int from, int to, long[] least, long[] most) {
+    long min = Long.MAX_VALUE;
+    long max = Long.MIN_VALUE;
+    for (int i = from; i < to; i++) {
+      min = Math.min(min, value[i]);
+      max = Math.max(max, value[i]);
+    }
+    least[scale] = min;
+    most[scale] = max;
+  }
+
+  private void extremesByScale(int from, int to, long[] scales, long[] least, long[] most) {
+    for (int i = from; i < to; i++) {
+      long number = value[i];
+      boolean huge = Math.abs(number) > EXACT_MAX && scales[i] == 0;
+      int group = huge ? HUGE : (int) scales[i];
+      if (number < least[group]) {
+        least[group] = number;
+      }
+      if (number > most[group]) {
+        most[group] = number;
+      }
+    }
   }
 
   /**
@@ -254,7 +279,7 @@ final class ChunkColumn {
    */
   private static double below(long unscaled, int scale) {
     double near = Decimal.toDouble(unscaled, scale);
-    boolean exact = scale == 0 && Math.abs(unscaled) <= 1L << 53;
+    boolean exact = scale == 0 && Math.abs(unscaled) <= EXACT_MAX;
     return exact ? near : Math.nextDown(Math.nextDown(near));
   }
 }

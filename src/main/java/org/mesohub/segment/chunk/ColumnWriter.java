@@ -23,6 +23,7 @@ final class ColumnWriter {
   private final @Nullable NumberColumnWriter scales;
   private final NumberColumnWriter numbers;
   private final long[] scaleOf;
+  private final EncodeScratch scratch;
 
   ColumnWriter(
       ChunkColumn column,
@@ -33,10 +34,11 @@ final class ColumnWriter {
       EncodeScratch scratch) {
     this.column = column;
     this.keys = keys;
+    this.scratch = scratch;
     column.takePresent(scratch);
     this.states = joined ? null : stateWriter(column, keys, runs, allRows, scratch);
     boolean mixed = column.scale == ChunkColumn.MIXED_SCALES;
-    this.scaleOf = mixed ? column.scales() : new long[0];
+    this.scaleOf = mixed ? column.scales(scratch.longs(keys.rows() + 1)) : new long[0];
     this.scales =
         mixed
             ? NumberColumnWriter.of(
@@ -96,6 +98,7 @@ final class ColumnWriter {
     }
     if (scales != null) {
       scales.close();
+      scratch.give(scaleOf);
     }
   }
 
@@ -123,9 +126,10 @@ final class ColumnWriter {
     } else if (from == end || column.column.kind() == ValueKind.TEXT) {
       to.u8(BOUND_NONE);
     } else {
+      ChunkColumn.Bounds bounds = column.bounds(from, end, scaleOf);
       to.u8(BOUND_NUMBERS);
-      to.int32(Float.floatToRawIntBits(column.lowerBound(from, end, scaleOf)));
-      to.int32(Float.floatToRawIntBits(column.upperBound(from, end, scaleOf)));
+      to.int32(Float.floatToRawIntBits(bounds.lower()));
+      to.int32(Float.floatToRawIntBits(bounds.upper()));
     }
   }
 }

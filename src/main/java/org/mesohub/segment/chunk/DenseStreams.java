@@ -1,5 +1,6 @@
 package org.mesohub.segment.chunk;
 
+import java.util.Arrays;
 import org.mesohub.segment.codec.EncodeScratch;
 import org.mesohub.segment.codec.Histogram;
 
@@ -20,27 +21,40 @@ final class DenseStreams {
   static long[] fill(
       int[] rows, long[] numbers, int count, int rowCount, StationRuns runs, long[] full) {
     byte[] startMask = runs.startMask();
-    long filler = numbers[0];
-    // Backwards: each row takes its number or the next one of its run.
-    long next = filler;
-    int at = count - 1;
-    for (int i = rowCount - 1; i >= 0; i--) {
-      int here = at >= 0 && rows[at] == i ? -1 : 0;
-      next = here != 0 ? numbers[at] : next;
-      at += here;
-      full[i] = next;
-      next = startMask[i] != 0 ? filler : next;
+    int next = 0;
+    for (int cell = 0; cell < count; cell++) {
+      int row = rows[cell];
+      if (row > next) {
+        long before = numbers[Math.max(0, cell - 1)];
+        fillGap(full, next, row, startMask, before, numbers[0]);
+        fillRunStart(full, next, row, startMask, numbers[cell]);
+      }
+      full[row] = numbers[cell];
+      next = row + 1;
     }
-    // Forwards: gaps after a number of their run repeat it.
-    long before = 0;
-    at = 0;
-    for (int i = 0; i < rowCount; i++) {
-      int here = at < count && rows[at] == i ? 1 : 0;
-      at += here;
-      before = (here | startMask[i]) != 0 ? full[i] : before;
-      full[i] = before;
-    }
+    fillGap(full, next, rowCount, startMask, numbers[count - 1], numbers[0]);
     return full;
+  }
+
+  /** Rows {@code [from, to)} repeat the number before them until a run starts. */
+  private static void fillGap(
+      long[] full, int from, int to, byte[] startMask, long before, long filler) {
+    long number = before;
+    for (int i = from; i < to; i++) {
+      number = startMask[i] != 0 ? filler : number;
+      full[i] = number;
+    }
+  }
+
+  /** If the run of a row starts in the gap before it, its rows there take the row's number. */
+  private static void fillRunStart(long[] full, int gap, int row, byte[] startMask, long number) {
+    int start = row;
+    while (start >= gap && startMask[start] == 0) {
+      start--;
+    }
+    if (start >= gap) {
+      Arrays.fill(full, start, row, number);
+    }
   }
 
   /** The cheapest mode for some rows in the middle. */
