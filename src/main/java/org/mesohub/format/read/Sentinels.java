@@ -29,7 +29,7 @@ public final class Sentinels {
   private static final double SLACK = 0.006;
 
   /** Above all of them, in every unit that is tested. */
-  private static final double HIGHEST = -6700;
+  public static final double HIGHEST = -6700;
 
   private final Units.Conversion conversion;
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 
 /** Declared codes for a missing value. Numbers compare as numbers: -999 covers -999.00. */
 final class MissingCodes {
@@ -35,6 +36,10 @@ final class MissingCodes {
       }
     }
     return false;
+  }
+
+  DoubleStream numbers() {
+    return Arrays.stream(numbers);
   }
 
   boolean hasWord(String text) {

@@ -19,7 +19,8 @@ import org.mesohub.observation.VariableDictionary;
 
 /**
  * A column of numbers. An empty cell is absent. Declared codes, words such as NaN, and impossible
- * values that look like codes are missing. Other impossible values are stored with a warning.
+ * values that look like codes are missing. Other impossible values are stored with a warning. Its
+ * options must be set before the first value.
  */
 public final class NumberField implements Field {
 
@@ -51,6 +52,11 @@ public final class NumberField implements Field {
   private MissingCodes zeroCodes = ownCodes;
   private boolean verbatim;
   private boolean missingIsAbsent;
+
+  /** The values from here to {@link #plainMax} are possible and no code; NaN until it is needed. */
+  private double plainMin = Double.NaN;
+
+  private double plainMax;
 
   private final Tally codes = new Tally();
   private final Tally impossible = new Tally();
@@ -197,11 +203,43 @@ public final class NumberField implements Field {
 
   /** Writes a number, unless it is a code for a missing value. */
   public void store(long unscaled, int state, CellWriter out) {
+    double value = Decimal.toDouble(unscaled, state);
+    if (value >= plainMin && value <= plainMax) {
+      out.decimal(slot, unscaled, state);
+    } else {
+      storeChecked(unscaled, state, value, out);
+    }
+  }
+
+  /** Finds a range of values that are stored as they are. It is empty where all are converted. */
+  private void findPlainRange() {
+    boolean bounded = possible != null && !verbatim;
+    plainMin =
+        Math.max(Math.nextUp(Sentinels.HIGHEST), bounded ? possible.min() : -Double.MAX_VALUE);
+    plainMax = bounded ? possible.max() : Double.MAX_VALUE;
+    if (factor != null || column.kind() != ValueKind.DECIMAL) {
+      plainMax = Double.NEGATIVE_INFINITY;
+    }
+    for (MissingCodes declared : List.of(traceCodes, zeroCodes, ownCodes, tableCodes)) {
+      declared.numbers().forEach(this::excludeFromPlain);
+    }
+  }
+
+  private void excludeFromPlain(double code) {
+    if (code >= plainMin && code <= plainMax) {
+      plainMin = code <= 0 ? Math.nextUp(code) : plainMin;
+      plainMax = code > 0 ? Math.nextDown(code) : plainMax;
+    }
+  }
+
+  private void storeChecked(long unscaled, int state, double value, CellWriter out) {
+    if (Double.isNaN(plainMin)) {
+      findPlainRange();
+    }
     if (verbatim && unscaled >= 0 && tableCodes.isEmpty()) {
       put(unscaled, state, out);
       return;
     }
-    double value = Decimal.toDouble(unscaled, state);
     if (traceCodes.hasNumber(value) && writeTrace(out)) {
       return;
     }

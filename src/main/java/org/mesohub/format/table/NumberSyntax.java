@@ -83,19 +83,20 @@ public final class NumberSyntax {
    * @return its {@link CellState}, or a negative number if {@link #parse} must decide
    */
   public int parsePlain(byte[] b, int from, int to) {
-    int state;
-    if (!sawComma || sawPoint) {
-      state = parser.parse(b, from, to);
-    } else if (to - from > CHARS_MAX) {
-      return UNREADABLE;
-    } else {
-      for (int i = from; i < to; i++) {
-        scratch[i - from] = b[i] == ',' ? (byte) '.' : b[i] == '.' ? (byte) '?' : b[i];
-      }
-      state = parser.parse(scratch, 0, to - from);
-    }
+    int state = !sawComma || sawPoint ? parser.parse(b, from, to) : parseWithComma(b, from, to);
     unscaled = parser.unscaled;
     return state;
+  }
+
+  private int parseWithComma(byte[] b, int from, int to) {
+    int state = parser.parseShort(b, from, to, ',');
+    if (state >= 0 || to - from > CHARS_MAX) {
+      return Math.max(state, UNREADABLE);
+    }
+    for (int i = from; i < to; i++) {
+      scratch[i - from] = b[i] == ',' ? (byte) '.' : b[i] == '.' ? (byte) '?' : b[i];
+    }
+    return parser.parse(scratch, 0, to - from);
   }
 
   /** As {@link #parse(String, ValueRange)}, also as a spreadsheet's text or with its own unit. */

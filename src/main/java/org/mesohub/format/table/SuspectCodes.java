@@ -61,11 +61,22 @@ public final class SuspectCodes implements Field {
     if (to - digits >= 2
         && b[digits] == '9'
         && b[digits + 1] == '9'
+        && hasOnlyNinesAndZeros(b, digits, to)
         && isMissing(new String(b, from, to - from, StandardCharsets.ISO_8859_1))) {
       out.missing(out.slot(column));
     } else {
       numbers.read(row, out);
     }
+  }
+
+  /** Spares ordinary values, such as a pressure of 993.4, the regular expression. */
+  private static boolean hasOnlyNinesAndZeros(byte[] b, int from, int to) {
+    for (int i = from; i < to; i++) {
+      if (b[i] > '0' && b[i] < '9') {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Also counts the suspect cells. */

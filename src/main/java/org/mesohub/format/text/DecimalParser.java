@@ -31,15 +31,19 @@ public final class DecimalParser {
    * Parses a slice, spaces around it allowed. Returns the {@link CellState}, or a result below 0.
    */
   public int parse(byte[] b, int off, int end) {
-    int state = off < end && end >= Long.BYTES ? parseShort(b, off, end) : NOT_A_NUMBER;
+    int state = parseShort(b, off, end, '.');
     return state >= 0 ? state : parseAny(b, off, end);
   }
 
   /**
-   * Parses up to eight digits and points after an optional minus as one word (SWAR), which avoids a
-   * loop of unpredictable length. Anything else is {@link #NOT_A_NUMBER}.
+   * Parses up to eight digits and decimal marks after an optional minus as one word (SWAR), which
+   * avoids a loop of unpredictable length. Anything else, and a slice at the very start of the
+   * array, gives a result below 0.
    */
-  private int parseShort(byte[] b, int off, int end) {
+  public int parseShort(byte[] b, int off, int end, char mark) {
+    if (off >= end || end < Long.BYTES) {
+      return NOT_A_NUMBER;
+    }
     boolean negative = b[off] == '-';
     int length = end - off - (negative ? 1 : 0);
     if (length < 1 || length > Long.BYTES) {
@@ -51,7 +55,9 @@ public final class DecimalParser {
     int scale = 0;
     if (aboveNine != 0) {
       int point = Long.numberOfTrailingZeros(aboveNine) - 7;
-      if (length == 1 || Long.bitCount(aboveNine) > 1 || (byte) (digits >>> point) != ('.' ^ '0')) {
+      if (length == 1
+          || Long.bitCount(aboveNine) > 1
+          || (byte) (digits >>> point) != (mark ^ '0')) {
         return NOT_A_NUMBER;
       }
       digits = (digits & (-256L << point)) | ((digits & ~(-1L << point)) << 8);
