@@ -9,6 +9,7 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.ColumnBuilder;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -142,6 +143,11 @@ final class PackedRunMerge implements VersionCursor {
     private final int rowsMax;
     private final @Nullable ColumnBuilder[] byColumn = new ColumnBuilder[spill.columns().size()];
     private final List<ColumnBuilder> columns = new ArrayList<>();
+
+    /** The arrays of the builders of decimals, by column. */
+    private final byte[][] states = new byte[byColumn.length][];
+
+    private final long[][] unscaled = new long[byColumn.length + 1][];
     private int[] rank;
     private long[] timeMicros;
     private long textBytes;
@@ -170,6 +176,7 @@ final class PackedRunMerge implements VersionCursor {
         rank = Arrays.copyOf(rank, capacity);
         timeMicros = Arrays.copyOf(timeMicros, capacity);
         columns.forEach(cells -> cells.grow(capacity));
+        Arrays.fill(unscaled, null);
       }
       return true;
     }
@@ -180,20 +187,20 @@ final class PackedRunMerge implements VersionCursor {
       int row = rows++;
       rank[row] = head.rank;
       timeMicros[row] = head.micros;
-      int column = 0;
-      int code = items.next();
-      for (; code < PackedRuns.STATION; code = items.next()) {
-        if (code == PackedRuns.COLUMN) {
+      for (int column = 0; ; ) {
+        column = items.copyDecimals(column, row, states, unscaled);
+        int code = items.next();
+        if (code == PackedRuns.STATION) {
+          head.readKey();
+          return true;
+        } else if (code == PackedRuns.END) {
+          return false;
+        } else if (code == PackedRuns.COLUMN) {
           column = (int) items.number;
         } else {
           set(builder(column++), row, code, items);
         }
       }
-      if (code == PackedRuns.END) {
-        return false;
-      }
-      head.readKey();
-      return true;
     }
 
     private ColumnBuilder builder(int column) {
@@ -202,6 +209,11 @@ final class PackedRunMerge implements VersionCursor {
         cells = new ColumnBuilder(spill.columns().get(column), rank.length);
         byColumn[column] = cells;
         columns.add(cells);
+      }
+      if (cells.column().kind() == ValueKind.DECIMAL
+          && cells.vector(rows) instanceof ColumnVector.Decimals arrays) {
+        states[column] = arrays.states();
+        unscaled[column] = arrays.unscaled();
       }
       return cells;
     }

@@ -38,11 +38,41 @@ final class PackedRunReader {
       return PackedRuns.END;
     }
     int tag = buffer[at] & 0xFF;
-    int width = 1 << (tag & 3);
-    int unused = Long.SIZE - Byte.SIZE * width;
-    number = (long) PackedRuns.LONG.get(buffer, at + 1) << unused >> unused;
-    at += 1 + width;
+    number = numberAt(at, tag);
+    at += itemBytes(tag);
     return tag >> 2;
+  }
+
+  /**
+   * Copies the decimal cells that come next, as far as they are buffered and their columns have
+   * arrays. This is the hot loop; {@link #next} reads anything.
+   *
+   * @param unscaled by column, with a null entry after the last
+   * @return the column after the last one copied
+   */
+  int copyDecimals(int firstColumn, int row, byte[][] states, long[][] unscaled) {
+    int column = firstColumn;
+    int item = at;
+    for (int last = end - PackedRuns.ITEM_BYTES_MAX; item <= last; column++) {
+      int tag = buffer[item] & 0xFF;
+      if (tag >> 2 >= PackedRuns.TEXT || unscaled[column] == null) {
+        break;
+      }
+      unscaled[column][row] = numberAt(item, tag);
+      states[column][row] = (byte) ((tag >> 2) - PackedRuns.STATE_BIAS);
+      item += itemBytes(tag);
+    }
+    at = item;
+    return column;
+  }
+
+  private long numberAt(int item, int tag) {
+    int unused = Long.SIZE - (Byte.SIZE << (tag & 3));
+    return (long) PackedRuns.LONG.get(buffer, item + 1) << unused >> unused;
+  }
+
+  private static int itemBytes(int tag) {
+    return 1 + (1 << (tag & 3));
   }
 
   /** The text of the last item, which was {@link PackedRuns#TEXT}. */

@@ -31,6 +31,9 @@ final class PackedRunWriter {
   /** Heap of the text dictionary, bytes; further texts are written in their cells. */
   private static final int DICTIONARY_BYTES_MAX = 256 << 10;
 
+  /** Rows that are brought into order at once, column by column; they stay in the CPU cache. */
+  private static final int STEP_ROWS = 1_024;
+
   private final Path file;
   private final Map<StationKey, Integer> stations = new LinkedHashMap<>();
   private final Map<Column, Integer> columns = new LinkedHashMap<>();
@@ -46,61 +49,51 @@ final class PackedRunWriter {
   private long previousMicros;
   private @Nullable RowKey last;
 
-  /** The vectors of a batch that have a cell, with their column numbers in the file. */
-  private final class Source {
-    final ColumnVector[] vectors;
-    final byte[][] states;
-    final int[] column;
-
-    /** Position of the batch's first row among the rows being written. */
-    final int start;
-
-    Source(ObservationBatch batch, int start) {
-      this.vectors = Batches.withoutEmptyColumns(batch).columns().toArray(ColumnVector[]::new);
-      this.states = Arrays.stream(vectors).map(ColumnVector::states).toArray(byte[][]::new);
-      this.column = Arrays.stream(vectors).mapToInt(v -> number(columns, v.column())).toArray();
-      this.start = start;
-    }
-  }
-
   PackedRunWriter(Path folder) throws IOException {
     this.file = Files.createTempFile(folder, "runs-", ".spill");
   }
 
   /**
-   * Appends at least one row in key order; only the keys are copied for sorting. The last run is
-   * continued if none of the keys precedes its end.
+   * Appends at least one row, in key order. The last run is continued if none of the keys precedes
+   * its end.
    */
-  void add(List<ObservationBatch> batches) throws IOException {
-    Sorter.Sorted sorted =
-        Sorter.sort(
-            Sorter.concat(batches.stream().map(batch -> Batches.select(batch, List.of())).toList()),
-            Origin.local("", ""));
-    ObservationBatch keys = sorted.batch().rows();
-    if (last != null && last.compareTo(RowKey.of(keys, 0)) > 0) {
+  void add(ObservationBatch rows) throws IOException {
+    int[] order = Sorter.sort(Batches.select(rows, List.of()), Origin.local("", "")).inputRow();
+    if (last != null && last.compareTo(RowKey.of(rows, order[0])) > 0) {
       endRun();
     }
-    last = RowKey.of(keys, keys.rows() - 1);
-    var sourceOf = new Source[keys.rows()];
-    int start = 0;
-    for (ObservationBatch batch : batches) {
-      Arrays.fill(sourceOf, start, start + batch.rows(), new Source(batch, start));
-      start += batch.rows();
-    }
+    last = RowKey.of(rows, order[order.length - 1]);
+    ObservationBatch used = Batches.withoutEmptyColumns(rows);
+    int[] station = used.stations().stream().mapToInt(key -> number(stations, key)).toArray();
+    int[] column = used.columns().stream().mapToInt(v -> number(columns, v.column())).toArray();
+    int step = CellLimits.batchRows(column.length, STEP_ROWS);
     try (OutputStream opened = Files.newOutputStream(file, StandardOpenOption.APPEND)) {
       out = opened;
-      writeRows(keys, sorted.inputRow(), sourceOf);
+      for (int from = 0; from < order.length; from += step) {
+        int[] next = Arrays.copyOfRange(order, from, Math.min(order.length, from + step));
+        writeRows(Batches.gather(used, next, next.length), station, column);
+      }
       flush();
     }
   }
 
-  private void writeRows(ObservationBatch keys, int[] inputRow, Source[] sourceOf)
-      throws IOException {
-    int[] station = keys.stations().stream().mapToInt(key -> number(stations, key)).toArray();
-    for (int row = 0; row < keys.rows(); row++) {
-      Source source = sourceOf[inputRow[row]];
-      writeKey(station[keys.station()[row]], keys.timeMicros()[row]);
-      writeCells(source, inputRow[row] - source.start);
+  /**
+   * @param station the file's numbers of the batch's stations
+   * @param column those of its columns
+   */
+  private void writeRows(ObservationBatch sorted, int[] station, int[] column) throws IOException {
+    var states = new byte[column.length][];
+    var decimals = new long[column.length][];
+    for (int c = 0; c < column.length; c++) {
+      ColumnVector vector = sorted.columns().get(c);
+      states[c] = vector.states();
+      if (vector instanceof ColumnVector.Decimals cells) {
+        decimals[c] = cells.unscaled();
+      }
+    }
+    for (int row = 0; row < sorted.rows(); row++) {
+      writeKey(station[sorted.station()[row]], sorted.timeMicros()[row]);
+      writeCells(sorted, row, column, states, decimals);
     }
   }
 
@@ -115,27 +108,28 @@ final class PackedRunWriter {
     }
   }
 
-  private void writeCells(Source source, int row) throws IOException {
+  private void writeCells(
+      ObservationBatch sorted, int row, int[] column, byte[][] states, long[][] decimals)
+      throws IOException {
     int expected = 0;
-    for (int c = 0; c < source.vectors.length; c++) {
-      int state = source.states[c][row];
+    for (int c = 0; c < column.length; c++) {
+      int state = states[c][row];
       if (state == CellState.ABSENT) {
         continue;
       }
-      if (source.column[c] != expected) {
-        item(PackedRuns.COLUMN, source.column[c]);
+      if (column[c] != expected) {
+        item(PackedRuns.COLUMN, column[c]);
       }
-      expected = source.column[c] + 1;
-      ColumnVector vector = source.vectors[c];
+      expected = column[c] + 1;
       int code = state + PackedRuns.STATE_BIAS;
-      if (vector instanceof ColumnVector.Decimals decimals) {
-        item(code, decimals.unscaled()[row]);
-      } else if (vector instanceof ColumnVector.Floats floats) {
-        item(code, Float.floatToRawIntBits(floats.values()[row]));
-      } else if (state >= 0 && vector instanceof ColumnVector.Texts cells) {
-        writeText(cells.dictionary()[cells.codes()[row]]);
-      } else {
+      if (decimals[c] != null) {
+        item(code, decimals[c][row]);
+      } else if (state < 0) {
         item(code, 0);
+      } else if (sorted.columns().get(c) instanceof ColumnVector.Floats floats) {
+        item(code, Float.floatToRawIntBits(floats.values()[row]));
+      } else if (sorted.columns().get(c) instanceof ColumnVector.Texts cells) {
+        writeText(cells.dictionary()[cells.codes()[row]]);
       }
     }
   }

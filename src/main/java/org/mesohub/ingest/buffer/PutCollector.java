@@ -153,13 +153,20 @@ public final class PutCollector implements RowSink {
     withoutPosition += withoutPosition(batch);
     rows += batch.rows();
     if (!staysInMemory && widensTooMuch(batch)) {
-      spill(false);
+      spill(hasRoomForBackground());
+      if (widensTooMuch(batch)) {
+        spill(false); // the rows that were kept to fill a chunk
+      }
     }
     long all = buffer(batch);
     if (staysInMemory || (buffered < limits.rowsPerPutMax() && all <= sharedRowsMax())) {
       return;
     }
-    spill(all <= limits.rowsInMemoryMax() / 2);
+    spill(hasRoomForBackground());
+  }
+
+  private boolean hasRoomForBackground() {
+    return rowsInMemory.get() <= limits.rowsInMemoryMax() / 2;
   }
 
   /**

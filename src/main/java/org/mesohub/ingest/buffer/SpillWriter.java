@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.ChunkLimits;
+import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
@@ -60,9 +61,15 @@ final class SpillWriter {
     start(() -> addSorted(sorted), wait);
   }
 
-  /** As {@link #writeSorted}, for any rows in input order. */
+  /** As {@link #writeSorted}, for any rows in input order. Takes the list over. */
   void write(List<ObservationBatch> batches, boolean wait) {
-    start(() -> packedRuns().add(batches), wait);
+    start(
+        () -> {
+          ObservationBatch all = Sorter.concat(batches);
+          batches.clear();
+          packedRuns().add(all);
+        },
+        wait);
   }
 
   private void start(Write write, boolean wait) {
@@ -125,7 +132,7 @@ final class SpillWriter {
     } else if (encoded == null && packed == null && sorted.rows().rows() >= ChunkLimits.ROWS_MAX) {
       encoded = SpillRun.write(folder, sorted);
     } else {
-      packedRuns().add(List.of(sorted.rows()));
+      packedRuns().add(sorted.rows());
     }
   }
 
@@ -137,7 +144,7 @@ final class SpillWriter {
     if (run != null) {
       try (VersionCursor blocks = run.reader()) {
         for (VersionBatch block = blocks.next(); block != null; block = blocks.next()) {
-          writer.add(List.of(Batches.withOwnStations(block.rows())));
+          writer.add(Batches.withOwnStations(block.rows()));
         }
       }
       run.delete();

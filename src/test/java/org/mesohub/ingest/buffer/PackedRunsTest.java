@@ -22,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.observation.CellLimitException;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.segment.Origin;
@@ -51,18 +50,13 @@ class PackedRunsTest {
     return IntStream.range(0, count).mapToObj(row).toList();
   }
 
-  /** In spills of one to three batches. */
+  /** In spills of random size. */
   private PackedRuns packed(List<Row> rows, int batchRowsMax, Random random) throws IOException {
     var writer = new PackedRunWriter(folder);
-    List<ObservationBatch> batches = new ArrayList<>();
     for (int from = 0; from < rows.size(); ) {
       int to = Math.min(rows.size(), from + 1 + random.nextInt(batchRowsMax));
-      batches.add(VersionRows.batch(rows.subList(from, to)).rows());
+      writer.add(VersionRows.batch(rows.subList(from, to)).rows());
       from = to;
-      if (from == rows.size() || batches.size() > random.nextInt(3)) {
-        writer.add(batches);
-        batches = new ArrayList<>();
-      }
     }
     return writer.finish();
   }
@@ -145,14 +139,22 @@ class PackedRunsTest {
   }
 
   @Test
+  void a_batch_grows_for_the_rows_of_its_last_key() throws IOException {
+    Column column = column(0, ValueKind.DECIMAL);
+
+    assertThat(assertSorted(rows(45_000, i -> row(i % 9 / 8, column, "0:" + i)), 9_000, 1))
+        .extracting(batch -> batch.rows().rows())
+        .containsExactly(40_000, 5_000);
+  }
+
+  @Test
   void a_key_with_too_many_cells_is_refused() throws IOException {
     var writer = new PackedRunWriter(folder);
     writer.add(
-        List.of(
-            VersionRows.batch(rows(1_000, i -> row(0, column(i, ValueKind.FLOAT32), "1"))).rows()));
+        VersionRows.batch(rows(1_000, i -> row(0, column(i, ValueKind.FLOAT32), "1"))).rows());
     Row repeated = row(0, column(0, ValueKind.FLOAT32), "1");
-    ObservationBatch many = VersionRows.batch(Collections.nCopies(1_000, repeated)).rows();
-    writer.add(Collections.nCopies(1_000, many));
+    int cellsMax = (int) Math.max(1 << 23, Runtime.getRuntime().maxMemory() / 64);
+    writer.add(VersionRows.batch(Collections.nCopies(cellsMax / 1_000, repeated)).rows());
     PackedRuns runs = writer.finish();
 
     assertThatThrownBy(() -> read(runs))

@@ -18,6 +18,7 @@ import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
@@ -35,6 +36,8 @@ class PutCollectorTest {
 
   private record Row(RowKey key, long value) {}
 
+  private final List<Runnable> background = new ArrayList<>();
+
   private PutCollector collector(AtomicLong inMemory, int rowsPerRun) {
     var limits = new IngestLimits(1_000_000, rowsPerRun, 10, Long.MAX_VALUE, 1);
     var rules = new NetworkRules("1", Map.of(), Map.of());
@@ -46,7 +49,7 @@ class PutCollectorTest {
         inMemory,
         new PutMemory(limits.readerBytesMax()),
         spill,
-        Runnable::run,
+        background::add,
         () -> START);
   }
 
@@ -94,6 +97,24 @@ class PutCollectorTest {
     }
     assertThat(spill).as("temporary files afterwards").isEmptyDirectory();
     assertThat(inMemory).as("rows that count as held").hasValue(0);
+  }
+
+  @Test
+  void rows_that_weigh_more_than_their_number_are_spilled_in_the_background_too() {
+    PutCollector collector = collector(new AtomicLong(), 100);
+    for (int minute = 0; minute < 60; minute++) {
+      var batch = new BatchBuilder(16);
+      batch.addRow(batch.station(new StationKey("1", "A")), START + minute * IngestWorld.MINUTE);
+      for (int c = 0; c < 30; c++) {
+        batch.decimal(batch.column(new Column("v" + c, "", 0, 0, "", ValueKind.DECIMAL)), c, 0);
+      }
+      collector.batch(batch.build());
+    }
+
+    assertThat(background).hasSize(1);
+    try (PutRows rows = collector.rowsReady(ORIGIN)) {
+      assertThat(read(rows)).hasSize(60);
+    }
   }
 
   @Test
