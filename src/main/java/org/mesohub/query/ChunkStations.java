@@ -2,6 +2,7 @@ package org.mesohub.query;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -47,9 +48,12 @@ public record ChunkStations(
   }
 
   /** Those of its days that are among some. */
-  BitSet daysIn(Set<Day> some) {
+  BitSet daysIn(ListedChunks.Days some) {
     var in = new BitSet();
-    days.stream().filter(day -> some.contains(new Day(firstDay + day))).forEach(in::set);
+    some.offsets().stream()
+        .map(day -> some.first() + day - firstDay)
+        .filter(day -> day >= 0 && days.get(day))
+        .forEach(in::set);
     return in;
   }
 
@@ -74,7 +78,25 @@ public record ChunkStations(
     return stations.stream()
         .filter(one -> !listed.equals(days) || deletions.stream().anyMatch(t -> touches(t, one)))
         .map(StationSummary::key)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** Stations all of whose rows one deletion hides, whatever their origins. */
+  Set<StationKey> deleted(List<Tombstone> deletions, RunRef run) {
+    List<Tombstone> plain =
+        deletions.stream()
+            .filter(t -> t.commit() > run.commit() && t.cluster().isEmpty() && !t.retracts())
+            .toList();
+    return stations.stream()
+        .filter(one -> plain.stream().anyMatch(t -> contains(t, one)))
+        .map(StationSummary::key)
         .collect(Collectors.toSet());
+  }
+
+  private static boolean contains(Tombstone deletion, StationSummary station) {
+    return deletion.range().contains(station.firstMicros())
+        && deletion.range().contains(station.lastMicros())
+        && deletion.covers(station.key());
   }
 
   /**

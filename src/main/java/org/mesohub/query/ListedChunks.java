@@ -1,20 +1,24 @@
 package org.mesohub.query;
 
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
+import org.mesohub.catalog.Tombstones;
+import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Day;
 import org.mesohub.query.plan.KeyScope;
 import org.mesohub.segment.ChunkId;
@@ -30,37 +34,68 @@ final class ListedChunks {
 
   private static final int PREFETCHED = 64;
 
-  /** What a manifest says of a chunk; days since 1970. */
-  record Extent(ChunkId id, int rows, int firstDay, int lastDay) {}
-
-  /**
-   * All that determines which rows of a chunk count.
-   *
-   * @param days those that list its run, counted from the extent's first
-   * @param deletions those that overlap its days
-   */
-  record Content(
-      Extent extent, long commit, long commitTimeMicros, BitSet days, List<Tombstone> deletions) {}
-
-  /**
-   * @param rank its first day, or the highest rank of an earlier chunk with one of its days
-   */
-  record Entry(RunRef run, Content content, int rank) {
-    ChunkId id() {
-      return content.extent.id;
+  /** Days since 1970, as offsets from the first. */
+  record Days(int first, BitSet offsets) {
+    int last() {
+      return first + offsets.length() - 1;
     }
 
-    Set<Day> days() {
-      return content.days.stream()
-          .mapToObj(day -> new Day(content.extent.firstDay + day))
-          .collect(Collectors.toSet());
+    Set<Day> toSet() {
+      return offsets.stream().mapToObj(day -> new Day(first + day)).collect(Collectors.toSet());
+    }
+
+    /** Those of a closed range; null for none. */
+    @Nullable Days within(int from, int to) {
+      int start = offsets.nextSetBit(Math.max(0, from - first));
+      return start < 0 || first + start > to
+          ? null
+          : new Days(first + start, offsets.get(start, to - first + 1));
     }
   }
+
+  /**
+   * A chunk as a catalogue lists it.
+   *
+   * @param days those of its days that list its run
+   * @param deletions those that overlap these days
+   * @param name a hash of all that determines which of its rows count
+   * @param rank its first day, or the highest rank of an earlier chunk with one of its days
+   */
+  record Entry(
+      RunRef run,
+      ChunkId id,
+      int rows,
+      Days days,
+      List<Tombstone> deletions,
+      ChunkId name,
+      int rank) {}
+
+  /** What a manifest says of a chunk; days since 1970. */
+  private record Extent(ChunkId id, int rows, int firstDay, int lastDay) {}
+
+  private static final class Run {
+    final RunRef ref;
+    final Days days;
+    boolean wanted;
+
+    /** Null while its manifest is not read. */
+    @Nullable List<Extent> extents;
+
+    Run(RunRef ref, int firstDay) {
+      this.ref = ref;
+      this.days = new Days(firstDay, new BitSet());
+    }
+  }
+
+  /** All chunks of the states that share these days and tombstones, compared by identity. */
+  private record Listing(Object days, Object tombstones, List<Entry> entries) {}
 
   private final ChunkSource chunks;
 
   /** By manifest, for the catalogue listed last. Never changed once it is published. */
   private volatile Map<ChunkId, List<Extent>> known = Map.of();
+
+  private volatile @Nullable Listing last;
 
   ListedChunks(ChunkSource chunks) {
     this.chunks = chunks;
@@ -68,117 +103,79 @@ final class ListedChunks {
 
   /**
    * At least the chunks with the networks of a scope. They are in time order, but those that share
-   * a day are in commit order, as later rows correct earlier ones.
+   * a day are in commit order, as later rows correct earlier ones. A complete list is returned
+   * again, identically, until rows change.
    *
    * @param unreadable takes the failure to read a manifest, and its days
    */
   List<Entry> of(
       CatalogueState state, KeyScope scope, BiConsumer<RuntimeException, Set<Day>> unreadable) {
-    var listing = new LinkedHashMap<RunRef, NavigableSet<Day>>();
-    var wanted = new HashSet<RunRef>();
-    state
-        .days()
-        .forEach(
-            (day, entry) -> {
-              entry
-                  .runs()
-                  .forEach(run -> listing.computeIfAbsent(run, any -> new TreeSet<>()).add(day));
-              if (scope.mayMatchNetworks(entry.networks())) {
-                wanted.addAll(entry.runs());
-              }
-            });
-    Map<ChunkId, List<Extent>> manifests = manifests(listing, wanted, unreadable);
-    var runs = new ArrayList<>(listing.entrySet());
-    runs.sort(Comparator.comparingLong(run -> run.getKey().commit()));
-    List<Tombstone> tombstones = List.copyOf(state.tombstones());
-    var ranks = new HashMap<Day, Integer>();
-    var entries = new ArrayList<Entry>();
-    for (Map.Entry<RunRef, NavigableSet<Day>> run : runs) {
-      for (Extent extent : extents(run.getKey(), run.getValue(), manifests)) {
-        NavigableSet<Day> days =
-            run.getValue().subSet(new Day(extent.firstDay), true, new Day(extent.lastDay), true);
-        if (!days.isEmpty()) {
-          entries.add(
-              new Entry(
-                  run.getKey(),
-                  content(run.getKey(), extent, days, tombstones),
-                  rank(days, ranks)));
-        }
-      }
+    Listing before = last;
+    if (before != null && before.days == state.days() && before.tombstones == state.tombstones()) {
+      return before.entries;
     }
-    entries.sort(Comparator.comparingInt(Entry::rank));
+    List<Run> runs = runs(state, scope);
+    addExtents(runs, unreadable);
+    runs.sort(Comparator.comparingLong(run -> run.ref.commit()));
+    List<Entry> entries = new Namer(state).entries(runs);
+    if (runs.stream().allMatch(run -> run.extents != null)) {
+      last = new Listing(state.days(), state.tombstones(), entries);
+    }
     return entries;
   }
 
-  private static int rank(NavigableSet<Day> days, Map<Day, Integer> ranks) {
-    int rank = days.first().epochDay();
-    for (Day day : days) {
-      rank = Math.max(rank, ranks.getOrDefault(day, rank));
+  private static List<Run> runs(CatalogueState state, KeyScope scope) {
+    var runs = new LinkedHashMap<RunRef, Run>();
+    Run run = null;
+    for (Map.Entry<Day, DayEntry> day : state.days().entrySet()) {
+      int epochDay = day.getKey().epochDay();
+      boolean wanted = scope.mayMatchNetworks(day.getValue().networks());
+      for (RunRef ref : day.getValue().runs()) {
+        if (run == null || run.ref != ref) {
+          run = runs.computeIfAbsent(ref, absent -> new Run(ref, epochDay));
+        }
+        run.days.offsets.set(epochDay - run.days.first);
+        run.wanted |= wanted;
+      }
     }
-    for (Day day : days) {
-      ranks.put(day, rank);
-    }
-    return rank;
+    return new ArrayList<>(runs.values());
   }
 
-  private static Content content(
-      RunRef run, Extent extent, NavigableSet<Day> days, List<Tombstone> tombstones) {
-    var offsets = new BitSet();
-    days.forEach(day -> offsets.set(day.epochDay() - extent.firstDay));
-    long from = days.first().startMicros();
-    long last = days.last().endMicros() - 1;
-    List<Tombstone> deletions =
-        tombstones.isEmpty()
-            ? tombstones
-            : tombstones.stream().filter(t -> t.range().overlapsClosed(from, last)).toList();
-    return new Content(extent, run.commit(), run.commitTimeMicros(), offsets, deletions);
-  }
-
-  private static List<Extent> extents(
-      RunRef run, NavigableSet<Day> days, Map<ChunkId, List<Extent>> manifests) {
-    return run.body() instanceof RunRef.Body.Inline inline
-        ? List.of(
-            new Extent(
-                inline.id(),
-                1 + inline.chunk().length / ROW_BYTES,
-                days.first().epochDay(),
-                days.last().epochDay()))
-        : manifests.getOrDefault(((RunRef.Body.Stored) run.body()).manifest(), List.of());
-  }
-
-  /** The manifests of the wanted runs, and those of the others that need no read. */
-  private Map<ChunkId, List<Extent>> manifests(
-      Map<RunRef, NavigableSet<Day>> listing,
-      Set<RunRef> wanted,
-      BiConsumer<RuntimeException, Set<Day>> unreadable) {
+  /** To the wanted runs, and to the others that need no read. */
+  private void addExtents(List<Run> runs, BiConsumer<RuntimeException, Set<Day>> unreadable) {
     Map<ChunkId, List<Extent>> before = known;
-    var found = new HashMap<ChunkId, List<Extent>>();
-    var missing = new ArrayList<ChunkId>();
-    var missingDays = new ArrayList<Set<Day>>();
-    listing.forEach(
-        (run, days) -> {
-          if (run.body() instanceof RunRef.Body.Stored stored) {
-            List<Extent> extents = before.get(stored.manifest());
-            if (extents != null) {
-              found.put(stored.manifest(), extents);
-            } else if (wanted.contains(run)) {
-              missing.add(stored.manifest());
-              missingDays.add(days);
-            }
-          }
-        });
+    var missing = new ArrayList<Run>();
+    for (Run run : runs) {
+      if (run.ref.body() instanceof RunRef.Body.Inline inline) {
+        int rows = 1 + inline.chunk().length / ROW_BYTES;
+        run.extents = List.of(new Extent(inline.id(), rows, run.days.first, run.days.last()));
+      } else if ((run.extents = before.get(manifest(run))) == null && run.wanted) {
+        missing.add(run);
+      }
+    }
     for (int i = 0; i < missing.size(); i++) {
       if (i % PREFETCHED == 0) {
-        chunks.prefetchManifests(missing.subList(i + 1, Math.min(missing.size(), i + PREFETCHED)));
+        List<Run> next = missing.subList(i + 1, Math.min(missing.size(), i + PREFETCHED));
+        chunks.prefetchManifests(next.stream().map(ListedChunks::manifest).toList());
       }
+      Run run = missing.get(i);
       try {
-        found.put(missing.get(i), read(missing.get(i)));
+        run.extents = read(manifest(run));
       } catch (RuntimeException e) {
-        unreadable.accept(e, missingDays.get(i));
+        unreadable.accept(e, run.days.toSet());
+      }
+    }
+    var found = new HashMap<ChunkId, List<Extent>>();
+    for (Run run : runs) {
+      if (run.extents != null && run.ref.body() instanceof RunRef.Body.Stored stored) {
+        found.put(stored.manifest(), run.extents);
       }
     }
     known = found;
-    return found;
+  }
+
+  private static ChunkId manifest(Run run) {
+    return ((RunRef.Body.Stored) run.ref.body()).manifest();
   }
 
   private List<Extent> read(ChunkId manifest) {
@@ -192,5 +189,85 @@ final class ListedChunks {
                     Day.epochDayOf(chunk.timeMinMicros()),
                     Day.epochDayOf(chunk.timeMaxMicros())))
         .toList();
+  }
+
+  /** Names and ranks the chunks of one state. */
+  private static final class Namer {
+    private final MessageDigest digest = Sha256.newDigest();
+    private final List<Tombstone> tombstones;
+
+    /** By position in {@link #tombstones}. */
+    private final List<byte[]> hashes = new ArrayList<>();
+
+    private final int[] epochDays;
+
+    /** By position in {@link #epochDays}. */
+    private final int[] ranks;
+
+    Namer(CatalogueState state) {
+      tombstones = List.copyOf(state.tombstones());
+      tombstones.forEach(one -> hashes.add(digest.digest(Tombstones.toProto(one).toByteArray())));
+      epochDays = state.days().keySet().stream().mapToInt(Day::epochDay).toArray();
+      ranks = new int[epochDays.length];
+      Arrays.fill(ranks, Integer.MIN_VALUE);
+    }
+
+    /**
+     * @param runs in commit order
+     */
+    List<Entry> entries(List<Run> runs) {
+      var entries = new ArrayList<Entry>();
+      for (Run run : runs) {
+        for (Extent extent : run.extents == null ? List.<Extent>of() : run.extents) {
+          Days days = run.days.within(extent.firstDay, extent.lastDay);
+          if (days != null) {
+            entries.add(entry(run.ref, extent, days));
+          }
+        }
+      }
+      entries.sort(Comparator.comparingInt(Entry::rank));
+      return entries;
+    }
+
+    private Entry entry(RunRef run, Extent extent, Days days) {
+      byte[] offsets = days.offsets.toByteArray();
+      digest.update(
+          ByteBuffer.allocate(ChunkId.BYTES + 3 * Long.BYTES + offsets.length)
+              .put(extent.id.hash())
+              .putLong(run.commit())
+              .putLong(run.commitTimeMicros())
+              .putInt(days.first)
+              .putInt(offsets.length)
+              .put(offsets)
+              .array());
+      long from = new Day(days.first).startMicros();
+      long last = new Day(days.last()).endMicros() - 1;
+      var deletions = new ArrayList<Tombstone>();
+      for (int i = 0; i < tombstones.size(); i++) {
+        if (tombstones.get(i).range().overlapsClosed(from, last)) {
+          deletions.add(tombstones.get(i));
+          digest.update(hashes.get(i));
+        }
+      }
+      ChunkId name = ChunkId.ofHash(digest.digest());
+      return new Entry(run, extent.id, extent.rows, days, List.copyOf(deletions), name, rank(days));
+    }
+
+    private int rank(Days days) {
+      int from = Arrays.binarySearch(epochDays, days.first);
+      int to = Arrays.binarySearch(epochDays, days.last());
+      int rank = days.first;
+      for (int i = from; i <= to; i++) {
+        if (days.offsets.get(epochDays[i] - days.first)) {
+          rank = Math.max(rank, ranks[i]);
+        }
+      }
+      for (int i = from; i <= to; i++) {
+        if (days.offsets.get(epochDays[i] - days.first)) {
+          ranks[i] = rank;
+        }
+      }
+      return rank;
+    }
   }
 }

@@ -14,7 +14,7 @@ final class SegmentPlan {
   /** The chunks of a valid segment, or one chunk that must be read. */
   record Unit(List<ListedChunks.Entry> entries, @Nullable StationSegment segment) {
     long rows() {
-      return entries.stream().mapToLong(entry -> entry.content().extent().rows()).sum();
+      return entries.stream().mapToLong(ListedChunks.Entry::rows).sum();
     }
   }
 
@@ -23,14 +23,13 @@ final class SegmentPlan {
   /** Covers each entry once, in order. */
   static List<Unit> units(List<ListedChunks.Entry> entries, List<StationSegment> segments) {
     var byFirst = new HashMap<ChunkId, StationSegment>();
-    segments.forEach(segment -> byFirst.put(segment.contents().get(0).extent().id(), segment));
-    List<ListedChunks.Content> contents =
-        entries.stream().map(ListedChunks.Entry::content).toList();
+    segments.forEach(segment -> byFirst.put(segment.names().get(0), segment));
+    List<ChunkId> names = entries.stream().map(ListedChunks.Entry::name).toList();
     var units = new ArrayList<Unit>();
     for (int from = 0, to; from < entries.size(); from = to) {
-      StationSegment segment = byFirst.get(entries.get(from).id());
-      to = segment == null ? from + 1 : Math.min(entries.size(), from + segment.contents().size());
-      if (segment != null && !segment.contents().equals(contents.subList(from, to))) {
+      StationSegment segment = byFirst.get(names.get(from));
+      to = segment == null ? from + 1 : Math.min(entries.size(), from + segment.names().size());
+      if (segment != null && !segment.names().equals(names.subList(from, to))) {
         segment = null;
         to = from + 1;
       }

@@ -4,12 +4,15 @@ import com.github.benmanes.caffeine.cache.Interner;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.mesohub.observation.StationKey;
+import org.mesohub.segment.ChunkId;
 
 /** The summed stations of consecutive {@link ListedChunks}, in 28 bytes each. Immutable. */
 final class StationSegment {
   private static final Interner<StationSummary> TEMPLATES = Interner.newWeakInterner();
 
-  private final List<ListedChunks.Content> contents;
+  private final List<ChunkId> names;
 
   /** Summaries without rows and moved to time 0, which segments share unless a station changes. */
   private final StationSummary[] templates;
@@ -18,8 +21,8 @@ final class StationSegment {
   private final long[] lastMicros;
   private final long[] rows;
 
-  StationSegment(List<ListedChunks.Content> contents, Collection<StationSummary> stations) {
-    this.contents = contents;
+  StationSegment(List<ChunkId> names, Collection<StationSummary> stations) {
+    this.names = names;
     this.templates =
         stations.stream()
             .map(one -> TEMPLATES.intern(moved(one, 0, 0, 0)))
@@ -29,14 +32,16 @@ final class StationSegment {
     this.rows = stations.stream().mapToLong(StationSummary::rows).toArray();
   }
 
-  /** What it was summed from; it is valid while these follow each other in the catalogue. */
-  List<ListedChunks.Content> contents() {
-    return contents;
+  /** The names of its chunks; it is valid while these follow each other in the catalogue. */
+  List<ChunkId> names() {
+    return names;
   }
 
-  void forEach(Consumer<StationSummary> action) {
+  void forEach(Predicate<StationKey> wanted, Consumer<StationSummary> action) {
     for (int i = 0; i < templates.length; i++) {
-      action.accept(moved(templates[i], firstMicros[i], lastMicros[i], rows[i]));
+      if (wanted.test(templates[i].key())) {
+        action.accept(moved(templates[i], firstMicros[i], lastMicros[i], rows[i]));
+      }
     }
   }
 

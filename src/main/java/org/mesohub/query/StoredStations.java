@@ -2,6 +2,8 @@ package org.mesohub.query;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,40 +11,70 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.ListedChunks.Entry;
+import org.mesohub.query.SegmentPlan.Unit;
 import org.mesohub.query.plan.KeyScope;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.Tombstone;
 
 /**
  * The stations that have rows. Their summaries are kept for a bounded number of {@link
- * StationSegment}s, so a change reads only new chunks and the segments that it touches.
- * Thread-safe; may block on storage.
+ * StationSegment}s. A change decodes only new chunks, and sums the segments that it touches again
+ * from the {@link SavedStations} of their chunks. Thread-safe; may block on storage.
  */
 public final class StoredStations {
-  /** Names what is left of a chunk. */
-  private record Left(ChunkId chunk, RunRef run, BitSet listed, List<Tombstone> deletions) {}
-
   /** Chunks that are requested ahead of the one being read. */
   private static final int PREFETCHED = 4;
+
+  /** Most rows that {@link #ifSummed} decodes. */
+  private static final int UNSUMMED_ROWS_MAX = 2 * ChunkLimits.ROWS_MAX;
+
+  private static final KeyScope ALL = KeyScope.of(TimeRange.ALL);
+  private static final BiConsumer<RuntimeException, Set<Day>> RETHROW =
+      (failure, days) -> {
+        throw failure;
+      };
+
+  /** The stations of a listing of chunks, which is compared by identity. */
+  private record Total(List<Entry> entries, SortedMap<StationKey, StationSummary> stations) {}
+
+  /** The sum of the first segments. */
+  private record Prefix(List<StationSegment> segments, Map<StationKey, StationSummary> stations) {
+    static final Prefix NONE = new Prefix(List.of(), Map.of());
+  }
 
   private final ChunkSource chunks;
   private final ConcurrentMap<Object, ChunkStations> kept;
   private final ListedChunks listing;
+  private final SavedStations saved;
   private final Executor workers;
+  private final long stationsMax;
   private volatile List<StationSegment> segments = List.of();
+  private volatile @Nullable Total total;
+
+  /** The stations that an unfinished preparation has met. */
+  private final Set<StationKey> prepared = ConcurrentHashMap.newKeySet();
+
+  /** Guarded by this. */
+  private Prefix settled = Prefix.NONE;
 
   /** One that reads on the calling thread. */
   public StoredStations(ChunkSource chunks, ConcurrentMap<Object, ChunkStations> kept) {
@@ -56,20 +88,31 @@ public final class StoredStations {
    */
   public StoredStations(
       ChunkSource chunks, ConcurrentMap<Object, ChunkStations> kept, Executor workers) {
+    this(chunks, kept, workers, SummaryStore.NONE, Long.MAX_VALUE);
+  }
+
+  /**
+   * @param stationsMax more stations are not {@linkplain #prepare prepared}, and their total is not
+   *     kept
+   */
+  @Internal(shared = true)
+  public StoredStations(
+      ChunkSource chunks,
+      ConcurrentMap<Object, ChunkStations> kept,
+      Executor workers,
+      SummaryStore store,
+      long stationsMax) {
     this.chunks = chunks;
     this.kept = kept;
     this.listing = new ListedChunks(chunks);
+    this.saved = new SavedStations(store);
     this.workers = workers;
+    this.stationsMax = stationsMax;
   }
 
   /** Those that a selection covers, ascending. */
   public SortedMap<StationKey, StationSummary> of(CatalogueState state, Selection selection) {
-    return of(
-        state,
-        selection,
-        (failure, days) -> {
-          throw failure;
-        });
+    return of(state, selection, RETHROW);
   }
 
   /**
@@ -82,47 +125,116 @@ public final class StoredStations {
       Selection selection,
       BiConsumer<RuntimeException, Set<Day>> unreadable) {
     KeyScope scope = KeyScope.of(selection);
-    var stations = new HashMap<StationKey, StationSummary>();
-    Consumer<StationSummary> add =
-        station -> {
-          if (selection.covers(station.key())) {
-            stations.merge(station.key(), station, StationSummary::plus);
-          }
-        };
-    List<ListedChunks.Entry> entries = listing.of(state, scope, unreadable);
-    if (selection.stations().isEmpty() && selection.networks().isEmpty()) {
-      refresh(entries, new Failures(unreadable)).forEach(segment -> segment.forEach(add));
-    } else {
-      select(state, entries, scope, add, unreadable);
+    List<Entry> entries = listing.of(state, scope, unreadable);
+    return selection.stations().isEmpty() && selection.networks().isEmpty()
+        ? all(entries, new Refresh(unreadable, any -> {}, () -> false))
+        : select(state, entries, scope, unreadable);
+  }
+
+  /** As {@link #of}; null unless all stations were summed, and few chunks have changed since. */
+  @Nullable Collection<StationSummary> ifSummed(CatalogueState state, Selection selection) {
+    if (total == null) {
+      return null;
     }
-    return new TreeMap<>(stations);
+    KeyScope scope = KeyScope.of(selection);
+    try {
+      List<Entry> entries = listing.of(state, scope, RETHROW);
+      return totalOf(entries) == null && unsummedRows(entries) > UNSUMMED_ROWS_MAX
+          ? null
+          : select(state, entries, scope, RETHROW).values();
+    } catch (RuntimeException unreadable) {
+      return null; // the caller may not need that chunk, and reports the failure if it does
+    }
+  }
+
+  private long unsummedRows(List<Entry> entries) {
+    return SegmentPlan.units(entries, segments).stream()
+        .filter(unit -> unit.segment() == null && !saved.has(unit.entries().get(0)))
+        .mapToLong(Unit::rows)
+        .sum();
+  }
+
+  /**
+   * Sums the stations of a state ahead of the requests for them.
+   *
+   * @param stop ends the work with a {@link CancellationException}; what was summed is kept
+   * @return false if there are too many stations
+   */
+  @Internal(shared = true)
+  public boolean prepare(CatalogueState state, BooleanSupplier stop) {
+    boolean fits;
+    try {
+      var refresh = new Refresh(RETHROW, this::countPrepared, stop);
+      fits = all(listing.of(state, ALL, RETHROW), refresh).size() <= stationsMax;
+    } catch (TooManyStations e) {
+      fits = false;
+    }
+    prepared.clear();
+    return fits;
+  }
+
+  private void countPrepared(List<StationSummary> stations) {
+    stations.forEach(one -> prepared.add(one.key()));
+    if (prepared.size() > stationsMax) {
+      throw new TooManyStations();
+    }
+  }
+
+  /**
+   * Stores the segments that are valid in a state, and removes the summaries of all other rows.
+   *
+   * @param unreadable takes the failure to read a manifest; may rethrow it
+   */
+  @Internal(shared = true)
+  public void save(CatalogueState state, Consumer<RuntimeException> unreadable) {
+    if (!segments.isEmpty() || !saved.isEmpty()) {
+      List<Entry> entries = listing.of(state, ALL, (failure, days) -> unreadable.accept(failure));
+      saved.update(SegmentPlan.units(entries, segments));
+    }
+  }
+
+  private @Nullable SortedMap<StationKey, StationSummary> totalOf(List<Entry> entries) {
+    Total known = total;
+    return known != null && known.entries == entries ? known.stations : null;
   }
 
   /** Uses the valid segments, and reads only those other chunks that a scope may match. */
-  private void select(
+  private SortedMap<StationKey, StationSummary> select(
       CatalogueState state,
-      List<ListedChunks.Entry> entries,
+      List<Entry> entries,
       KeyScope scope,
-      Consumer<StationSummary> add,
       BiConsumer<RuntimeException, Set<Day>> unreadable) {
-    for (SegmentPlan.Unit unit : SegmentPlan.units(entries, segments)) {
+    var stations = new HashMap<StationKey, StationSummary>();
+    Consumer<StationSummary> add =
+        station -> {
+          if (scope.has(station.key())) {
+            stations.merge(station.key(), station, StationSummary::plus);
+          }
+        };
+    SortedMap<StationKey, StationSummary> all = totalOf(entries);
+    if (all != null) {
+      all.values().forEach(add);
+      return new TreeMap<>(stations);
+    }
+    for (Unit unit : SegmentPlan.units(entries, segments)) {
       if (unit.segment() != null) {
-        unit.segment().forEach(add);
+        unit.segment().forEach(scope::has, add);
         continue;
       }
-      ListedChunks.Entry entry = unit.entries().get(0);
+      Entry entry = unit.entries().get(0);
       try {
         if (mayMatch(state, entry, scope)) {
           read(entry, kept, add);
         }
       } catch (RuntimeException e) {
-        unreadable.accept(e, entry.days());
+        unreadable.accept(e, entry.days().toSet());
       }
     }
+    return new TreeMap<>(stations);
   }
 
-  private boolean mayMatch(CatalogueState state, ListedChunks.Entry entry, KeyScope scope) {
-    if (entry.days().stream()
+  private boolean mayMatch(CatalogueState state, Entry entry, KeyScope scope) {
+    if (entry.days().toSet().stream()
         .noneMatch(
             day ->
                 scope.mayMatchNetworks(Objects.requireNonNull(state.days().get(day)).networks()))) {
@@ -135,16 +247,40 @@ public final class StoredStations {
                 chunk -> chunk.id().equals(entry.id()) && scope.mayMatch(chunk, TimeRange.ALL));
   }
 
-  /** Reports the failures of parallel reads one at a time, until one is rethrown. */
-  private static final class Failures {
-    private final BiConsumer<RuntimeException, Set<Day>> unreadable;
-    volatile @Nullable RuntimeException fatal;
+  private static final class TooManyStations extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
 
-    Failures(BiConsumer<RuntimeException, Set<Day>> unreadable) {
+  /** What the parallel reads of one refresh share. */
+  private static final class Refresh {
+    private final BiConsumer<RuntimeException, Set<Day>> unreadable;
+    private final Consumer<List<StationSummary>> onRead;
+    private final BooleanSupplier stop;
+    private volatile @Nullable RuntimeException fatal;
+    private volatile boolean hasGaps;
+    private volatile boolean hasRead;
+
+    Refresh(
+        BiConsumer<RuntimeException, Set<Day>> unreadable,
+        Consumer<List<StationSummary>> onRead,
+        BooleanSupplier stop) {
       this.unreadable = unreadable;
+      this.onRead = onRead;
+      this.stop = stop;
     }
 
+    /** Called before each chunk. The first is always read, so that every refresh advances. */
+    boolean hasEnded() {
+      if (fatal == null && hasRead && stop.getAsBoolean()) {
+        fatal = new CancellationException("the stations are no longer being prepared");
+      }
+      hasRead = true;
+      return fatal != null;
+    }
+
+    /** Reports one failure at a time, until one is rethrown. */
     synchronized void report(RuntimeException failure, Set<Day> days) {
+      hasGaps = true;
       try {
         if (fatal == null) {
           unreadable.accept(failure, days);
@@ -155,51 +291,97 @@ public final class StoredStations {
     }
   }
 
+  private SortedMap<StationKey, StationSummary> all(List<Entry> entries, Refresh refresh) {
+    SortedMap<StationKey, StationSummary> known = totalOf(entries);
+    return known != null ? known : refreshed(entries, refresh);
+  }
+
+  private synchronized SortedMap<StationKey, StationSummary> refreshed(
+      List<Entry> entries, Refresh refresh) {
+    SortedMap<StationKey, StationSummary> stations = totalOf(entries);
+    if (stations != null) {
+      return stations;
+    }
+    refreshSegments(entries, refresh);
+    stations = Collections.unmodifiableSortedMap(new TreeMap<>(sumSegments(entries)));
+    total = refresh.hasGaps || stations.size() > stationsMax ? null : new Total(entries, stations);
+    return stations;
+  }
+
   /** Segments for all readable entries. They replace the old ones, even if a read fails. */
-  private synchronized List<StationSegment> refresh(
-      List<ListedChunks.Entry> entries, Failures failures) {
+  private void refreshSegments(List<Entry> entries, Refresh refresh) {
+    List<StationSegment> known =
+        segments.isEmpty() ? saved.segments(entries, refresh.onRead) : segments;
     var tasks = new ArrayList<CompletableFuture<List<StationSegment>>>();
-    for (List<SegmentPlan.Unit> group : SegmentPlan.groups(SegmentPlan.units(entries, segments))) {
+    for (List<Unit> group : SegmentPlan.groups(SegmentPlan.units(entries, known))) {
       StationSegment same = group.size() == 1 ? group.get(0).segment() : null;
       tasks.add(
           same != null
               ? CompletableFuture.completedFuture(List.of(same))
-              : CompletableFuture.supplyAsync(() -> sum(group, failures), workers));
+              : CompletableFuture.supplyAsync(() -> sum(group, refresh), workers));
     }
-    segments = tasks.stream().flatMap(task -> task.join().stream()).toList();
-    RuntimeException fatal = failures.fatal;
+    List<StationSegment> sums = tasks.stream().flatMap(task -> task.join().stream()).toList();
+    RuntimeException fatal = refresh.fatal;
+    if (!(fatal instanceof TooManyStations)) {
+      segments = sums;
+    }
     if (fatal != null) {
       throw fatal;
     }
-    return segments;
+  }
+
+  /** Keeps the sum of the segments before the last two days, which a live feed leaves alone. */
+  private Map<StationKey, StationSummary> sumSegments(List<Entry> entries) {
+    List<StationSegment> all = segments;
+    int newest = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).rank();
+    long recent = entries.stream().filter(one -> one.rank() >= newest - 1).count();
+    int count = all.size();
+    while (count > 0 && recent > 0) {
+      recent -= all.get(--count).names().size();
+    }
+    List<StationSegment> first = all.subList(0, count);
+    Prefix prefix =
+        settled.segments.equals(first)
+            ? settled
+            : new Prefix(List.copyOf(first), plus(Map.of(), first));
+    settled = prefix.stations.size() <= stationsMax ? prefix : Prefix.NONE;
+    return plus(prefix.stations, all.subList(count, all.size()));
+  }
+
+  private static Map<StationKey, StationSummary> plus(
+      Map<StationKey, StationSummary> before, List<StationSegment> more) {
+    var stations = new HashMap<>(before);
+    for (StationSegment segment : more) {
+      segment.forEach(key -> true, one -> stations.merge(one.key(), one, StationSummary::plus));
+    }
+    return stations;
   }
 
   /** One segment, or those between the chunks that were not read. */
-  private List<StationSegment> sum(List<SegmentPlan.Unit> group, Failures failures) {
+  private List<StationSegment> sum(List<Unit> group, Refresh refresh) {
     var sums = new ArrayList<StationSegment>();
     for (int i = 0; i < group.size(); i++) {
       var stations = new HashMap<StationKey, StationSummary>();
-      var contents = new ArrayList<ListedChunks.Content>();
+      var names = new ArrayList<ChunkId>();
       Consumer<StationSummary> add = one -> stations.merge(one.key(), one, StationSummary::plus);
-      for (; i < group.size() && addFirst(group.subList(i, group.size()), add, failures); i++) {
-        group.get(i).entries().forEach(entry -> contents.add(entry.content()));
+      for (; i < group.size() && addFirst(group.subList(i, group.size()), add, refresh); i++) {
+        group.get(i).entries().forEach(entry -> names.add(entry.name()));
       }
-      if (!contents.isEmpty()) {
-        sums.add(new StationSegment(List.copyOf(contents), stations.values()));
+      if (!names.isEmpty()) {
+        sums.add(new StationSegment(List.copyOf(names), stations.values()));
       }
     }
     return sums;
   }
 
   /** Adds all stations of the first unit and returns true, or adds none. */
-  private boolean addFirst(
-      List<SegmentPlan.Unit> units, Consumer<StationSummary> add, Failures failures) {
+  private boolean addFirst(List<Unit> units, Consumer<StationSummary> add, Refresh refresh) {
     StationSegment segment = units.get(0).segment();
     if (segment != null) {
-      segment.forEach(add);
+      segment.forEach(key -> true, add);
       return true;
     }
-    if (failures.fatal != null) {
+    if (refresh.hasEnded()) {
       return false;
     }
     chunks.prefetch(
@@ -208,44 +390,47 @@ public final class StoredStations {
             .limit(PREFETCHED)
             .filter(unit -> unit.segment() == null)
             .map(unit -> unit.entries().get(0))
-            .filter(next -> next.run().body() instanceof RunRef.Body.Stored)
-            .map(ListedChunks.Entry::id)
+            .filter(next -> next.run().body() instanceof RunRef.Body.Stored && !saved.has(next))
+            .map(Entry::id)
             .toList());
-    ListedChunks.Entry entry = units.get(0).entries().get(0);
+    Entry entry = units.get(0).entries().get(0);
     var stations = new ArrayList<StationSummary>();
     try {
       read(entry, new HashMap<>(), stations::add);
+      refresh.onRead.accept(stations);
     } catch (RuntimeException e) {
-      failures.report(e, entry.days());
+      refresh.report(e, entry.days().toSet());
       return false;
     }
     stations.forEach(add);
     return true;
   }
 
-  private void read(
-      ListedChunks.Entry entry, Map<Object, ChunkStations> cache, Consumer<StationSummary> add) {
+  private void read(Entry entry, Map<Object, ChunkStations> cache, Consumer<StationSummary> add) {
     RunRef run = entry.run();
-    ChunkId id = entry.id();
     Supplier<Chunk> chunk =
         () ->
             run.body() instanceof RunRef.Body.Inline inline
                 ? Chunk.open(inline.chunk())
-                : chunks.chunk(id);
-    ChunkStations all = cache.computeIfAbsent(id, any -> ChunkStations.of(chunk.get()));
+                : chunks.chunk(entry.id());
+    ChunkStations all =
+        cache.computeIfAbsent(
+            entry.id(), any -> saved.chunk(entry, entry.id(), () -> ChunkStations.of(chunk.get())));
     BitSet listed = all.daysIn(entry.days());
-    List<Tombstone> deletions = all.deletions(entry.content().deletions(), run);
+    List<Tombstone> deletions = all.deletions(entry.deletions(), run);
     if (deletions.isEmpty() && listed.equals(all.days())) {
       all.stations().forEach(add);
     } else if (!listed.isEmpty()) {
       Set<StationKey> touched = all.touched(listed, deletions);
       all.stations().stream().filter(one -> !touched.contains(one.key())).forEach(add);
-      cache
-          .computeIfAbsent(
-              new Left(id, run, listed, deletions),
-              any -> all.left(chunk.get(), run, listed, deletions, touched))
-          .stations()
-          .forEach(add);
+      touched.removeAll(all.deleted(deletions, run));
+      if (!touched.isEmpty()) {
+        Supplier<ChunkStations> left = () -> all.left(chunk.get(), run, listed, deletions, touched);
+        cache
+            .computeIfAbsent(entry.name(), any -> saved.chunk(entry, entry.name(), left))
+            .stations()
+            .forEach(add);
+      }
     }
   }
 }

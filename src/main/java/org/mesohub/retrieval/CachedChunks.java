@@ -14,6 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.catalog.RunRef;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.DecodedChunk;
 import org.mesohub.segment.Chunk;
@@ -215,6 +218,17 @@ public final class CachedChunks implements ChunkSource {
   @Override
   public void prefetchManifests(List<ChunkId> ids) {
     ids.forEach(this::manifestFuture);
+  }
+
+  /** Counts as a use of those manifests of a state that are cached; reads none. */
+  void keepManifests(CatalogueState state) {
+    for (DayEntry day : state.days().values()) {
+      for (RunRef run : day.runs()) {
+        if (run.body() instanceof RunRef.Body.Stored stored) {
+          var unused = manifests.getIfPresent(stored.manifest());
+        }
+      }
+    }
   }
 
   /** Bytes of chunks on the heap now, an estimate. */

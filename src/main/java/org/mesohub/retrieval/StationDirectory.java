@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.mesohub.Internal;
 import org.mesohub.api.NodeApi.ListedPlace;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
@@ -27,6 +28,7 @@ import org.mesohub.query.ChunkStations;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationSummary;
 import org.mesohub.query.StoredStations;
+import org.mesohub.query.SummaryStore;
 import org.mesohub.station.Description;
 import org.mesohub.station.History;
 import org.mesohub.station.Renames;
@@ -44,15 +46,18 @@ public final class StationDirectory {
   /** Summaries unused for this long are dropped: stations are asked for now and then. */
   private static final Duration IDLE_MAX = Duration.ofMinutes(10);
 
+  /** A station takes up to 2 KiB, and an eighth of the heap may be used unasked. */
+  private static final long HEAP_BYTES_PER_STATION = 8 * 2_048;
+
   private final StationRegister register;
   private final StoredStations stored;
 
   /** The list of all stations of a state, for as long as nothing that it depends on changes. */
   private final Cache<Origin, List<StationInfo>> lists =
-      Caffeine.newBuilder().maximumSize(1).expireAfterAccess(IDLE_MAX).build();
+      Caffeine.newBuilder().maximumSize(1).executor(Runnable::run).build();
 
   /** What a list is made of, compared by identity: a new state shares what did not change. */
-  private record Origin(Object days, Object tombstones, Object pages, Object edits) {
+  record Origin(Object days, Object tombstones, Object pages, Object edits) {
     static Origin of(CatalogueState state) {
       return new Origin(state.days(), state.tombstones(), state.stationPages(), state.edits());
     }
@@ -73,6 +78,11 @@ public final class StationDirectory {
   }
 
   public StationDirectory(ChunkSource chunks, StationRegister register) {
+    this(chunks, register, SummaryStore.NONE);
+  }
+
+  @Internal(shared = true)
+  public StationDirectory(ChunkSource chunks, StationRegister register, SummaryStore saved) {
     this.register = register;
     Cache<Object, ChunkStations> summaries =
         Caffeine.newBuilder()
@@ -85,7 +95,20 @@ public final class StationDirectory {
         new StoredStations(
             chunks,
             summaries.asMap(),
-            IdleThreads.pool(Runtime.getRuntime().availableProcessors(), "mesohub-stations"));
+            IdleThreads.pool(Runtime.getRuntime().availableProcessors(), "mesohub-stations"),
+            saved,
+            Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_STATION);
+  }
+
+  /** The stations that have rows, under their stored ids. */
+  @Internal(shared = true)
+  public StoredStations stored() {
+    return stored;
+  }
+
+  /** Brings the saved summaries up to a state; blocks. */
+  void save(CatalogueState state) {
+    stored.save(state, StationDirectory::rethrowUnlessDamage);
   }
 
   /**

@@ -2,7 +2,6 @@ package org.mesohub.retrieval;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -31,13 +30,10 @@ import org.mesohub.station.Ledger;
 import org.mesohub.station.Located;
 import org.mesohub.store.ChunkStore;
 
-/** Reads the descriptions and records of stations; the last read is cached for a minute. */
+/** Reads the descriptions and records of stations; the last read is cached. */
 public final class StationRegister implements ListedStations {
   /** Longest wait for a page, milliseconds. */
   private static final long GET_TIMEOUT_MS = 15_000;
-
-  /** Descriptions unused for this long are dropped, so that an idle node holds little. */
-  private static final Duration IDLE_MAX = Duration.ofSeconds(60);
 
   /** A record that a client dates "now" by its own clock is current after its commit. */
   private static final long CLOCK_SKEW_MICROS = TimeUnit.MINUTES.toMicros(1);
@@ -66,7 +62,7 @@ public final class StationRegister implements ListedStations {
   private final Cache<Map.Entry<Key, Long>, PositionIndex> earlierPositions = lastRead();
 
   private static <K, V> Cache<K, V> lastRead() {
-    return Caffeine.newBuilder().maximumSize(1).expireAfterAccess(IDLE_MAX).build();
+    return Caffeine.newBuilder().maximumSize(1).build();
   }
 
   /** For a cluster without sharing policies. */

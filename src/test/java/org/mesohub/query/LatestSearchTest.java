@@ -2,13 +2,16 @@ package org.mesohub.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -18,7 +21,7 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Manifest;
 import org.mesohub.segment.RowKey;
 
-/** The latest rows of stations that are named with their networks, which are planned backwards. */
+/** Searches for latest rows that plan days backwards. */
 class LatestSearchTest {
   private static StationSelector selector(StationKey station) {
     return new StationSelector(station.network(), station.station());
@@ -54,6 +57,88 @@ class LatestSearchTest {
                     .latest(selection, query.variables(), query.units()));
       }
     }
+  }
+
+  /** Each station has rows in a period of its own. */
+  private static World staggered(long seed) {
+    var world = new World(seed, 6, 30, 60 * World.MINUTE);
+    long first = Day.of(world.time()).startMicros();
+    for (StationKey station : World.STATIONS) {
+      int start = world.random.nextInt(200) - 100;
+      for (int i = 0; i < 5; i++) {
+        long hours = 24L * start + world.random.nextInt(24 * 40);
+        world.put(new RowKey(station, first + hours * 60 * World.MINUTE));
+      }
+    }
+    return world;
+  }
+
+  @Test
+  void periodsOfRecordChangeNoResult() throws IOException {
+    for (long seed = 0; seed < Seeds.count(6, 30); seed++) {
+      World world = staggered(seed);
+      world.nowMicros = 30_000 * Day.MICROS;
+      if (seed % 2 == 1) {
+        world.curated(2, 6);
+      }
+      var stored = new StoredStations(world, new ConcurrentHashMap<>());
+      var tiles = new MemoryTiles();
+      QueryEngine engine =
+          new QueryEngine(world)
+              .withStations(stored)
+              .withTiles(tiles, new TileSettings("", 1, 100, 1, 60, 70, 1_000, 0));
+      stored.of(world.state(), Selection.ALL);
+      for (int i = 0; i < 30; i++) {
+        if (i % 3 == 2) {
+          world.change(3);
+        }
+        CatalogueState at = world.state();
+        Query random = new RandomQueries(world).query();
+        Selection some = random.selection();
+        long end = world.time() + (world.random.nextInt(200) - 100) * Day.MICROS;
+        var selection =
+            new Selection(
+                world.pick(List.of(TimeRange.ALL, new TimeRange(end - 150 * Day.MICROS, end))),
+                i % 4 == 0 ? List.of(selector(world.pick(World.STATIONS))) : some.stations(),
+                some.networks(),
+                null,
+                i % 2 == 0 ? some.where() : List.of());
+        var query = new Query(selection, random.variables(), random.units(), 0, false, 0);
+        List<OracleRow> expected =
+            new Oracle(world, Set.of(), (box, station) -> false).latest(query);
+
+        for (int pass = 0; pass < 2; pass++) {
+          assertThat(QueryEngineTest.rows(engine.latest(at, query)))
+              .as("seed %d, pass %d: %s", seed, pass, query)
+              .isEqualTo(expected);
+          tiles.build(at);
+        }
+      }
+    }
+  }
+
+  @Test
+  void onlyTheLastDayOfAClosedStationIsRead() {
+    var closed = new StationKey("1", "CLOSED");
+    var world = new World(0, 0, 0, World.MINUTE);
+    for (int day = 0; day < 200; day++) {
+      world.put(new RowKey(day < 20 ? closed : World.STATIONS.get(0), day * Day.MICROS));
+    }
+    var stored = new StoredStations(world, new ConcurrentHashMap<>());
+    CatalogueState state = world.state();
+    stored.of(state, Selection.ALL);
+    var last = (RunRef.Body.Stored) world.days.get(new Day(19)).get(0).body();
+    world
+        .chunks
+        .keySet()
+        .retainAll(Set.of(world.manifest(last.manifest()).runs().get(0).get(0).id()));
+    Selection anyNetwork = Selection.ALL.withStations(List.of(new StationSelector("", "CLOSED")));
+
+    Answer latest = new QueryEngine(world).withStations(stored).latest(state, Query.of(anyNetwork));
+
+    assertThat(QueryEngineTest.rows(latest))
+        .extracting(OracleRow::key)
+        .containsExactly(new RowKey(closed, 19 * Day.MICROS));
   }
 
   @Test

@@ -2,7 +2,9 @@ package org.mesohub.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,10 +12,12 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
@@ -21,8 +25,10 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.segment.ChunkSummary;
 import org.mesohub.segment.Manifest;
 import org.mesohub.segment.RowKey;
+import org.mesohub.segment.Tombstone;
 
 /** The station list of a catalogue with more chunks than segments, while it changes. */
 class StoredStationsTest {
@@ -30,13 +36,31 @@ class StoredStationsTest {
 
   private record Watched(World world, Set<ChunkId> read, Set<ChunkId> lost) implements ChunkSource {
     Watched(World world) {
-      this(world, new HashSet<>(), new HashSet<>());
+      this(world, ConcurrentHashMap.newKeySet(), new HashSet<>());
     }
 
     @Override
     public Manifest manifest(ChunkId id) {
       read.add(id);
-      return world.manifest(id);
+      return new Manifest(
+          world.manifest(id).runs().stream()
+              .map(run -> run.stream().map(Watched::enlarged).toList())
+              .toList());
+    }
+
+    /** Only the summaries of large chunks are saved. */
+    private static ChunkSummary enlarged(ChunkSummary chunk) {
+      return new ChunkSummary(
+          chunk.id(),
+          chunk.bytes(),
+          10_000,
+          chunk.first(),
+          chunk.last(),
+          chunk.timeMinMicros(),
+          chunk.timeMaxMicros(),
+          chunk.networks(),
+          chunk.columns(),
+          chunk.singleVersions());
     }
 
     @Override
@@ -47,6 +71,50 @@ class StoredStationsTest {
       }
       return world.chunk(id);
     }
+  }
+
+  private record Saved(Map<String, byte[]> files) implements SummaryStore {
+    Saved() {
+      this(new ConcurrentHashMap<>());
+    }
+
+    @Override
+    public Set<String> names() {
+      return files.keySet();
+    }
+
+    @Override
+    public byte[] read(String name) {
+      return files.get(name);
+    }
+
+    @Override
+    public void write(String name, byte[] content) {
+      files.put(name, content);
+    }
+
+    @Override
+    public void remove(String name) {
+      files.remove(name);
+    }
+
+    StoredStations start(ChunkSource source, long stationsMax) {
+      return new StoredStations(
+          source, new ConcurrentHashMap<>(), Runnable::run, this, stationsMax);
+    }
+
+    boolean mentions(String text) {
+      return files.values().stream()
+          .anyMatch(bytes -> new String(bytes, StandardCharsets.ISO_8859_1).contains(text));
+    }
+  }
+
+  private static void save(StoredStations stored, World world) {
+    stored.save(
+        world.state(),
+        failure -> {
+          throw failure;
+        });
   }
 
   private static Map<StationKey, List<Object>> expected(World world, Selection selection) {
@@ -86,15 +154,27 @@ class StoredStationsTest {
   }
 
   @Test
-  void theListFollowsPutsDeletionsCompactionsAndExpiry() {
+  void theListFollowsPutsDeletionsCompactionsExpiryAndRestarts() {
     var network = new Selection(TimeRange.ALL, List.of(), Set.of("10"), null, List.of());
     var station =
         new Selection(
             TimeRange.ALL, List.of(new StationSelector("", "A")), Set.of(), null, List.of());
     for (long seed = 0; seed < Seeds.count(7, 20); seed++) {
       var world = new World(seed, 10, 40, World.MINUTE);
-      var stored = new StoredStations(world, new ConcurrentHashMap<>(), ForkJoinPool.commonPool());
+      var saved = new Saved();
+      StoredStations stored = null;
       for (int step = 0; step < 40; step++) {
+        if (step % 9 == 0) {
+          stored =
+              new StoredStations(
+                  new Watched(world),
+                  new ConcurrentHashMap<>(),
+                  ForkJoinPool.commonPool(),
+                  saved,
+                  Long.MAX_VALUE);
+        } else if (step % 4 == 0) {
+          save(stored, world);
+        }
         world.change(20);
         for (int i = 0; i < 6; i++) {
           world.put(
@@ -145,6 +225,95 @@ class StoredStationsTest {
     world.put(new RowKey(STATION, 3 * Day.MICROS + 1));
     assertThat(stored.of(world.state(), Selection.ALL).get(STATION).rows()).isEqualTo(1_061);
     assertThat(source.read).hasSizeLessThan(100);
+  }
+
+  @Test
+  void savedSummariesSpareEveryChunkButANewOne() {
+    World world = archive();
+    var source = new Watched(world);
+    var saved = new Saved();
+    StoredStations first = saved.start(source, 10);
+    Map<StationKey, StationSummary> before = first.of(world.state(), Selection.ALL);
+    save(first, world);
+    source.lost.addAll(world.chunks.keySet());
+    StoredStations restarted = saved.start(source, 10);
+
+    assertThat(restarted.of(world.state(), Selection.ALL)).isEqualTo(before);
+    world.put(new RowKey(STATION, 3 * Day.MICROS + 1));
+    assertThat(restarted.of(world.state(), Selection.ALL).get(STATION).rows()).isEqualTo(1_001);
+    world.tombstones.add(new Tombstone(++world.commit, TimeRange.ALL, Set.of(), List.of()));
+    assertThat(restarted.of(world.state(), Selection.ALL)).isEmpty();
+  }
+
+  @Test
+  void savedSegmentsAloneSufficeAfterARestart() {
+    World world = archive();
+    var source = new Watched(world);
+    var saved = new Saved();
+    StoredStations first = saved.start(source, 10);
+    first.of(world.state(), Selection.ALL);
+    save(first, world);
+    saved.files.keySet().removeIf(name -> !name.contains("-"));
+    source.read.clear();
+
+    assertThat(saved.start(source, 10).of(world.state(), Selection.ALL).get(STATION).rows())
+        .isEqualTo(1_000);
+    source.read.retainAll(world.chunks.keySet());
+    assertThat(source.read).as("those of the smallest segments").hasSizeLessThan(10);
+  }
+
+  @Test
+  void aPurgedStationLeavesTheSavedSummariesWithoutARequest() {
+    World world = archive();
+    world.put(new RowKey(new StationKey("1", "SECRET"), 500 * Day.MICROS));
+    var saved = new Saved();
+    StoredStations first = saved.start(new Watched(world), 10);
+    first.of(world.state(), Selection.ALL);
+    save(first, world);
+    assertThat(saved.mentions("SECRET")).isTrue();
+    int files = saved.files.size();
+
+    world.days.get(new Day(500)).remove(1);
+    save(saved.start(new Watched(world), 10), world);
+
+    assertThat(saved.mentions("SECRET")).isFalse();
+    assertThat(saved.files).as("without a chunk and a segment").hasSize(files - 2);
+  }
+
+  @Test
+  void aPreparationAdvancesHoweverSoonItIsStopped() {
+    var world = new World(3, 60, 20, World.MINUTE);
+    var source = new Watched(world);
+    StoredStations stored = new Saved().start(source, World.STATIONS.size());
+    CatalogueState state = world.state();
+    int stops = 0;
+    while (catchThrowable(() -> stored.prepare(state, () -> true))
+        instanceof CancellationException) {
+      assertThat(++stops).isLessThan(1_000);
+    }
+    source.lost.addAll(world.chunks.keySet());
+
+    assertThat(stops).isPositive();
+    assertThat(stored.of(state, Selection.ALL).keySet())
+        .isEqualTo(expected(world, Selection.ALL).keySet());
+  }
+
+  @Test
+  void tooManyStationsAreListedOnlyOnRequest() {
+    var world = new World(0, 0, 0, World.MINUTE);
+    World.STATIONS.forEach(station -> world.put(new RowKey(station, 0)));
+    StoredStations stored = new Saved().start(world, World.STATIONS.size() - 1);
+
+    assertThat(stored.prepare(world.state(), () -> false)).isFalse();
+    assertThat(stored.of(world.state(), Selection.ALL)).containsOnlyKeys(World.STATIONS);
+  }
+
+  @Test
+  void aSummaryIsDecodedAsItWasEncoded() {
+    for (Chunk chunk : new World(1, 20, 200, World.MINUTE).chunks.values()) {
+      ChunkStations summary = ChunkStations.of(chunk);
+      assertThat(SummaryCodec.decode(SummaryCodec.encode(summary))).isEqualTo(summary);
+    }
   }
 
   @Test

@@ -88,9 +88,14 @@ public final class PlanColumns {
   private Set<RunRef> uncovered(
       List<DayEntry> days, KeyScope scope, Planner.ColumnUnion found, Set<ChunkId> covered) {
     Set<RunRef> open = Collections.newSetFromMap(new IdentityHashMap<>());
+    RunRef previous = null;
     for (DayEntry day : days) {
       if (scope.mayMatchNetworks(day.networks())) {
         for (RunRef run : day.runs()) {
+          if (run == previous) {
+            continue;
+          }
+          previous = run;
           ChunkId hash = hashes.getIfPresent(run);
           if (hash == null || !(covered.contains(hash) || cover(hash, found, covered))) {
             open.add(run);

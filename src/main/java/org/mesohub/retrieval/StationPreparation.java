@@ -1,0 +1,88 @@
+package org.mesohub.retrieval;
+
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.query.Selection;
+import org.mesohub.store.StoreException;
+
+/**
+ * Keeps the {@link StationDirectory} and the manifests of an archive ready for the next request,
+ * and the saved summaries in step with the catalogue.
+ */
+@Internal(shared = true)
+public final class StationPreparation implements Preparer.Step {
+  /** Fewer rows are read quickly enough on demand. */
+  static final long ROWS_MIN = 100_000;
+
+  /** Bounds how long purged stations stay on disk. Shorter than the idle time of manifests. */
+  static final Duration SAVE_INTERVAL = Duration.ofSeconds(10);
+
+  /** A request for stations waits for the running slice, so the rests lie between slices. */
+  private static final Duration SLICE = Duration.ofMillis(250);
+
+  /** Under a live feed, updates are this far apart, and take at most a twentieth of the time. */
+  static final Duration PAUSE_MIN = Duration.ofSeconds(1);
+
+  private static final int PAUSE_FACTOR = 20;
+
+  private final StationDirectory directory;
+  private final CachedChunks chunks;
+  private final LongSupplier nanos;
+  private volatile StationDirectory.@Nullable Origin done;
+  private volatile long notBeforeNanos;
+  private volatile boolean hasTooManyStations;
+  private long savedNanos;
+
+  public StationPreparation(StationDirectory directory, CachedChunks chunks, LongSupplier nanos) {
+    this.directory = directory;
+    this.chunks = chunks;
+    this.nanos = nanos;
+    this.savedNanos = nanos.getAsLong();
+    this.notBeforeNanos = savedNanos;
+  }
+
+  @Override
+  public boolean isDue(CatalogueState at) {
+    return !hasTooManyStations
+        && nanos.getAsLong() - notBeforeNanos >= 0
+        && !StationDirectory.Origin.of(at).equals(done)
+        && at.rows() >= ROWS_MIN;
+  }
+
+  @Override
+  public void observe(CatalogueState at) {
+    if (nanos.getAsLong() - savedNanos >= SAVE_INTERVAL.toNanos()) {
+      savedNanos = nanos.getAsLong();
+      chunks.keepManifests(at);
+      directory.save(at);
+    }
+  }
+
+  @Override
+  public void advance(CatalogueState at, Runnable checkpoint) {
+    checkpoint.run();
+    long start = nanos.getAsLong();
+    try {
+      hasTooManyStations =
+          !directory.stored().prepare(at, () -> nanos.getAsLong() - start >= SLICE.toNanos());
+      if (!hasTooManyStations) {
+        directory.list(at, Selection.ALL);
+      }
+    } catch (CancellationException sliceEnded) {
+      checkpoint.run();
+      return;
+    } catch (RuntimeException e) {
+      if (!StoreException.isDamage(e)) {
+        throw e;
+      }
+      // Reported by the store, and by the requests that need the lost chunk.
+    }
+    long end = nanos.getAsLong();
+    notBeforeNanos = end + Math.max(PAUSE_MIN.toNanos(), PAUSE_FACTOR * (end - start));
+    done = StationDirectory.Origin.of(at);
+  }
+}
