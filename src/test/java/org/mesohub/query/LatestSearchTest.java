@@ -93,7 +93,7 @@ class LatestSearchTest {
           world.change(3);
         }
         CatalogueState at = world.state();
-        Query random = new RandomQueries(world).query();
+        var random = new RandomQueries(world);
         Selection some = random.selection();
         long end = world.time() + (world.random.nextInt(200) - 100) * Day.MICROS;
         var selection =

@@ -1,7 +1,6 @@
 package org.mesohub.web.mesonet;
 
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
+import java.time.LocalDate;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.Params;
@@ -32,9 +31,10 @@ record Climatology(int first, int last) implements Product {
   }
 
   private static int position(long micros) {
-    ZonedDateTime time = Times.at(micros, ZoneOffset.UTC);
-    return ((time.getMonthValue() * 100 + time.getDayOfMonth()) * 100 + time.getHour()) * 100
-        + time.getMinute();
+    LocalDate date = LocalDate.ofEpochDay(Math.floorDiv(micros, Times.DAY));
+    int minutes = (int) (Math.floorMod(micros, Times.DAY) / Times.MINUTE);
+    return ((date.getMonthValue() * 100 + date.getDayOfMonth()) * 100 + minutes / 60) * 100
+        + minutes % 60;
   }
 
   private boolean contains(long micros) {

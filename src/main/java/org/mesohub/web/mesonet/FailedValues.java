@@ -66,28 +66,35 @@ final class FailedValues {
     }
   }
 
-  /** Marks the values of the last row of a series that failed a check or were adjusted. */
-  void mark(Series series, ObservationBatch batch, int row) {
-    mark(series, batch, row, column);
-    mark(series, batch, row, adjustedColumn);
+  /**
+   * Marks the values that failed a check or were adjusted, of rows that were added to a series.
+   *
+   * @param shift a row's position in the series less that in the batch
+   */
+  void mark(Series series, int shift, ObservationBatch batch, int from, int to) {
+    for (int position : new int[] {column, adjustedColumn}) {
+      if (position >= 0 && batch.columns().get(position) instanceof ColumnVector.Texts marks) {
+        for (int row = from; row < to; row++) {
+          if (marks.isPresent(row)) {
+            mark(series, shift, batch, row, position, marks.dictionary()[marks.codes()[row]]);
+          }
+        }
+      }
+    }
   }
 
-  private void mark(Series series, ObservationBatch batch, int row, int position) {
-    if (position < 0
-        || !(batch.columns().get(position) instanceof ColumnVector.Texts marks)
-        || !marks.isPresent(row)) {
-      return;
-    }
+  private void mark(
+      Series series, int shift, ObservationBatch batch, int row, int position, String cell) {
     if (known.size() > KNOWN_MAX) {
       known.clear();
     }
-    String cell = marks.dictionary()[marks.codes()[row]];
     for (Mark mark :
         known.computeIfAbsent(cell, position == column ? this::parse : this::parseAdjusted)) {
       if (!channels.isMixed(mark.sensor)
           || channels.source(mark.sensor, batch, row) == mark.source) {
         series.fail(
             mark.sensor,
+            row + shift,
             mark.checks,
             checks.failed() == Checks.Failed.MISSING
                 && Check.fails(mark.checks & ~Series.ADJUSTED));

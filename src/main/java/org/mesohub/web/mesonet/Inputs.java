@@ -199,11 +199,13 @@ final class Inputs {
         rows.rows(), rows.stations(), rows.station(), rows.timeMicros(), columns);
   }
 
-  /** Gives the last row of a series the rules of its gauge. */
-  void addRules(Series series, ObservationBatch read, int row) {
-    if (rulesPosition >= 0) {
+  /** Gives the rows that were added to a series the rules of their gauge. */
+  void addRules(Series series, ObservationBatch read, int from, int to) {
+    for (int row = from; rulesPosition >= 0 && row < to; row++) {
       var cells = (ColumnVector.Texts) read.columns().get(rulesPosition);
-      series.setGaugeRules(cells.isPresent(row) ? cells.dictionary()[cells.codes()[row]] : "");
+      series.setGaugeRules(
+          read.timeMicros()[row],
+          cells.isPresent(row) ? cells.dictionary()[cells.codes()[row]] : "");
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +24,9 @@ import org.mesohub.query.AnswerSources;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.Channels;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.ScanHint;
 import org.mesohub.query.StationTimeline;
+import org.mesohub.segment.RowKey;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
 
@@ -73,6 +76,9 @@ public final class MesonetAnswer {
   private long extremesCells;
 
   private record Extremes(Map<Sensor, String> json, List<Source> sources) {}
+
+  /** Whether the stations of the current result may come in any order. */
+  private boolean isUnordered;
 
   private boolean byStation;
   private final Map<StationKey, Series> held = new LinkedHashMap<>();
@@ -134,6 +140,7 @@ public final class MesonetAnswer {
   public void begin(List<Column> columns, MesonetPlan.Step step) {
     begin(columns, step.isTogether());
     readsExtremes = step.extremes();
+    isUnordered = !step.query().hint().equals(ScanHint.NONE);
   }
 
   /** The rows of a batch, with what the service needs of their origins. */
@@ -176,40 +183,34 @@ public final class MesonetAnswer {
     int requested = sensors.size() - extra.sensors().size();
     int start = out.size();
     int row = from;
-    for (; row < batch.rows() && out.size() - start < bytesMax; row++) {
-      if (!product.needs(batch.timeMicros()[row])) {
+    while (row < batch.rows() && out.size() - start < bytesMax) {
+      int end = runEnd(batch, row);
+      if (end == row) {
+        row++;
         continue;
       }
-      StationKey key = batch.stationAt(row);
-      if (!partial.isEmpty() && isElsewhere(key, batch.timeMicros()[row])) {
-        continue;
+      Series series = seriesOf(batch, row, out);
+      int before = series.rows;
+      int shift = before - row;
+      cells += series.add(cellsOf, row, end, rowSources);
+      cells +=
+          PERIOD_CELLS
+              * Math.max(1, requested)
+              * Math.max(0, Math.min(periods, series.rows) - before);
+      for (int i = row; !request.options().highFrequency() && i < end; i++) {
+        series.evidence.add(HighFrequencyReports.evidence(batch, i));
       }
-      Series series = held.get(key);
-      if (series == null) {
-        if (byStation) {
-          flush(out);
-        }
-        series = new Series(sensors);
-        held.put(key, series);
-        if (!sites.containsKey(key)) {
-          place(key, batch, row);
-        }
-      }
-      cells += series.add(cellsOf, row, rowSources.apply(row));
-      if (series.rows <= periods) {
-        cells += PERIOD_CELLS * Math.max(1, requested);
-      }
-      if (!request.options().highFrequency()) {
-        series.evidence.add(HighFrequencyReports.evidence(batch, row));
-      }
-      failures.mark(series, batch, row);
-      extra.addRules(series, batch, row);
-      for (int i = 0; (readsExtremes || periods > 0) && i < requested; i++) {
-        int source = wanted.source(i, batch, row);
-        if (source >= 0) {
-          series.setInterval(i, header.get(source).intervalSeconds());
+      failures.mark(series, shift, batch, row, end);
+      extra.addRules(series, batch, row, end);
+      for (int sensor = 0; (readsExtremes || periods > 0) && sensor < requested; sensor++) {
+        for (int i = wanted.isMixed(sensor) ? row : end; i < end; i++) {
+          int source = wanted.source(sensor, batch, i);
+          if (source >= 0) {
+            series.setInterval(sensor, i + shift, header.get(source).intervalSeconds());
+          }
         }
       }
+      row = end;
     }
     // Inputs count against the memory budget, but do not shorten the longest series.
     if (cells > CELLS_MAX * (1 + sensors.size()) / (1 + requested)) {
@@ -219,13 +220,44 @@ public final class MesonetAnswer {
     return row;
   }
 
+  /** The end of the consecutive rows of one station that are buffered. */
+  private int runEnd(ObservationBatch batch, int from) {
+    Product product = request.product();
+    StationTimeline timeline = partial.isEmpty() ? null : partial.get(batch.stationAt(from));
+    int[] station = batch.station();
+    long[] time = batch.timeMicros();
+    int row = from;
+    while (row < batch.rows()
+        && station[row] == station[from]
+        && product.needs(time[row])
+        && (timeline == null || isSelected(timeline, time[row]))) {
+      row++;
+    }
+    return row;
+  }
+
+  /** Where a new station completes the one before, that is appended. */
+  private Series seriesOf(ObservationBatch batch, int row, ByteBuilder out) {
+    StationKey key = batch.stationAt(row);
+    Series series = held.get(key);
+    if (series == null) {
+      if (byStation) {
+        flush(out);
+      }
+      series = new Series(sensors);
+      held.put(key, series);
+      if (!sites.containsKey(key)) {
+        place(key, batch, row);
+      }
+    }
+    return series;
+  }
+
   /** A row beyond the range goes with its nearest end, or a counter would bridge the gap. */
-  private boolean isElsewhere(StationKey key, long timeMicros) {
-    StationTimeline timeline = partial.get(key);
+  private boolean isSelected(StationTimeline timeline, long timeMicros) {
     TimeRange range = request.range();
-    return timeline != null
-        && !timeline.isSelected(
-            Math.max(range.fromMicros(), Math.min(timeMicros, range.toMicros() - 1)));
+    return timeline.isSelected(
+        Math.max(range.fromMicros(), Math.min(timeMicros, range.toMicros() - 1)));
   }
 
   /** The stations that have rows and are not written yet. */
@@ -235,6 +267,9 @@ public final class MesonetAnswer {
 
   /** The answer's rows are complete; stations are when no other answer tells more of them. */
   public void flush(ByteBuilder out) {
+    if (isUnordered) {
+      sortHeld();
+    }
     held.replaceAll(this::resolve);
     if (readsExtremes) {
       held.forEach(this::addExtremes);
@@ -252,6 +287,14 @@ public final class MesonetAnswer {
       cells = 0;
     }
     held.clear();
+  }
+
+  /** Into the key order of their first rows. */
+  private void sortHeld() {
+    var sorted = new TreeMap<RowKey, Series>();
+    held.forEach((key, series) -> sorted.put(new RowKey(key, series.time[0]), series));
+    held.clear();
+    sorted.forEach((first, series) -> held.put(first.station(), series));
   }
 
   /** Applies {@code hfmetars}, and derives variables. */
@@ -280,7 +323,15 @@ public final class MesonetAnswer {
   }
 
   private static List<Source> sourcesOf(Series series) {
-    return series.sources.stream().flatMap(List::stream).distinct().toList();
+    var all = new LinkedHashSet<Source>();
+    List<Source> previous = List.of();
+    for (List<Source> own : series.sources) {
+      if (own != previous) {
+        all.addAll(own);
+        previous = own;
+      }
+    }
+    return List.copyOf(all);
   }
 
   /** Appends all stations that are held: no later answer has rows of this group. */

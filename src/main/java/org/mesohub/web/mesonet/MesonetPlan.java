@@ -17,6 +17,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Condition;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
+import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.web.Site;
@@ -138,7 +139,7 @@ public final class MesonetPlan {
             && request.product() instanceof Product.Plain
             && request.options().minMax() == null;
     if (everything && each.isEmpty() && !request.isOrdered() && !looksBack(request)) {
-      return List.of(new Step(request.query(of(request, List.of())), request.isAnyAge(), found));
+      return List.of(step(request, List.of(), found));
     }
     var steps = new ArrayList<Step>();
     for (Group group : groups(request, found)) {
@@ -159,13 +160,22 @@ public final class MesonetPlan {
     return steps;
   }
 
+  /** Rows of several days are held by station anyway, so tiles need not restore their key order. */
+  private static Step step(
+      MesonetRequest request, List<StationSelector> stations, @Nullable List<Found> completes) {
+    Query query = request.query(of(request, stations));
+    boolean isHeld = !request.isAnyAge() && !isOneDay(request.readRange()) && !query.history();
+    return new Step(
+        isHeld ? query.hinting(ScanHint.BY_STATION) : query, request.isAnyAge(), completes);
+  }
+
   private static List<Step> steps(MesonetRequest request, Group group, List<Sensor.Wanted> each) {
     Predicate<Site> airport = site -> looksBack(request) && HighFrequencyReports.mayOccurAt(site);
     var steps = new ArrayList<Step>();
     if (each.isEmpty()) {
       List<StationSelector> stations = group.selectors(airport.negate());
       if (!stations.isEmpty()) {
-        steps.add(new Step(request.query(of(request, stations)), request.isAnyAge(), null));
+        steps.add(step(request, stations, null));
       }
     }
     for (Sensor.Wanted one : each) {

@@ -23,6 +23,10 @@ final class QualitySummary {
 
   void add(Series series) {
     for (int sensor = 0; sensor < series.sensors.size(); sensor++) {
+      if (!series.isFlagged(sensor)) {
+        observations += count(series.states[sensor], series.rows);
+        continue;
+      }
       for (int row = 0; row < series.rows; row++) {
         int failures = series.failures(sensor, row);
         observations += failures != 0 || series.states[sensor][row] >= 0 ? 1 : 0;
@@ -36,6 +40,14 @@ final class QualitySummary {
         }
       }
     }
+  }
+
+  private static int count(byte[] states, int rows) {
+    int present = 0;
+    for (int row = 0; row < rows; row++) {
+      present += states[row] >= 0 ? 1 : 0;
+    }
+    return present;
   }
 
   void append(ByteBuilder out) {

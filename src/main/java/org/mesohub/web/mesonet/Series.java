@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
@@ -196,11 +198,11 @@ final class Series {
     return found == null ? "" : found.getValue();
   }
 
-  /** Sets those of the last row. */
-  void setGaugeRules(String cell) {
-    if (!cell.equals(gaugeRulesAt(time[rows - 1]))) {
+  /** Sets those of a row that is later than all that have some. */
+  void setGaugeRules(long micros, String cell) {
+    if (!cell.equals(gaugeRulesAt(micros))) {
       gaugeRules = gaugeRules.isEmpty() ? new TreeMap<>() : gaugeRules;
-      gaugeRules.put(time[rows - 1], cell);
+      gaugeRules.put(micros, cell);
     }
   }
 
@@ -294,60 +296,82 @@ final class Series {
   }
 
   /**
-   * Adds a row of a batch that has the columns of the sensors.
+   * Adds rows of a batch that has the columns of the sensors.
    *
-   * @return cells that it takes the memory of: long texts count for several
+   * @return cells that they take the memory of: long texts count for several
    */
-  int add(ObservationBatch batch, int row, List<Source> rowSources) {
-    sources.add(rowSources);
-    int held = 1 + states.length;
-    if (rows == time.length) {
-      grow(2 * rows);
+  long add(ObservationBatch batch, int from, int to, IntFunction<List<Source>> rowSources) {
+    int count = to - from;
+    long held = (1L + states.length) * count;
+    if (rows + count > time.length) {
+      grow(Math.max(rows + count, 2 * rows));
     }
-    time[rows] = batch.timeMicros()[row];
+    for (int row = from; row < to; row++) {
+      sources.add(rowSources.apply(row));
+    }
+    System.arraycopy(batch.timeMicros(), from, time, rows, count);
     for (int i = 0; i < states.length; i++) {
       ColumnVector cells = batch.columns().get(i);
-      states[i][rows] = cells.states()[row];
       if (cells instanceof ColumnVector.Decimals decimals) {
-        unscaled[i][rows] = decimals.unscaled()[row];
-      } else if (cells instanceof ColumnVector.Texts some && some.isPresent(row)) {
-        @Nullable String[] own = texts[i];
-        if (own == null) {
-          own = new String[time.length];
-          texts[i] = own;
-        }
-        String text = some.dictionary()[some.codes()[row]];
-        own[rows] = text;
-        held += text.length() / RowFunction.CELL_BYTES;
+        System.arraycopy(decimals.states(), from, states[i], rows, count);
+        System.arraycopy(decimals.unscaled(), from, unscaled[i], rows, count);
       } else {
-        states[i][rows] = CellState.ABSENT;
+        Arrays.fill(states[i], rows, rows + count, CellState.ABSENT);
+        held += cells instanceof ColumnVector.Texts some ? addTexts(i, some, from, to) : 0;
       }
     }
-    rows++;
+    rows += count;
     return held;
   }
 
-  /** A value of the last row failed checks or was adjusted; it may be missing from now on. */
-  void fail(int sensor, int checks, boolean isMissing) {
+  private long addTexts(int sensor, ColumnVector.Texts cells, int from, int to) {
+    long held = 0;
+    for (int row = from; row < to; row++) {
+      if (cells.isPresent(row)) {
+        @Nullable String[] own = texts[sensor];
+        if (own == null) {
+          own = new String[time.length];
+          texts[sensor] = own;
+        }
+        String text = cells.dictionary()[cells.codes()[row]];
+        states[sensor][rows + row - from] = cells.states()[row];
+        own[rows + row - from] = text;
+        held += text.length() / RowFunction.CELL_BYTES;
+      }
+    }
+    return held;
+  }
+
+  /** A value failed checks or was adjusted; it may be missing from now on. */
+  void fail(int sensor, int row, int checks, boolean isMissing) {
     byte[] own = failures[sensor];
-    if (own == null || own.length < rows) {
+    if (own == null || own.length <= row) {
       own = own == null ? new byte[time.length] : Arrays.copyOf(own, time.length);
       failures[sensor] = own;
     }
-    own[rows - 1] |= (byte) checks;
+    own[row] |= (byte) checks;
     if (isMissing) {
-      states[sensor][rows - 1] = CellState.MISSING;
+      states[sensor][row] = CellState.MISSING;
     }
   }
 
-  /** Records that a column with an interval supplied a value of the last row. */
-  void setInterval(int sensor, int seconds) {
+  /** Records that a column with an interval supplied a value. */
+  void setInterval(int sensor, int row, int seconds) {
     int[] own = intervals[sensor];
-    if (own == null || own.length < rows) {
+    if (own == null || own.length <= row) {
       own = own == null ? new int[time.length] : Arrays.copyOf(own, time.length);
       intervals[sensor] = own;
     }
-    own[rows - 1] = seconds;
+    own[row] = seconds;
+  }
+
+  /** The distinct intervals of some of a sensor's values. */
+  int[] intervalsSeconds(int sensor, IntPredicate counts) {
+    IntStream some = IntStream.range(0, rows).filter(counts);
+    return (intervals[sensor] == null ? some.limit(1) : some)
+        .map(row -> intervalSeconds(sensor, row))
+        .distinct()
+        .toArray();
   }
 
   /** The interval over which a value was measured; 0 for an instant. */
@@ -410,7 +434,7 @@ final class Series {
 
   /** Whether any value of a sensor failed a check. */
   boolean isFlagged(int sensor) {
-    for (int row = 0; row < rows; row++) {
+    for (int row = 0; failures[sensor] != null && row < rows; row++) {
       if (failures(sensor, row) != 0) {
         return true;
       }

@@ -91,12 +91,7 @@ final class SeriesStatistics {
       return List.of();
     }
     ColumnVector.Decimals cells = series.vector(sensor, checks.removedBits());
-    int[] intervals =
-        IntStream.range(0, series.rows)
-            .filter(cells::isPresent)
-            .map(row -> series.intervalSeconds(sensor, row))
-            .distinct()
-            .toArray();
+    int[] intervals = series.intervalsSeconds(sensor, cells::isPresent);
     Column column = subject(own, intervals.length == 1 ? intervals[0] : own.intervalSeconds());
     var vectors = new ArrayList<ColumnVector>();
     if (intervals.length == 1) {

@@ -26,6 +26,12 @@ import org.mesohub.web.mesonet.StationFilter.Found;
 final class StationJson {
   private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
 
+  /** With its comma and an added ".0". */
+  private static final int NUMBER_BYTES_MAX = DecimalText.BYTES_MAX + 3;
+
+  /** Numbers for which room is reserved at once. */
+  private static final int NUMBERS_STEP = 256;
+
   private final MesonetRequest request;
   private final Map<Sensor, byte[]> names = new HashMap<>();
 
@@ -151,7 +157,7 @@ final class StationJson {
       String name = series.sensors.get(i).name();
       out.append("," + JsonText.quote(name) + ":");
       if (list) {
-        list(series.rows, row -> value(series, i, row, out), out);
+        values(series, i, out);
       } else {
         int row = series.nearest(i, request.attimeMicros());
         value(series, i, row, out);
@@ -164,7 +170,9 @@ final class StationJson {
   private static void list(int rows, IntConsumer each, ByteBuilder out) {
     out.append('[');
     for (int row = 0; row < rows; row++) {
-      out.append(row > 0 ? "," : "");
+      if (row > 0) {
+        out.append(',');
+      }
       each.accept(row);
     }
     out.append(']');
@@ -257,26 +265,45 @@ final class StationJson {
   }
 
   private void series(Series series, List<Integer> present, Site site, ByteBuilder out) {
-    out.append("\"date_time\":[");
-    for (int row = 0; row < series.rows; row++) {
-      if (row > 0) {
-        out.append(',');
-      }
-      time(series, row, site, out);
-    }
-    out.append(']');
+    out.append("\"date_time\":");
+    list(series.rows, row -> time(series, row, site, out), out);
     for (int i : present) {
       out.append(',');
       out.append(name(series.sensors.get(i)));
-      out.append(":[");
-      for (int row = 0; row < series.rows; row++) {
-        if (row > 0) {
-          out.append(',');
-        }
-        value(series, i, row, out);
-      }
-      out.append(']');
+      out.append(':');
+      values(series, i, out);
     }
+  }
+
+  /** All values of a sensor, as an array. */
+  private void values(Series series, int sensor, ByteBuilder out) {
+    if (series.texts[sensor] != null || request.checks().failed() == Checks.Failed.FALSE) {
+      list(series.rows, row -> value(series, sensor, row, out), out);
+      return;
+    }
+    out.append('[');
+    for (int from = 0; from < series.rows; from += NUMBERS_STEP) {
+      int to = Math.min(series.rows, from + NUMBERS_STEP);
+      numbers(series.states[sensor], series.unscaled[sensor], from, to, out);
+    }
+    out.append(']');
+  }
+
+  private static void numbers(byte[] states, long[] unscaled, int from, int to, ByteBuilder out) {
+    byte[] bytes = out.reserve((to - from) * NUMBER_BYTES_MAX);
+    int at = out.size();
+    for (int row = from; row < to; row++) {
+      if (row > 0) {
+        bytes[at++] = ',';
+      }
+      if (states[row] < 0) {
+        System.arraycopy(NULL, 0, bytes, at, NULL.length);
+        at += NULL.length;
+      } else {
+        at = DecimalText.writeTrimmed(bytes, at, unscaled[row], states[row], 1);
+      }
+    }
+    out.advance(at);
   }
 
   private static boolean isFlagged(Series series) {
@@ -299,12 +326,9 @@ final class StationJson {
       out.append(separator);
       separator = ",";
       out.append(name(series.sensors.get(sensor)));
-      out.append(":[");
-      for (int row = 0; row < series.rows; row++) {
-        out.append(row > 0 ? "," : "");
-        flags(series.failures(sensor, row), out);
-      }
-      out.append(']');
+      out.append(':');
+      int own = sensor;
+      list(series.rows, row -> flags(series.failures(own, row), out), out);
     }
     out.append('}');
   }

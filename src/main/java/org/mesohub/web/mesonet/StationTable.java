@@ -1,7 +1,9 @@
 package org.mesohub.web.mesonet;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
@@ -13,6 +15,8 @@ import org.mesohub.web.Site;
 
 /** Writes the series of one station as {@code output=csv}: notes, names, units, a line per time. */
 final class StationTable {
+  private static final Pattern PLAIN = Pattern.compile("[^\",\\r\\n]*");
+
   private final MesonetRequest request;
 
   StationTable(MesonetRequest request) {
@@ -55,12 +59,18 @@ final class StationTable {
     out.append("\n,");
     told.forEach(sensor -> out.append("," + quoted(series.sensors.get(sensor).unitLabel())));
     out.append('\n');
-    String station = quoted(site.key().station());
+    byte[] station = quoted(site.key().station()).getBytes(StandardCharsets.UTF_8);
+    int[] sensors = told.stream().mapToInt(Integer::intValue).toArray();
+    TimeText times = request.times();
     for (int row = 0; row < series.rows; row++) {
       out.append(station);
       out.append(',');
-      out.append(quoted(request.times().text(series.time[row], site)));
-      for (int sensor : told) {
+      if (times.isIso()) {
+        times.appendIso(out, series.time[row], site);
+      } else {
+        out.append(quoted(times.text(series.time[row], site)));
+      }
+      for (int sensor : sensors) {
         out.append(',');
         value(series, sensor, row, out);
       }
@@ -94,6 +104,6 @@ final class StationTable {
 
   private String quoted(String raw) {
     String text = request.options().formulaGuard().apply(raw);
-    return text.matches("[^\",\\r\\n]*") ? text : '"' + text.replace("\"", "\"\"") + '"';
+    return PLAIN.matcher(text).matches() ? text : '"' + text.replace("\"", "\"\"") + '"';
   }
 }

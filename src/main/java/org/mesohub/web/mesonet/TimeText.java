@@ -8,6 +8,7 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 import org.mesohub.observation.Timestamps;
@@ -21,26 +22,26 @@ import org.mesohub.web.Site;
  * @param local whether in the zone of the station, where that is known
  */
 record TimeText(String pattern, boolean local) {
-  private static final Map<Character, String> FIELDS =
+  private static final Map<Character, DateTimeFormatter> FIELDS =
       Map.ofEntries(
-          Map.entry('Y', "uuuu"),
-          Map.entry('y', "uu"),
-          Map.entry('m', "MM"),
-          Map.entry('d', "dd"),
-          Map.entry('H', "HH"),
-          Map.entry('I', "hh"),
-          Map.entry('M', "mm"),
-          Map.entry('S', "ss"),
-          Map.entry('p', "a"),
-          Map.entry('b', "MMM"),
-          Map.entry('B', "MMMM"),
-          Map.entry('a', "EEE"),
-          Map.entry('A', "EEEE"),
-          Map.entry('j', "DDD"),
-          Map.entry('z', "xx"),
-          Map.entry('Z', "zzz"),
-          Map.entry('F', "uuuu-MM-dd"),
-          Map.entry('T', "HH:mm:ss"));
+          field('Y', "uuuu"),
+          field('y', "uu"),
+          field('m', "MM"),
+          field('d', "dd"),
+          field('H', "HH"),
+          field('I', "hh"),
+          field('M', "mm"),
+          field('S', "ss"),
+          field('p', "a"),
+          field('b', "MMM"),
+          field('B', "MMMM"),
+          field('a', "EEE"),
+          field('A', "EEEE"),
+          field('j', "DDD"),
+          field('z', "xx"),
+          field('Z', "zzz"),
+          field('F', "uuuu-MM-dd"),
+          field('T', "HH:mm:ss"));
 
   /** Longest text for an instant: it stands beside every row. */
   private static final int LENGTH_MAX = 64;
@@ -49,8 +50,12 @@ record TimeText(String pattern, boolean local) {
   private static final ZonedDateTime LONG =
       ZonedDateTime.of(2000, 9, 27, 0, 0, 0, 0, ZoneId.of("Etc/GMT+1"));
 
-  private static final DateTimeFormatter ISO_OFFSET =
-      DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssxx", Locale.ROOT);
+  /** The valid zones that were used, by name. */
+  private static final Map<String, ZoneId> ZONES = new ConcurrentHashMap<>();
+
+  private static Map.Entry<Character, DateTimeFormatter> field(char name, String pattern) {
+    return Map.entry(name, DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH));
+  }
 
   static TimeText of(String pattern, boolean local) {
     var text = new TimeText(pattern, local);
@@ -64,22 +69,41 @@ record TimeText(String pattern, boolean local) {
 
   /** Appends an instant in quotes. */
   void append(ByteBuilder out, long micros, Site site) {
-    String zone = site.asAt(micros).timeZone();
-    if (isIso(zone)) {
+    if (isIso()) {
       out.append('"');
-      appendIso(out, micros);
+      appendIso(out, micros, site);
       out.append('"');
     } else {
-      out.append(JsonText.quote(text(micros, zone)));
+      out.append(JsonText.quote(text(micros, site)));
     }
   }
 
-  private boolean isIso(String zone) {
-    return pattern.isEmpty() && !(local && !zone.isEmpty());
+  /** Whether it has no pattern; such a text needs no escapes. */
+  boolean isIso() {
+    return pattern.isEmpty();
   }
 
-  private static void appendIso(ByteBuilder out, long micros) {
-    out.advance(Timestamps.writeIso(out.reserve(Timestamps.BYTES_MAX), out.size(), micros));
+  /** Appends an instant of the usual form. */
+  void appendIso(ByteBuilder out, long micros, Site site) {
+    appendIso(out, micros, local ? site.asAt(micros).timeZone() : "");
+  }
+
+  private void appendIso(ByteBuilder out, long micros, String zone) {
+    byte[] bytes = out.reserve(Timestamps.BYTES_MAX);
+    if (!local || zone.isEmpty()) {
+      out.advance(Timestamps.writeIso(bytes, out.size(), micros));
+      return;
+    }
+    long seconds = Math.floorDiv(micros, 1_000_000);
+    int offset = zone(zone).getRules().getOffset(Instant.ofEpochSecond(seconds)).getTotalSeconds();
+    int at = Timestamps.writeIso(bytes, out.size(), (seconds + offset) * 1_000_000) - "Z".length();
+    int minutes = Math.abs(offset / 60);
+    bytes[at++] = (byte) (offset / 60 < 0 ? '-' : '+');
+    bytes[at++] = (byte) ('0' + minutes / 600);
+    bytes[at++] = (byte) ('0' + minutes / 60 % 10);
+    bytes[at++] = (byte) ('0' + minutes % 60 / 10);
+    bytes[at++] = (byte) ('0' + minutes % 10);
+    out.advance(at);
   }
 
   /** Local times are in the zone that the station had then. */
@@ -88,13 +112,12 @@ record TimeText(String pattern, boolean local) {
   }
 
   String text(long micros, String zone) {
-    if (isIso(zone)) {
+    if (isIso()) {
       var out = new ByteBuilder(Timestamps.BYTES_MAX);
-      appendIso(out, micros);
+      appendIso(out, micros, zone);
       return out.toString();
     }
-    ZonedDateTime time = Instant.ofEpochSecond(Math.floorDiv(micros, 1_000_000)).atZone(zone(zone));
-    return pattern.isEmpty() ? ISO_OFFSET.format(time) : formatted(time);
+    return formatted(Times.at(micros, zone(zone)));
   }
 
   private ZoneId zone(String name) {
@@ -102,7 +125,7 @@ record TimeText(String pattern, boolean local) {
       return ZoneOffset.UTC;
     }
     try {
-      return ZoneId.of(name);
+      return ZONES.computeIfAbsent(name, ZoneId::of);
     } catch (DateTimeException e) {
       return ZoneOffset.UTC;
     }
@@ -122,7 +145,7 @@ record TimeText(String pattern, boolean local) {
       } else if (field == '%') {
         text.append('%');
       } else if (FIELDS.containsKey(field)) {
-        text.append(DateTimeFormatter.ofPattern(FIELDS.get(field), Locale.ENGLISH).format(time));
+        FIELDS.get(field).formatTo(time, text);
       } else {
         throw new InvalidQueryException(
             "timeformat: %%%s is not known; use %%Y %%m %%d %%H %%M %%S, or %%s for seconds since 1970"
