@@ -103,6 +103,7 @@ public final class QueryEngine {
   private final @Nullable Executor workers;
   private final int lookAhead;
   private final @Nullable SeriesPlanner series;
+  private final @Nullable StoredStations stations;
   private final ScanCounter counter;
 
   /** An engine that computes on the thread that pulls. */
@@ -129,7 +130,7 @@ public final class QueryEngine {
       ListedStations listed,
       @Nullable Executor workers,
       int lookAhead) {
-    this(chunks, rank, listed, workers, lookAhead, null);
+    this(chunks, rank, listed, workers, lookAhead, null, null);
   }
 
   private QueryEngine(
@@ -138,7 +139,8 @@ public final class QueryEngine {
       ListedStations listed,
       @Nullable Executor workers,
       int lookAhead,
-      @Nullable SeriesPlanner series) {
+      @Nullable SeriesPlanner series,
+      @Nullable StoredStations stations) {
     this.listed = listed;
     this.chunks = chunks;
     this.planner = new Planner(chunks);
@@ -148,6 +150,7 @@ public final class QueryEngine {
     this.workers = workers;
     this.lookAhead = lookAhead;
     this.series = series;
+    this.stations = stations;
     this.runNames = new DayHashCache();
     this.counter = ScanCounter.NONE;
   }
@@ -162,6 +165,7 @@ public final class QueryEngine {
     this.workers = shared.workers;
     this.lookAhead = shared.lookAhead;
     this.series = shared.series;
+    this.stations = shared.stations;
     this.runNames = shared.runNames;
     this.counter = counter;
   }
@@ -176,7 +180,13 @@ public final class QueryEngine {
   public QueryEngine withTiles(TileStore store, TileSettings settings) {
     var tiles =
         new SeriesPlanner(new PeriodFiles(store, settings, chunks, new TileInput()), settings);
-    return new QueryEngine(chunks, rank, listed, workers, lookAhead, tiles);
+    return new QueryEngine(chunks, rank, listed, workers, lookAhead, tiles, stations);
+  }
+
+  /** An engine that searches for latest rows only within the stations' periods of record. */
+  @Internal(shared = true)
+  public QueryEngine withStations(StoredStations stored) {
+    return new QueryEngine(chunks, rank, listed, workers, lookAhead, series, stored);
   }
 
   /** The periods whose tile files are valid in a state. */
@@ -605,14 +615,49 @@ public final class QueryEngine {
     for (RenamedIds.Part others : renamed.others()) {
       ScanContext keys = all.withScope(others.scope());
       long wanted = stationsWanted(others.selection());
-      Function<QueryPlan, NavigableMap<StationKey, Long>> search =
-          predicate.isTrue() ? new LatestKeyScan(keys)::find : new LatestScan(keys, wanted)::find;
-      found = backwards ? searchBackwards(at, others.scope(), wanted, search) : search.apply(plan);
+      StoredStations summed = commit == at.commit() ? stations : null;
+      Function<KeyScope, QueryPlan> plans =
+          part -> !backwards && part.equals(keys.scope()) ? plan : planner.plan(at, part);
+      var search =
+          new LatestSearch(
+              at,
+              keys.scope(),
+              predicate.isTrue()
+                  ? lastRows(keys, plans)
+                  : lastMatches(at, commit, others.selection(), plan, keys, plans),
+              predicate.isTrue(),
+              () -> summed == null ? null : summed.ifSummed(at, others.selection()));
+      found = backwards ? search.named(wanted) : search.any();
     }
     if (!renamed.isEmpty()) {
       found.putAll(new RenamedRead(this, at, renamed, all).latestTimes());
     }
     return found;
+  }
+
+  private static LatestSearch.Scan lastRows(ScanContext keys, Function<KeyScope, QueryPlan> plans) {
+    var scan = new LatestKeyScan(keys);
+    return part -> scan.find(plans.apply(part));
+  }
+
+  /** Reads tiles for the long parts that a search reaches when a match is rare. */
+  private LatestSearch.Scan lastMatches(
+      CatalogueState at,
+      long commit,
+      Selection selection,
+      QueryPlan columns,
+      ScanContext keys,
+      Function<KeyScope, QueryPlan> plans) {
+    var scan = new LatestScan(keys, stationsWanted(selection));
+    Query rows = Query.of(selection).hinting(ScanHint.BY_STATION);
+    Projection none = Projection.identity(List.of());
+    SeriesPlanner tiles = commit == at.commit() ? series : null;
+    return part ->
+        tiles != null && !part.equals(keys.scope()) && tiles.suits(at, rows, part)
+            ? scan.find(
+                part.range(),
+                left -> seriesTasks(tiles, at, rows, left, columns, keys.predicate(), none))
+            : scan.find(plans.apply(part));
   }
 
   /** One time for each station, under all its ids. */
@@ -625,25 +670,6 @@ public final class QueryEngine {
       }
     }
     return KeyScope.of(SortedKeys.of(all));
-  }
-
-  /**
-   * Plans and searches ever older days until every station is found.
-   *
-   * @param search returns what it has found in all plans so far
-   */
-  private NavigableMap<StationKey, Long> searchBackwards(
-      CatalogueState at,
-      KeyScope scope,
-      long wanted,
-      Function<QueryPlan, NavigableMap<StationKey, Long>> search) {
-    NavigableMap<StationKey, Long> found = new TreeMap<>();
-    var windows = new DayWindows(at, scope);
-    DayWindows.Window window;
-    while (found.size() < wanted && (window = windows.next()) != null) {
-      found = search.apply(planner.plan(at, window.scope()));
-    }
-    return found;
   }
 
   /** The rows of some keys that are known to match, in any order. */
