@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -24,6 +25,7 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutSession;
 import org.mesohub.api.Reach;
+import org.mesohub.api.SplitRead;
 import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
@@ -228,6 +230,12 @@ public final class ScopedNode implements NodeApi {
                   ? selection
                   : view.select(selection, scope().networks());
             });
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Future<Optional<SplitRead>> split(Query query) {
+    return read(query, node::split, planned -> {});
   }
 
   @Override

@@ -31,20 +31,23 @@ public final class DerivedReads {
    */
   public static Future<PreparedRead> prepare(
       NodeApi node, Query asked, boolean latest, List<Derived> derived) {
-    Context context = Vertx.currentContext();
     return StoredNames.resolveConditions(node, asked, derived)
-        .compose(
-            query -> {
-              if (derived.isEmpty()) {
-                return node.prepare(query, latest);
-              }
-              List<Condition> later = Derivation.conditions(query, derived);
-              if (later.isEmpty()) {
-                return derive(node, query, latest, derived, List.of());
-              }
-              return derive(node, query, false, derived, List.of(later, latest, query.limit()))
-                  .map(rows -> new FilteredRead(rows, latest, query.limit(), context));
-            });
+        .compose(query -> prepareResolved(node, query, latest, derived));
+  }
+
+  /** As {@link #prepare}, for a query whose conditions are resolved. */
+  static Future<PreparedRead> prepareResolved(
+      NodeApi node, Query query, boolean latest, List<Derived> derived) {
+    if (derived.isEmpty()) {
+      return node.prepare(query, latest);
+    }
+    List<Condition> later = Derivation.conditions(query, derived);
+    if (later.isEmpty()) {
+      return derive(node, query, latest, derived, List.of());
+    }
+    Context context = Vertx.currentContext();
+    return derive(node, query, false, derived, List.of(later, latest, query.limit()))
+        .map(rows -> new FilteredRead(rows, latest, query.limit(), context));
   }
 
   /** As {@link NodeApi#count}, with the conditions of {@link #prepare}. Ignores the limit. */
@@ -106,7 +109,7 @@ public final class DerivedReads {
   }
 
   /** By all ids, as a read as of an earlier commit may return a former one. */
-  private static Elevations elevations(List<SelectedStations.Entry> stations) {
+  static Elevations elevations(List<SelectedStations.Entry> stations) {
     var elevations = new Elevations(Map.of());
     for (SelectedStations.Entry station : stations) {
       SelectedStations.ids(station.info()).forEach(id -> elevations.add(id, station.timeline()));

@@ -10,6 +10,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
 import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsOptions;
@@ -53,10 +54,15 @@ public record StatisticsPlan(
 
   /** Fails if the result would be too large. */
   public static Future<StatisticsPlan> of(NodeApi node, StatisticsRequest request) {
+    return of(node, request, request.selection());
+  }
+
+  /** A plan for the stations of {@code rows}. */
+  static Future<StatisticsPlan> of(NodeApi node, StatisticsRequest request, Selection rows) {
     if (!request.needsStations()) {
       return Future.succeededFuture(new StatisticsPlan(node, request, Listed.own(List.of())));
     }
-    return SelectedStations.of(node, request.selection(), request.query().asOfCommit())
+    return SelectedStations.of(node, rows, request.query().asOfCommit())
         .map(
             listed -> {
               List<StationFacts> facts =
@@ -77,15 +83,34 @@ public record StatisticsPlan(
 
   /** The read of the rows to aggregate. Its name is that of the statistics. */
   public Future<PreparedRead> prepare() {
+    return resolve(request.selection()).compose(this::prepare);
+  }
+
+  /** The query of the rows to aggregate, for the stations and networks of {@code keys}. */
+  Future<Query> resolve(Selection keys) {
+    Query all = request.query();
+    // The query also names a possible own column, such as precip, which may not exist.
+    return StoredNames.resolveVariables(
+            node, all.of(narrowed(all.selection(), keys), 0).hinting(all.hint()))
+        .compose(query -> StoredNames.resolveConditions(node, query, request.derived()));
+  }
+
+  /** A selection with the stations and networks of another. */
+  static Selection narrowed(Selection all, Selection keys) {
+    return new Selection(all.range(), keys.stations(), keys.networks(), all.bbox(), all.where());
+  }
+
+  /**
+   * @param query from {@link #resolve}
+   */
+  Future<PreparedRead> prepare(Query query) {
     String variant =
         DependentRead.hash(
             Stream.concat(
                 Stream.of(request.cacheKey()),
                 stations.items().stream()
                     .map(one -> List.of(one.key(), one.zone(), one.longitude(), one.variables()))));
-    // The query also names a possible own column, such as precip, which may not exist.
-    return StoredNames.resolveVariables(node, request.query())
-        .compose(query -> DerivedReads.prepare(node, query, false, request.derived()))
+    return DerivedReads.prepareResolved(node, query, false, request.derived())
         .map(rows -> new DependentRead(rows, variant, stations.peers(), null));
   }
 }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,6 +30,7 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutSession;
 import org.mesohub.api.Reach;
+import org.mesohub.api.SplitRead;
 import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.forward.listing.DayListing;
@@ -227,6 +229,13 @@ final class FederatedNode implements NodeApi {
     return confirm
         ? federation.confirmDigests(reach.deadlineNanos()).map(passed -> federation.peerVersions())
         : Future.succeededFuture(federation.peerVersions());
+  }
+
+  @Override
+  public Future<Optional<SplitRead>> split(Query query) {
+    return query.history() || query.asOfCommit() != 0 || redirects || reach.scope() == Scope.LOCAL
+        ? Future.succeededFuture(Optional.empty())
+        : federation.split(local, query, reach);
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -43,6 +44,7 @@ import org.mesohub.api.RelayedList;
 import org.mesohub.api.RelayedObject;
 import org.mesohub.api.RelayedObjects;
 import org.mesohub.api.RelayedQuery;
+import org.mesohub.api.SplitRead;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.forward.FederationSettings.Peer;
@@ -485,6 +487,13 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     return planned(from, query, order, shared);
   }
 
+  /** See {@link NodeApi#split}. */
+  Future<Optional<SplitRead>> split(NodeApi from, Query query, Reach reach) {
+    return started(forwarder)
+        .split(issued(from, query, Order.KEYS, reach), started(feed)::filter)
+        .map(split -> split.filter(one -> !one.peerNetworks().isEmpty()));
+  }
+
   private Future<PreparedRead> planned(NodeApi from, Query query, Order order, Reach reach) {
     Forwarder.OwnFilter filter = started(feed)::filter;
     Supplier<Future<PreparedRead>> replan =
@@ -547,6 +556,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Future<AnswerStream> answer(RelayedQuery relayed, @Nullable String caller, Reach reach) {
     return relays.answer(relayed, caller, reach, started(forwarder), started(feed)::filter);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Future<SplitRead> split(RelayedQuery relayed, @Nullable String caller, Reach reach) {
+    return relays.split(relayed, caller, reach, started(forwarder), started(feed)::filter);
   }
 
   /** Corrects merged lists by the reads of a federated node. */

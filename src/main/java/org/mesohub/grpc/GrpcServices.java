@@ -146,7 +146,13 @@ public record GrpcServices(
     if (federation != null) {
       services.add(
           FederationService.of(
-              context, node, federation.api(), federation.list(), federation.nodeId(), turns));
+              context,
+              node,
+              federation.api(),
+              federation.list(),
+              federation.nodeId(),
+              turns,
+              guard));
     }
     return services;
   }

@@ -382,6 +382,11 @@ public final class PeerTracker {
     asked.incrementAndGet();
   }
 
+  /** Ends a call that is not counted as a query, in place of {@link #ended}. */
+  public void withdrawn() {
+    running.decrementAndGet();
+  }
+
   public void ended(long rowsTaken, boolean whole) {
     running.decrementAndGet();
     rows.addAndGet(rowsTaken);

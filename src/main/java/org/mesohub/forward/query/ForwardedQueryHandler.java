@@ -15,6 +15,7 @@ import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.Reach;
 import org.mesohub.api.RelayedQuery;
+import org.mesohub.api.SplitRead;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.peer.InboundPeerGuard;
 import org.mesohub.forward.peer.SharingPolicies;
@@ -104,6 +105,42 @@ public final class ForwardedQueryHandler {
         withEdits(result, query.of(during(query.selection(), days), 0), denied, relayed, forwarder);
     TimeRange range = query.selection().range();
     return sums == null ? result : result.map(rows -> new SummedResult(rows, sums, range));
+  }
+
+  /** Implements {@link org.mesohub.api.FederationApi#split}. */
+  public Future<SplitRead> split(
+      RelayedQuery relayed,
+      @Nullable String caller,
+      Reach reach,
+      Forwarder forwarder,
+      OwnFilter filter) {
+    Ticket ticket = guard.admit(relayed.ticket(), caller);
+    guard.visit(ticket, List.of(), reach.deadlineNanos());
+    Selection asked = local.canonical(relayed.query().selection());
+    var networks = new TreeSet<>(asked.networks());
+    networks.removeAll(policies.now().denied(ticket.path()));
+    if (networks.isEmpty()) {
+      throw SplitRead.declined("the query names no network that the caller may read");
+    }
+    var permitted =
+        new Selection(asked.range(), asked.stations(), networks, asked.bbox(), asked.where());
+    var request =
+        new Request(
+            local
+                .calledBy(new Caller(ticket.caller(), reach.deadlineNanos()))
+                .relayed(ticket.clusters()),
+            relayed.query().of(permitted, 0),
+            Order.KEYS,
+            settings.transit() ? Scope.ALL : Scope.LOCAL,
+            ticket,
+            settings.patience(relayed.patienceMillis()),
+            reach);
+    return forwarder
+        .split(request, filter)
+        .map(
+            split ->
+                split.orElseThrow(
+                    () -> SplitRead.declined("the rows of several clusters have to be merged")));
   }
 
   /** A rule also counts for the days of the query that the caller reads elsewhere. */

@@ -7,12 +7,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.SplitRead;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerTracker;
@@ -39,6 +41,7 @@ public final class Forwarder {
   private final List<PeerTracker> peers;
   private final Map<String, PeerClient> clients = new HashMap<>();
   private final FanOut fanOut;
+  private final ReadSplitter splitter;
 
   /** The clients are keyed by cluster id. */
   public Forwarder(
@@ -52,6 +55,7 @@ public final class Forwarder {
     this.peers = peers;
     this.clients.putAll(clients);
     this.fanOut = new FanOut(vertx, settings, workers, this::peer, this::client);
+    this.splitter = new ReadSplitter(vertx, planner, this::peer, this::client);
   }
 
   /** Supplies the Bloom filter of this cluster's days as of a commit or later; null if none. */
@@ -87,22 +91,38 @@ public final class Forwarder {
     if (wanted == null) {
       return request.prepareLocal(request.query());
     }
-    List<PeerTracker> candidates =
-        peers.stream().filter(peer -> request.ticket().mayAsk(peer.cluster())).toList();
+    List<PeerTracker> candidates = candidates(request);
+    return plan(request, wanted, candidates, filter)
+        .compose(
+            plan -> {
+              if (countStats) {
+                countSkipped(candidates, plan.shares());
+              }
+              return plan.shares().isEmpty()
+                  ? request.prepareLocal(request.query())
+                  : fanOut.prepare(request, plan);
+            });
+  }
+
+  /** Plans as {@link #prepare}; empty unless each network's rows are at one cluster. */
+  public Future<Optional<SplitRead>> split(Request request, OwnFilter filter) {
+    Wanted wanted = wanted(request.query().selection(), request.scope());
+    return wanted == null || request.scope() == Scope.LOCAL
+        ? splitter.split(request, FanOutPlan.NO_PEERS)
+        : plan(request, wanted, candidates(request), filter)
+            .compose(plan -> splitter.split(request, plan));
+  }
+
+  private List<PeerTracker> candidates(Request request) {
+    return peers.stream().filter(peer -> request.ticket().mayAsk(peer.cluster())).toList();
+  }
+
+  private Future<FanOutPlan> plan(
+      Request request, Wanted wanted, List<PeerTracker> candidates, OwnFilter filter) {
     List<PeerView> views = views(candidates, request.ticket());
-    Future<FanOutPlan> planned =
-        planner.isRuledOut(wanted, candidates, views)
-            ? Future.succeededFuture(FanOutPlan.NO_PEERS)
-            : planner.plan(request.local(), wanted, candidates, views, filter);
-    return planned.compose(
-        plan -> {
-          if (countStats) {
-            countSkipped(candidates, plan.shares());
-          }
-          return plan.shares().isEmpty()
-              ? request.prepareLocal(request.query())
-              : fanOut.prepare(request, plan);
-        });
+    return planner.isRuledOut(wanted, candidates, views)
+        ? Future.succeededFuture(FanOutPlan.NO_PEERS)
+        : planner.plan(request.local(), wanted, candidates, views, filter);
   }
 
   /** What each peer may hold, without the clusters behind it that are queried by another route. */

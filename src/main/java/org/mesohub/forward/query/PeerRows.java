@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
@@ -232,15 +233,23 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
     }
     complete = true;
     downstream = FederationCodec.outcomes(end.getPeersList());
-    if (!unattributed) {
-      return;
+    if (unattributed) {
+      credit(end, peer, sources);
     }
+  }
+
+  /** Adds the sources that the end of a peer's response lists. */
+  static void credit(QueryEnd end, String peer, AnswerSources sources) {
+    UnaryOperator<String> qualify = cluster -> cluster.isEmpty() ? peer : cluster;
     sources.include(
         end.getSourcesList().stream()
-            .map(s -> new Source(qualify(s.getCluster()), s.getSource(), s.getLicence()))
+            .map(s -> new Source(qualify.apply(s.getCluster()), s.getSource(), s.getLicence()))
             .toList(),
         end.getLicencesList().stream()
-            .map(l -> new Licensed(qualify(l.getCluster()), l.getLicence(), l.getNetworksList()))
+            .map(
+                l ->
+                    new Licensed(
+                        qualify.apply(l.getCluster()), l.getLicence(), l.getNetworksList()))
             .toList(),
         end.getMoreSources());
   }
@@ -283,10 +292,6 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
     return e instanceof ApiException || e instanceof IllegalArgumentException
         ? new PeerFailure(State.PARTIAL, "its response is invalid: " + e.getMessage())
         : new PeerFailure(State.PARTIAL, "its response could not be read: " + e);
-  }
-
-  private String qualify(String cluster) {
-    return cluster.isEmpty() ? peer : cluster;
   }
 
   private AnswerBatch qualify(AnswerBatch batch) {

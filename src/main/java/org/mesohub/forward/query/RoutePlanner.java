@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -105,6 +106,13 @@ public record RoutePlanner(
         targets.stream().anyMatch(PeerTracker::mayBeOlderHub),
         state.edits().ledger(),
         relation.owned(settings.owned(), settings.cluster(), wanted));
+  }
+
+  /** The networks in which this cluster has deleted rows of a range; a new, mutable set. */
+  Set<String> deletedNetworks(TimeRange range) {
+    var networks = new HashSet<String>();
+    SharedRows.deleted(commits.now(), range).values().forEach(networks::addAll);
+    return networks;
   }
 
   /** The edits of this cluster that can change the result of a query. */

@@ -219,7 +219,7 @@ public final class SubqueryAttempts {
     return networks == null || networks.contains(network);
   }
 
-  private static boolean has(Set<StationSelector> stations, StationKey station) {
+  static boolean has(Set<StationSelector> stations, StationKey station) {
     return stations.isEmpty()
         || stations.contains(new StationSelector("", station.station()))
         || stations.contains(new StationSelector(station.network(), station.station()));

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import org.mesohub.analysis.MergedStatistics;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Overflowing;
 import org.mesohub.api.FederationApi.Passed;
@@ -20,9 +22,11 @@ import org.mesohub.api.Reach;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.api.Right;
 import org.mesohub.api.SharedPeers;
+import org.mesohub.api.StatisticsTask;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.PassedCodec;
 import org.mesohub.grpc.PeerEditCodec;
+import org.mesohub.grpc.PeerStatisticsCodec;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.VersionCodec;
@@ -30,6 +34,7 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.ObjectReadLimiter;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.service.ObservationReads;
+import org.mesohub.http.WebGuard;
 import org.mesohub.proto.v1.AddPeerRequest;
 import org.mesohub.proto.v1.ClusterBehind;
 import org.mesohub.proto.v1.ConfirmedVersions;
@@ -60,7 +65,10 @@ public final class FederationService {
 
   private final NodeApi node;
 
-  private FederationService(FederationApi federation, NodeApi node) {
+  private final WebGuard guard;
+
+  private FederationService(FederationApi federation, NodeApi node, WebGuard guard) {
+    this.guard = guard;
     this.node = node;
     this.federation = federation;
   }
@@ -71,17 +79,15 @@ public final class FederationService {
       FederationApi federation,
       SharedPeers list,
       String nodeId,
-      ObjectReadLimiter turns) {
-    var service = new FederationService(federation, node);
+      ObjectReadLimiter turns,
+      WebGuard guard) {
+    var service = new FederationService(federation, node, guard);
     var objects = new PeerObjectCalls(federation, turns);
     return context
         .service(FederationServiceGrpcService.SERVICE_DESCRIPTOR)
         .serverStream("Digests", Right.PEER, DigestsRequest.parser(), service::digests)
         .serverStream(
-            "Query",
-            Right.PEER,
-            org.mesohub.proto.v1.RelayedQuery.parser(),
-            (call, ask) -> service.query(call, FederationCodec.read(ask)))
+            "Query", Right.PEER, org.mesohub.proto.v1.RelayedQuery.parser(), service::query)
         .serverStream("Stations", Right.PEER, RelayedList.parser(), service::stations)
         .serverStream("Days", Right.PEER, RelayedList.parser(), service::days)
         .serverStream(
@@ -193,14 +199,30 @@ public final class FederationService {
     return new Reach(Scope.ALL, Call.deadlineNanos(call.request().timeout()), call::cleanup);
   }
 
-  private void query(Call call, RelayedQuery query) {
+  private void query(Call call, org.mesohub.proto.v1.RelayedQuery message) {
+    RelayedQuery query = new PeerScope(call).query(FederationCodec.read(message), node::canonical);
+    if (message.hasStatistics()) {
+      statistics(call, query, PeerStatisticsCodec.read(message.getStatistics()));
+      return;
+    }
     federation
-        .answer(
-            new PeerScope(call).query(query, node::canonical),
-            call.principal().authenticatedName(),
-            reach(call))
+        .answer(query, call.principal().authenticatedName(), reach(call))
         .onComplete(
             answer -> ForwardedQueryResponse.write(call, answer, !query.alone()), call::fail);
+  }
+
+  private void statistics(Call call, RelayedQuery query, StatisticsTask task) {
+    Reach reach = reach(call);
+    String caller = query.ticket().caller();
+    NodeApi local =
+        node.calledBy(new Caller(caller, reach.deadlineNanos())).relayed(query.ticket().clusters());
+    federation
+        .split(query, call.principal().authenticatedName(), reach)
+        .map(
+            split ->
+                new MergedStatistics(
+                    call.vertx(), local, split, task, () -> guard.workspace(caller)))
+        .onComplete(statistics -> ForwardedStatistics.write(call, statistics), call::fail);
   }
 
   private void stations(Call call, RelayedList ask) {

@@ -5,8 +5,7 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.StatisticsPlan;
-import org.mesohub.analysis.StatisticsStream;
+import org.mesohub.analysis.StatisticsQuery;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.cache.Page;
@@ -22,12 +21,12 @@ import org.mesohub.proto.v1.StatsRequest;
 /** Serves {@code Stats}. */
 record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
   void serve(Call call, NodeApi node, StatsRequest message) {
-    StatisticsPlan.of(node, StatisticsCodec.options(message), System.currentTimeMillis() * 1_000)
-        .compose(plan -> plan.prepare().map(read -> pages(call, plan, read)))
+    StatisticsQuery.of(node, StatisticsCodec.options(message), System.currentTimeMillis() * 1_000)
+        .compose(query -> query.prepare().map(read -> pages(call, query, read)))
         .onComplete(pages -> Outbound.pump(call, pages, call::fail), call::fail);
   }
 
-  private Pages pages(Call call, StatisticsPlan plan, PreparedRead read) {
+  private Pages pages(Call call, StatisticsQuery query, PreparedRead read) {
     if (!call.isDone() && read.commit() != 0) {
       call.trailers().set(ObservationReads.COMMIT_TRAILER, Long.toString(read.commit()));
     }
@@ -35,9 +34,9 @@ record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
     Supplier<Pages> make =
         () ->
             new StatsPages(
-                new StatisticsStream(vertx, plan, read, guard.workspace(caller)),
-                plan.request().columns(),
-                plan.request().query().asOfCommit());
+                query.open(vertx, read, () -> guard.workspace(caller)),
+                query.request().columns(),
+                query.request().query().asOfCommit());
     PreparedRead.AnswerName name = read.name();
     return name == null || !name.lasting() || ReadCalls.bypassesCache(call)
         ? new Resuming(make.get(), read::close)

@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.StatisticsStream;
+import org.mesohub.analysis.StatisticsQuery;
 import org.mesohub.cache.Page;
 import org.mesohub.cache.Pages;
 import org.mesohub.grpc.StatisticsCodec;
@@ -25,14 +25,14 @@ final class StatsPages implements Pages {
   /** Length from which a message takes no further row, so that it fits a page of the cache. */
   private static final int MESSAGE_BYTES = 128 << 10;
 
-  private final StatisticsStream stream;
+  private final StatisticsQuery.Result stream;
   private final List<Statistic> columns;
   private final long asOfCommit;
   private final Deque<Page> ready = new ArrayDeque<>(List.of(new Page(List.of(), 0)));
   private boolean begun;
   private boolean ended;
 
-  StatsPages(StatisticsStream stream, List<Statistic> columns, long asOfCommit) {
+  StatsPages(StatisticsQuery.Result stream, List<Statistic> columns, long asOfCommit) {
     this.asOfCommit = asOfCommit;
     this.stream = stream;
     this.columns = columns;
@@ -61,15 +61,16 @@ final class StatsPages implements Pages {
     }
     if (rows.isEmpty()) {
       ended = true;
-      add(StatsResponse.newBuilder().setEnd(ResponseCodec.end(stream.input()).getEnd()));
+      add(
+          StatsResponse.newBuilder()
+              .setEnd(ResponseCodec.end(stream.sources(), stream.peers()).getEnd()));
     }
     return ready.remove();
   }
 
   private void addHeader() {
     var response = StatsResponse.newBuilder();
-    var header =
-        response.getHeaderBuilder().addAllPeers(PeerFailures.among(stream.input().peers()));
+    var header = response.getHeaderBuilder().addAllPeers(PeerFailures.among(stream.peers()));
     header.setRemovedValues(stream.removedValues()).setAsOfCommit(asOfCommit);
     columns.forEach(
         one -> header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));

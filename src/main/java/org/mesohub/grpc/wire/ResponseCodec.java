@@ -104,7 +104,10 @@ public final class ResponseCodec {
 
   /** What an answer says when all its rows have been sent. */
   public static QueryResponse end(AnswerStream answer) {
-    AnswerSources sources = answer.sources();
+    return end(answer.sources(), answer.peers());
+  }
+
+  public static QueryResponse end(AnswerSources sources, List<org.mesohub.api.PeerOutcome> peers) {
     return QueryResponse.newBuilder()
         .setEnd(
             QueryEnd.newBuilder()
@@ -129,7 +132,7 @@ public final class ResponseCodec {
                                     .build())
                         .toList())
                 .setMoreSources(sources.hasMore())
-                .addAllPeers(answer.peers().stream().map(FederationCodec::write).toList()))
+                .addAllPeers(peers.stream().map(FederationCodec::write).toList()))
         .build();
   }
 

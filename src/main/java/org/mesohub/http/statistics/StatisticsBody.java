@@ -5,8 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.StatisticsStream;
-import org.mesohub.api.AnswerStream;
+import org.mesohub.analysis.StatisticsQuery;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
@@ -19,7 +18,7 @@ import org.mesohub.web.table.TableWriter;
 final class StatisticsBody implements BodySource {
   private static final String REMOVED = "mesohub-removed-values";
 
-  private final StatisticsStream stream;
+  private final StatisticsQuery.Result stream;
   private final StatisticsTable table;
   private final TableWriter writer;
   private final BodyEncoder encoder;
@@ -29,7 +28,10 @@ final class StatisticsBody implements BodySource {
   private boolean ended;
 
   StatisticsBody(
-      StatisticsStream stream, StatisticsTable table, TableWriter writer, BodyEncoder encoder) {
+      StatisticsQuery.Result stream,
+      StatisticsTable table,
+      TableWriter writer,
+      BodyEncoder encoder) {
     this.stream = stream;
     this.table = table;
     this.writer = writer;
@@ -52,9 +54,8 @@ final class StatisticsBody implements BodySource {
       return encoder.encode(text);
     }
     ended = true;
-    AnswerStream input = stream.input();
-    trailers = ResponseMetadata.trailers(input.sources(), input.peers());
-    Map<String, String> attributes = ResponseMetadata.attributes(input.sources(), input.peers());
+    trailers = ResponseMetadata.trailers(stream.sources(), stream.peers());
+    Map<String, String> attributes = ResponseMetadata.attributes(stream.sources(), stream.peers());
     if (stream.removedValues() > 0) {
       trailers.put(REMOVED, Long.toString(stream.removedValues()));
       attributes.put(REMOVED.replace('-', '_'), Long.toString(stream.removedValues()));

@@ -2,8 +2,7 @@ package org.mesohub.http.statistics;
 
 import io.vertx.core.Future;
 import java.util.List;
-import org.mesohub.analysis.StatisticsPlan;
-import org.mesohub.analysis.StatisticsStream;
+import org.mesohub.analysis.StatisticsQuery;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
@@ -13,7 +12,6 @@ import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.statistics.StatisticsOptions;
-import org.mesohub.statistics.Workspace;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.statistics.StatisticsParams;
 import org.mesohub.web.statistics.StatisticsTable;
@@ -37,27 +35,28 @@ public final class StatisticsRoutes {
   private void serve(Exchange exchange, String format) {
     StatisticsOptions options = StatisticsParams.options(exchange.params());
     FormulaGuard guard = exchange.formulaGuard();
-    // No key: the name of the plan's read covers the request, the clock and the stations.
+    // No key: the name of the query's read covers the request, the clock and the stations.
     exchange.serve(
         StatisticsFormats.writer(format, new StatisticsTable(List.of()).columns(), guard)
             .mediaType(),
         "",
         null,
         node ->
-            StatisticsPlan.of(node, options, exchange.nowMicros())
-                .compose(plan -> content(exchange, plan, format, guard)));
+            StatisticsQuery.of(node, options, exchange.nowMicros())
+                .compose(query -> content(exchange, query, format, guard)));
   }
 
   private static Future<Content> content(
-      Exchange exchange, StatisticsPlan plan, String format, FormulaGuard guard) {
+      Exchange exchange, StatisticsQuery query, String format, FormulaGuard guard) {
     var table =
         new StatisticsTable(
-            plan.request().columns().stream().map(StatisticsTable.Heading::of).toList());
+            query.request().columns().stream().map(StatisticsTable.Heading::of).toList());
     return Content.of(
-        PreparedReads.of(plan::prepare),
+        PreparedReads.of(query::prepare),
         (reads, encoder) -> {
-          Workspace workspace = exchange.guard().workspace(exchange.caller().name());
-          var stream = new StatisticsStream(exchange.vertx(), plan, reads.get(0), workspace);
+          String caller = exchange.caller().name();
+          var stream =
+              query.open(exchange.vertx(), reads.get(0), () -> exchange.guard().workspace(caller));
           TableWriter writer = StatisticsFormats.writer(format, table.columns(), guard);
           return new StatisticsBody(stream, table, writer, encoder);
         });

@@ -1,0 +1,92 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.mesohub.api.Listed;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.SplitRead;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+import org.mesohub.query.derived.Derived;
+import org.mesohub.statistics.StationFacts;
+import org.mesohub.statistics.StatisticsRequest;
+
+/**
+ * Hashes of all that statistics depend on beside their rows. A cluster computes a part of another's
+ * statistics only if it arrives at the same hashes from its own dictionary, columns and records.
+ */
+final class StatisticsHashes {
+  /** Increase it whenever a release computes other statistics from the same rows. */
+  private static final int REVISION = 1;
+
+  private StatisticsHashes() {}
+
+  /**
+   * @param resolved from {@link StatisticsPlan#resolve}
+   */
+  static String ofRequest(StatisticsRequest request, Query resolved) {
+    Selection rows = resolved.selection();
+    return DependentRead.hash(
+        Stream.of(REVISION, request.cacheKey(), resolved.variables(), rows.range(), rows.where()));
+  }
+
+  /**
+   * By network, the zones, longitudes and elevations of the stations that may be in the result.
+   * Fails if the list of stations is incomplete.
+   *
+   * @param listsEmpty whether the result has stations without rows in its range
+   */
+  static Future<Map<String, String>> ofStations(
+      StatisticsPlan plan, Selection rows, boolean listsEmpty) {
+    Future<Listed<SelectedStations.Entry>> elevated =
+        plan.request().derived().stream().anyMatch(Derived::needsElevation)
+            ? SelectedStations.of(plan.node(), rows, 0)
+            : Future.succeededFuture(Listed.own(List.of()));
+    return elevated.map(
+        listed -> {
+          if (Stream.concat(listed.peers().stream(), plan.stations().peers().stream())
+              .anyMatch(PeerOutcome::isIncomplete)) {
+            throw SplitRead.declined("the list of stations is incomplete");
+          }
+          return byNetwork(plan.stations().items(), listed.items(), rows.range(), listsEmpty);
+        });
+  }
+
+  private static Map<String, String> byNetwork(
+      List<StationFacts> facts,
+      List<SelectedStations.Entry> elevated,
+      TimeRange range,
+      boolean listsEmpty) {
+    var parts = new HashMap<String, List<Object>>();
+    Function<StationKey, List<Object>> of =
+        key -> parts.computeIfAbsent(key.network(), absent -> new ArrayList<>());
+    for (StationFacts one : facts) {
+      if (listsEmpty || overlaps(range, one.firstMicros(), one.lastMicros())) {
+        var variables = new TreeSet<>(listsEmpty ? one.variables() : List.<String>of());
+        of.apply(one.key()).add(List.of(one.key(), one.zone(), one.longitude(), variables));
+      }
+    }
+    for (SelectedStations.Entry one : elevated) {
+      NodeApi.StationInfo info = one.info();
+      if (info.rows() > 0 && overlaps(range, info.firstMicros(), info.lastMicros())) {
+        of.apply(info.key()).add(DerivedReads.elevations(List.of(one)));
+      }
+    }
+    var hashes = new HashMap<String, String>();
+    parts.forEach((network, all) -> hashes.put(network, DependentRead.hash(all.stream())));
+    return hashes;
+  }
+
+  private static boolean overlaps(TimeRange range, long firstMicros, long lastMicros) {
+    return firstMicros < range.toMicros() && lastMicros >= range.fromMicros();
+  }
+}

@@ -1,0 +1,222 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.api.PreparedRead.AnswerName;
+import org.mesohub.api.Reach;
+import org.mesohub.api.SplitRead;
+import org.mesohub.api.StatisticsPart;
+import org.mesohub.api.StatisticsTask;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.AnswerSources;
+import org.mesohub.query.Query;
+import org.mesohub.query.derived.Derivation;
+import org.mesohub.query.derived.Derived;
+import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.Workspace;
+
+/**
+ * A client's request for statistics. Where each network is at one cluster, the clusters compute
+ * their own stations; otherwise, and if that fails, this node aggregates the rows of all.
+ */
+@Internal(shared = true)
+public final class StatisticsQuery {
+  private final StatisticsPlan plan;
+  private final Query rows;
+  private final @Nullable Split split;
+
+  private record Split(SplitRead read, StatisticsTask task) {}
+
+  private StatisticsQuery(StatisticsPlan plan, Query rows, @Nullable Split split) {
+    this.plan = plan;
+    this.rows = rows;
+    this.split = split;
+  }
+
+  /** Resolves the names of the variables, which changes {@code options}. */
+  public static Future<StatisticsQuery> of(
+      NodeApi node, StatisticsOptions options, long nowMicros) {
+    return StatisticsPlan.of(node, options, nowMicros)
+        .compose(
+            plan ->
+                plan.resolve(plan.request().selection())
+                    .compose(
+                        rows -> new StatisticsQuery(plan, rows, null).split(options, nowMicros)));
+  }
+
+  private Future<StatisticsQuery> split(StatisticsOptions options, long nowMicros) {
+    return plan.node()
+        .peerVersions(false)
+        .compose(peers -> peers.isEmpty() ? Future.succeededFuture(Optional.empty()) : route())
+        .compose(
+            read ->
+                read.isEmpty()
+                    ? Future.succeededFuture(this)
+                    : task(options, nowMicros)
+                        .map(task -> new StatisticsQuery(plan, rows, new Split(read.get(), task))))
+        // The read of the rows reports a failure.
+        .otherwise(this);
+  }
+
+  private Future<Optional<SplitRead>> route() {
+    List<Derived> derived = request().derived();
+    return plan.node().split(derived.isEmpty() ? rows : Derivation.inputQuery(rows, derived));
+  }
+
+  private Future<StatisticsTask> task(StatisticsOptions options, long nowMicros) {
+    boolean untilNow = request().rowsInProgress() != null;
+    String hash = StatisticsHashes.ofRequest(request(), rows);
+    return StatisticsHashes.ofStations(plan, rows.selection(), options.empty)
+        .map(stations -> new StatisticsTask(options, nowMicros, untilNow, hash, stations));
+  }
+
+  public StatisticsRequest request() {
+    return plan.request();
+  }
+
+  /** The read of all rows, for {@link #open}. Its name is that of the statistics. */
+  public Future<PreparedRead> prepare() {
+    if (split == null) {
+      return plan.prepare(rows);
+    }
+    AnswerName routed = split.read.name();
+    StatisticsTask task = split.task;
+    String text =
+        DependentRead.hash(
+            Stream.of(routed.text(), task.requestHash(), new TreeMap<>(task.stationHashes())));
+    return Future.succeededFuture(
+        new DeferredRead(
+            split.read.commit(),
+            new AnswerName(text, false, routed.deadlineNanos()),
+            () -> plan.prepare(rows)));
+  }
+
+  /**
+   * @param read from {@link #prepare}; the caller closes it
+   * @param workspaces they are closed with the result
+   */
+  public Result open(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
+    return new Result(
+        new StatisticsStream(vertx, plan, read, workspaces.get()),
+        split == null
+            ? null
+            : new MergedStatistics(
+                vertx, plan.node().reaching(Reach.LOCAL), split.read, split.task, workspaces));
+  }
+
+  /**
+   * Fails where a read of the rows would do more: it confirms the digests before it finds nothing,
+   * and rejects a variable that it does not find.
+   */
+  private Future<StatisticsPart> confirmed(StatisticsPart all) {
+    for (String name : rows.quality().stored(rows.variables())) {
+      if (VariableDictionary.named(name).isEmpty()
+          && Derived.named(name).isEmpty()
+          && all.columns().stream().noneMatch(column -> column.variable().equals(name))) {
+        throw SplitRead.declined("no cluster has values of " + name);
+      }
+    }
+    if (!all.sources().list().isEmpty()) {
+      return Future.succeededFuture(all);
+    }
+    Optional<AnswerName> planned = Optional.ofNullable(split).map(one -> one.read.name());
+    return plan.node()
+        .peerVersions(true)
+        .compose(versions -> route())
+        .map(
+            again -> {
+              if (!again.map(SplitRead::name).equals(planned)) {
+                throw SplitRead.declined("the digests were stale");
+              }
+              return all;
+            });
+  }
+
+  /**
+   * The rows of the statistics. At most one {@link #next} is in flight; everything else is
+   * available from the first rows on.
+   */
+  @Internal(shared = true)
+  public final class Result {
+    private final StatisticsStream fromRows;
+    private final @Nullable MergedStatistics merged;
+
+    /** Completes with the summary of {@link #merged}, or with null to aggregate rows. */
+    private @Nullable Future<@Nullable StatisticsPart> begun;
+
+    private volatile boolean closed;
+
+    private Result(StatisticsStream fromRows, @Nullable MergedStatistics merged) {
+      this.fromRows = fromRows;
+      this.merged = merged;
+    }
+
+    /** Encodes the next rows on a worker; at the end there are none. */
+    public <T> Future<T> next(Function<List<StatisticsRow>, T> encode) {
+      MergedStatistics parts = merged;
+      if (parts == null) {
+        return fromRows.next(encode);
+      }
+      if (begun == null) {
+        begun = begin(parts);
+      }
+      return begun.compose(all -> all == null ? fromRows.next(encode) : parts.next(encode));
+    }
+
+    private Future<@Nullable StatisticsPart> begin(MergedStatistics parts) {
+      return parts
+          .begin()
+          .compose(done -> confirmed(parts.summary()))
+          .<@Nullable StatisticsPart>transform(
+              all -> {
+                if (all.succeeded()) {
+                  return Future.succeededFuture(all.result());
+                }
+                parts.close();
+                return closed ? Future.failedFuture(all.cause()) : Future.succeededFuture();
+              });
+    }
+
+    private @Nullable StatisticsPart summary() {
+      return begun == null ? null : begun.result();
+    }
+
+    public AnswerSources sources() {
+      StatisticsPart all = summary();
+      return all == null ? fromRows.input().sources() : all.sources();
+    }
+
+    public List<PeerOutcome> peers() {
+      StatisticsPart all = summary();
+      return all == null ? fromRows.input().peers() : all.peers();
+    }
+
+    /** The values that failed a check and were left out. */
+    public long removedValues() {
+      StatisticsPart all = summary();
+      return all == null ? fromRows.removedValues() : all.removedValues();
+    }
+
+    /** Idempotent. */
+    public void close() {
+      closed = true;
+      fromRows.close();
+      if (merged != null) {
+        merged.close();
+      }
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package org.mesohub.api;
+
+import java.util.List;
+import java.util.function.Supplier;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.query.AnswerSources;
+import org.mesohub.station.Edit;
+import org.mesohub.statistics.StatisticsRow;
+
+/**
+ * The finished statistics of some networks.
+ *
+ * @param pages returns the next rows, in the order of stations, and none at the end; blocks
+ * @param columns those of the rows that were aggregated
+ * @param removedValues the values that failed a check and were left out
+ * @param peers the outcomes of the clusters that contributed
+ * @param edits the rules and renames that those clusters have applied
+ */
+@Internal(shared = true)
+public record StatisticsPart(
+    Supplier<List<StatisticsRow>> pages,
+    List<Column> columns,
+    long removedValues,
+    AnswerSources sources,
+    List<PeerOutcome> peers,
+    List<Edit> edits) {}
