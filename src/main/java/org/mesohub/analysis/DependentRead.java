@@ -17,6 +17,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.query.BatchConsumer;
 import org.mesohub.query.derived.Derivation;
 
 /**
@@ -87,7 +88,13 @@ record DependentRead(
     @Override
     public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
       Derivation derive = derivation;
-      return rows.next(derive == null ? encode : batch -> encode.apply(derive.select(batch)));
+      if (derive == null) {
+        return rows.next(encode);
+      }
+      return rows.next(
+          encode instanceof BatchConsumer<T> consumer
+              ? consumer.after(derive::select)
+              : batch -> encode.apply(derive.select(batch)));
     }
 
     @Override
