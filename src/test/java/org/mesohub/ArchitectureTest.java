@@ -58,7 +58,7 @@ class ArchitectureTest {
       store: concurrent segment placement;
       replication: proto concurrent segment placement catalog routing tls store;
       cluster: concurrent proto placement catalog;
-      api: observation station format segment placement catalog query overview routing store;
+      api: observation station format segment placement catalog query statistics overview routing store;
       admission: api;
       access: hash observation station segment catalog query overview routing store api;
       analysis: hash observation station quality query statistics api;
@@ -81,7 +81,7 @@ class ArchitectureTest {
       http: hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache;
       grpc: proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http;
       senders: hash observation format api admission access config grpc;
-      forward: proto concurrent observation station quality format segment catalog query routing tls store api
+      forward: proto concurrent observation station quality format segment catalog query statistics routing tls store api
           grpc;
       recovery: concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
@@ -171,6 +171,7 @@ class ArchitectureTest {
           "LocalNode.peerVersions/1",
           "LocalNode.reaching/1",
           "LocalNode.redirecting/0",
+          "LocalNode.split/1",
           // The count of the wrapped stream is not that of the whole result, which is unknown.
           "FilteredResult.count/0",
           "RedirectedResult.count/0",

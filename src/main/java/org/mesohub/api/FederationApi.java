@@ -74,6 +74,16 @@ public interface FederationApi {
    */
   Future<AnswerStream> answer(RelayedQuery query, @Nullable String caller, Reach reach);
 
+  /**
+   * Plans a peer's query for statistics, within the networks that it may read. Fails as {@link
+   * #answer}, and as INVALID unless each network's rows are at one cluster.
+   */
+  @Internal(shared = true)
+  default Future<SplitRead> split(RelayedQuery query, @Nullable String caller, Reach reach) {
+    return Future.failedFuture(
+        new ApiException(ApiException.Reason.INVALID, "statistics: query the rows instead"));
+  }
+
   /** Lists stations for a peer. TOKEN_CONFLICT and {@code reach} are as in {@link #answer}. */
   Future<Listed<NodeApi.StationInfo>> stations(
       RelayedList request, @Nullable String caller, Reach reach);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +110,12 @@ public interface NodeApi {
   /** Whether the current digests would route a query of this selection to a peer. */
   default Future<Boolean> asksPeers(Selection selection) {
     return Future.succeededFuture(false);
+  }
+
+  /** Plans a query that needs peers; empty unless each network's rows are at one cluster. */
+  @Internal(shared = true)
+  default Future<Optional<SplitRead>> split(Query query) {
+    return Future.succeededFuture(Optional.empty());
   }
 
   /** Lists this cluster's stations that have rows or a description, in key order. */
