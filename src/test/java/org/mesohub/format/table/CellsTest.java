@@ -34,6 +34,23 @@ class CellsTest {
   }
 
   @Test
+  void codes_among_the_possible_values_are_missing_wherever_they_come() {
+    Collected read =
+        column("t", "1.5", "0", "-0.0", "-7", "-7.00", "-8", "25.50", "30", "25.49", "-9999")
+            .mapping(
+                "station = station",
+                "time = time",
+                "air_temperature[Cel] = t",
+                "missing t : 25.5, -7, 0")
+            .read();
+
+    assertThat(values(read))
+        .containsExactly(
+            "1.5", "missing", "missing", "missing", "missing", "-8", "missing", "30", "25.49",
+            "missing");
+  }
+
+  @Test
   void a_row_without_any_readable_value_is_rejected() {
     Collected read = TextInput.of("station,time,temp_c", "A,2024-05-01T00:00Z,broken").read();
 

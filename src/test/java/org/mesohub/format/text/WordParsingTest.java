@@ -47,6 +47,23 @@ class WordParsingTest {
   }
 
   @Test
+  void a_decimal_comma_is_read_as_a_point_is() {
+    var comma = new DecimalParser();
+    var point = new DecimalParser();
+    for (int seed = 0; seed < 20_000; seed++) {
+      String line = "0,1;2.3;" + text(new Random(seed), "00123456789,,.-+", 9);
+      String swapped = line.replace('.', '?').replace(',', '.');
+
+      int state = comma.parseShort(line.getBytes(UTF_8), 8, line.length(), ',');
+
+      assertThat(state)
+          .as(line)
+          .isEqualTo(point.parseShort(swapped.getBytes(UTF_8), 8, line.length(), '.'));
+      assertThat(comma.unscaled).as(line).isEqualTo(point.unscaled);
+    }
+  }
+
+  @Test
   void fields_are_those_of_String_split() {
     var fields = new CsvFields();
     for (int seed = 0; seed < 10_000; seed++) {
