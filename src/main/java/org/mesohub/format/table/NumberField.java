@@ -213,10 +213,12 @@ public final class NumberField implements Field {
 
   /** Finds a range of values that are stored as they are. It is empty where all are converted. */
   private void findPlainRange() {
-    boolean bounded = possible != null && !verbatim;
-    plainMin =
-        Math.max(Math.nextUp(Sentinels.HIGHEST), bounded ? possible.min() : -Double.MAX_VALUE);
-    plainMax = bounded ? possible.max() : Double.MAX_VALUE;
+    ValueRange range =
+        possible == null || verbatim
+            ? new ValueRange(-Double.MAX_VALUE, Double.MAX_VALUE)
+            : possible;
+    plainMin = Math.max(Math.nextUp(Sentinels.HIGHEST), range.min());
+    plainMax = range.max();
     if (factor != null || column.kind() != ValueKind.DECIMAL) {
       plainMax = Double.NEGATIVE_INFINITY;
     }
