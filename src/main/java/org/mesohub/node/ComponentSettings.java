@@ -40,7 +40,8 @@ final class ComponentSettings {
     return Math.min(limits.cacheMemoryBytes(), Runtime.getRuntime().maxMemory() / 4);
   }
 
+  /** Without a release, so that the files survive upgrades that keep their format. */
   static TileSettings tiles(NodeConfig.Limits limits) {
-    return TileSettings.of(Version.TEXT, Runtime.getRuntime().maxMemory(), cacheBytes(limits) / 3);
+    return TileSettings.of("", Runtime.getRuntime().maxMemory(), cacheBytes(limits) / 3);
   }
 }

@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.WorkerExecutor;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -38,12 +39,14 @@ import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.Space;
 import org.mesohub.monitor.StationMonitor;
 import org.mesohub.node.metrics.NodeRegistry;
+import org.mesohub.node.warmup.ReadWarmup;
 import org.mesohub.objects.ObjectParts;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.Init;
 import org.mesohub.query.QueryEngine;
+import org.mesohub.query.ReadProfile;
 import org.mesohub.recovery.FolderOwner;
 import org.mesohub.recovery.LogGuard;
 import org.mesohub.replication.Scrub;
@@ -121,6 +124,8 @@ public final class Node {
   private @Nullable DamageMonitor damage;
   private @Nullable StationMonitor monitor;
   private @Nullable LocalNode api;
+  private @Nullable Retrieval retrieval;
+  private volatile @Nullable ReadWarmup warmup;
   private volatile @Nullable NodeSecurity security;
   private volatile @Nullable AlertModule alerts;
   private volatile @Nullable MqttModule mqtt;
@@ -288,6 +293,7 @@ public final class Node {
     this.cluster = cluster;
     Future<?> guarded = startGuard(cluster);
     Engine engine = engine(catalogue, localStore, pins, disk, cluster);
+    retrieval = engine.retrieval;
     ingest = ingest(engine);
     ingest.committer().limitTo(engine.featureLevel);
     preparer = preparer(engine, cluster);
@@ -434,7 +440,9 @@ public final class Node {
             () -> cluster == null || cluster.leadership().within(PREPARE_LAG_MAX),
             started(ingest)::isBusy,
             () -> engine.retrieval.running() > 0);
-    return new Preparer(engine.catalogue::rows, engine.pins, activity, System::nanoTime);
+    var created = new Preparer(engine.catalogue::rows, engine.pins, activity, System::nanoTime);
+    created.add(started(tiles).preparation());
+    return created;
   }
 
   private ObjectModule objects(Engine engine) {
@@ -455,7 +463,9 @@ public final class Node {
 
   private void startMaintenance(
       Engine engine, ObjectModule objects, ChunkStore unguarded, @Nullable ClusterModule cluster) {
-    started(ingest).committer().yieldTo(engine.retrieval::queueDelayNanos);
+    if (config.tuning().commitPacing()) {
+      started(ingest).committer().yieldTo(engine.retrieval::queueDelayNanos);
+    }
     upkeep =
         new Upkeep(
             engine.catalogue,
@@ -489,6 +499,7 @@ public final class Node {
     registry.measureFreshness(
         engine.chunks, () -> engine.pins.pin(engine.catalogue::rows), clockMicros);
     metrics.tiles(started(tiles));
+    metrics.reads(engine.retrieval.totals());
     metrics.edits(engine.catalogue);
     metrics.damage(started(damage));
     metrics.recovery(started(guard));
@@ -633,6 +644,24 @@ public final class Node {
     started(mqtt).reload(next);
   }
 
+  /** Starts the read warm-up, and returns as {@link ReadWarmup#start}. */
+  CompletableFuture<List<String>> warmUpReads(ReadWarmup.Settings settings) {
+    ReadProfile reads = started(retrieval).totals();
+    WarmupPort port = ports.warmupPort();
+    var host =
+        new ReadWarmup.Host(
+            vertx,
+            machine::state,
+            () -> (cluster == null || cluster.leadership().isSelf()) && !started(ingest).isBusy(),
+            () -> started(preparer).pending() == 0,
+            () -> reads.get(ReadProfile.Count.PREPARED) + reads.get(ReadProfile.Count.READS),
+            port.federation()::isAlone,
+            port::open);
+    var created = new ReadWarmup(host, settings);
+    warmup = created;
+    return created.start();
+  }
+
   /** The public port; 0 before it is open. */
   public int port() {
     return ports.port();
@@ -668,6 +697,9 @@ public final class Node {
   }
 
   private void closeInOrder() {
+    if (warmup != null) {
+      step("the warm-up", warmup::close);
+    }
     if (mqtt != null) {
       step("MQTT", () -> Blocking.await(started(mqtt).close(), CLOSE_STEP_MS, "the brokers"));
     }

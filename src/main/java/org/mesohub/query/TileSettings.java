@@ -3,10 +3,10 @@ package org.mesohub.query;
 /**
  * The sizes of station-major tiles.
  *
- * @param release files of other releases are not read, since these may resolve versions differently
- * @param periodRowsMin a period with fewer rows is read from its chunks
- * @param periodRowsMax a period with more rows is halved; a build holds one column of it on the
- *     heap
+ * @param release files that were built with another one are not read
+ * @param periodRowsMin a store with fewer rows has no tiles
+ * @param periodRowsMax a period with more rows is halved; a build takes 24 bytes of heap for each
+ *     of these rows
  * @param queryDaysMin a query of fewer days is answered from chunks
  * @param tileRows rows after which a tile ends with the current station id
  * @param blockRows most rows of a block
@@ -22,7 +22,7 @@ public record TileSettings(
     int blockRows,
     int windowCells,
     long cacheBytes) {
-  /** A build takes 12 to 20 bytes per row, so at most a tenth of the heap. */
+  /** Limits a build to an eighth of the heap. */
   private static final int HEAP_BYTES_PER_ROW = 192;
 
   public static TileSettings of(String release, long heapBytes, long cacheBytes) {

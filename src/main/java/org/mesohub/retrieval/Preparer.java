@@ -2,6 +2,7 @@ package org.mesohub.retrieval;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
@@ -32,7 +33,7 @@ public final class Preparer implements AutoCloseable {
     boolean isDue(CatalogueState at);
 
     /** Cheap bookkeeping, called several times a second, also during a bulk load. */
-    default void observe(CatalogueState at) {}
+    default void observe(CatalogueState at) throws IOException {}
 
     /**
      * Does some seconds of work at most, on a pinned state.
@@ -53,7 +54,7 @@ public final class Preparer implements AutoCloseable {
       BooleanSupplier isCurrent, BooleanSupplier putsRun, BooleanSupplier queriesRun) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(Preparer.class);
-  private static final int TICK_MS = 200;
+  private static final int TICK_MS = 100;
   private static final int CLOSE_SECONDS = 10;
 
   /** Under a load that never ends, one piece of work is done after each such wait. */
@@ -75,8 +76,8 @@ public final class Preparer implements AutoCloseable {
   private final Map<Step, Long> failedNanos = new ConcurrentHashMap<>();
   private final ScheduledExecutorService thread = Threads.scheduler("mesohub-prepare");
 
-  /** When work was last done, or none was due. */
-  private long servedNanos;
+  /** Since when each step has waited for a load to end. */
+  private final Map<Step, Long> deferredNanos = new HashMap<>();
 
   public Preparer(
       Supplier<CatalogueState> catalogue, Pins pins, Activity activity, LongSupplier nanos) {
@@ -85,7 +86,6 @@ public final class Preparer implements AutoCloseable {
     this.activity = activity;
     this.nanos = nanos;
     this.load = new LoadDetector();
-    this.servedNanos = nanos.getAsLong();
   }
 
   /** Steps take turns in the order in which they were added. */
@@ -104,12 +104,11 @@ public final class Preparer implements AutoCloseable {
     return (int) steps.stream().filter(step -> !isFailed(step) && step.isDue(at)).count();
   }
 
-  /** Works until nothing is due, or the rest must wait. */
+  /** Gives each step a turn. */
   void tick() {
-    for (boolean worked = true; worked && !thread.isShutdown(); ) {
-      worked = false;
-      for (Step step : steps) {
-        worked |= activity.isCurrent.getAsBoolean() && !isFailed(step) && turn(step);
+    for (Step step : steps) {
+      if (activity.isCurrent.getAsBoolean() && !isFailed(step)) {
+        turn(step);
       }
     }
   }
@@ -119,22 +118,21 @@ public final class Preparer implements AutoCloseable {
     return failed != null && nanos.getAsLong() - failed < RETRY_DELAY.toNanos();
   }
 
-  private boolean turn(Step step) {
+  private void turn(Step step) {
     try (Pins.Pinned pinned = pins.pin(catalogue)) {
       step.observe(pinned.state());
       boolean loading = isLoading();
-      if (!loading) {
-        servedNanos = nanos.getAsLong();
+      long now = nanos.getAsLong();
+      if (loading
+          && now - deferredNanos.computeIfAbsent(step, key -> now) < DEFERRAL_MAX.toNanos()) {
+        return;
       }
-      if (!step.isDue(pinned.state())
-          || (loading && nanos.getAsLong() - servedNanos < DEFERRAL_MAX.toNanos())) {
-        return false;
+      deferredNanos.remove(step);
+      if (step.isDue(pinned.state())) {
+        step.advance(pinned.state(), checkpoint(loading));
       }
-      step.advance(pinned.state(), checkpoint(loading));
-      servedNanos = nanos.getAsLong();
-      return true;
     } catch (CancellationException yielded) {
-      return false;
+      // It stays due.
     } catch (IOException | RuntimeException e) {
       failedNanos.put(step, nanos.getAsLong());
       if (!thread.isShutdown()) {
@@ -142,7 +140,6 @@ public final class Preparer implements AutoCloseable {
             "cannot prepare for queries ({}); they are slower until a retry in a minute succeeds",
             e.toString());
       }
-      return false;
     }
   }
 

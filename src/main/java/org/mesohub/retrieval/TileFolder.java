@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.Map;
@@ -17,7 +18,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
-import org.mesohub.catalog.CatalogueState;
 import org.mesohub.query.TileStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TileFolder {
   private static final Logger LOG = LoggerFactory.getLogger(TileFolder.class);
-  private static final Pattern NAME = Pattern.compile("[0-9a-f]{32}\\.([0-9a-f]{32}|keys)");
+  private static final Pattern NAME = Pattern.compile("[0-9a-f]{32}\\.([0-9a-f]{32}|keys|days)");
   private static final String PARTIAL = "building.tmp";
 
   private static final class Entry {
@@ -44,15 +44,18 @@ final class TileFolder {
   private final Path folder;
   private final LongSupplier nanos;
   private final Map<String, Entry> files = new ConcurrentHashMap<>();
+  private boolean loaded;
 
   TileFolder(Path folder, LongSupplier nanos) {
     this.folder = folder;
     this.nanos = nanos;
   }
 
-  /** Finds the files of an earlier process. */
-  void load() throws IOException {
-    if (!Files.isDirectory(folder)) {
+  /** Finds the files of an earlier process, at the first call. */
+  synchronized void load() throws IOException {
+    boolean isFirst = !loaded;
+    loaded = true;
+    if (!isFirst || !Files.isDirectory(folder)) {
       return;
     }
     Files.deleteIfExists(folder.resolve(PARTIAL));
@@ -76,6 +79,10 @@ final class TileFolder {
     return entry.size;
   }
 
+  Set<String> names() {
+    return Collections.unmodifiableSet(files.keySet());
+  }
+
   long bytes() {
     return files.values().stream().mapToLong(entry -> entry.size).sum();
   }
@@ -92,21 +99,17 @@ final class TileFolder {
     }
   }
 
-  /** For one thread at a time. */
-  TileStore.Outcome write(TileStore.Build build, CatalogueState at) throws IOException {
+  synchronized void write(String file, TileStore.Content content) throws IOException {
+    load();
     create();
     Path partial = folder.resolve(PARTIAL);
     try {
-      TileStore.Outcome outcome;
       try (var out = new BufferedOutputStream(Files.newOutputStream(partial))) {
-        outcome = build.write(at, out);
+        content.writeTo(out);
       }
-      if (outcome == TileStore.Outcome.WRITTEN) {
-        long size = Files.size(partial);
-        Files.move(partial, folder.resolve(build.file()), StandardCopyOption.ATOMIC_MOVE);
-        files.put(build.file(), new Entry(size, nanos.getAsLong()));
-      }
-      return outcome;
+      long size = Files.size(partial);
+      Files.move(partial, folder.resolve(file), StandardCopyOption.ATOMIC_MOVE);
+      files.put(file, new Entry(size, nanos.getAsLong()));
     } finally {
       Files.deleteIfExists(partial);
     }
@@ -134,10 +137,13 @@ final class TileFolder {
         });
   }
 
-  /** Removes the least recently used files. */
-  void shrinkTo(long bytesMax) {
+  /** Removes the least recently used files, and returns whether there were too many. */
+  boolean shrinkTo(long bytesMax) {
     record Use(String file, long size, long nanos) {}
     long excess = bytes() - bytesMax;
+    if (excess <= 0) {
+      return false;
+    }
     Iterator<Use> oldest =
         files.entrySet().stream()
             .map(file -> new Use(file.getKey(), file.getValue().size, file.getValue().usedNanos))
@@ -148,6 +154,7 @@ final class TileFolder {
       remove(use.file);
       excess -= use.size;
     }
+    return true;
   }
 
   /** Returns whether the file was known. */

@@ -3,34 +3,51 @@ package org.mesohub.query;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.mesohub.catalog.CatalogueState;
 
-/** Tile files in memory, built when a test says so. */
+/** Tile files in memory, built for the engine that was made last when a test says so. */
 final class MemoryTiles implements TileStore {
   final Map<String, byte[]> files = new ConcurrentSkipListMap<>();
   final AtomicInteger reads = new AtomicInteger();
   final AtomicInteger discarded = new AtomicInteger();
-  private final Queue<Build> requested = new ConcurrentLinkedQueue<>();
+  Maintainer maintainer;
 
-  List<Outcome> build(CatalogueState at) throws IOException {
-    var outcomes = new ArrayList<Outcome>();
-    for (Build build; (build = requested.poll()) != null; ) {
-      var out = new ByteArrayOutputStream();
-      Outcome outcome = build.write(at, out);
-      outcomes.add(outcome);
-      if (outcome == Outcome.WRITTEN) {
-        files.put(build.file(), out.toByteArray());
-      }
+  /** Runs the jobs that are due, and returns them. */
+  List<Job> build(CatalogueState at) throws IOException {
+    return build(at, true);
+  }
+
+  List<Job> build(CatalogueState at, boolean all) throws IOException {
+    maintainer.observe(at);
+    List<Job> jobs = maintainer.jobs(at);
+    for (Job job : jobs) {
+      job.run(all, ForkJoinPool.commonPool(), () -> {});
     }
-    return outcomes;
+    return jobs;
+  }
+
+  @Override
+  public void maintainWith(Maintainer next) {
+    maintainer = next;
+  }
+
+  @Override
+  public Set<String> files() {
+    return files.keySet();
+  }
+
+  @Override
+  public void write(String file, Content content) throws IOException {
+    var out = new ByteArrayOutputStream();
+    content.writeTo(out);
+    files.put(file, out.toByteArray());
   }
 
   @Override
@@ -57,6 +74,6 @@ final class MemoryTiles implements TileStore {
 
   @Override
   public void request(List<Build> builds) {
-    requested.addAll(builds);
+    throw new UnsupportedOperationException("the engine builds through its jobs");
   }
 }

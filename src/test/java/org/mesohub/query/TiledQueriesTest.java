@@ -26,7 +26,6 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
-import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionRank;
 import org.mesohub.station.Change;
 
@@ -126,9 +125,9 @@ class TiledQueriesTest {
     for (long seed = 0; seed < Seeds.count(16, 60); seed++) {
       var world = new World(seed, 1 + (int) (seed % 7), 150, 60 * World.MINUTE);
       QueryEngine engine = tiled(world);
-      Set<String> periods = engine.tilePeriods(world.state());
+      tiles.build(world.state());
       world.curated((int) (seed % 3 * (1 + seed % 4)), (int) (seed % 5 * 12));
-      assertThat(engine.tilePeriods(world.state())).isEqualTo(periods);
+      assertThat(tiles.build(world.state())).isEmpty();
       for (int i = 0; i < 14; i++) {
         Query query = new RandomQueries(world).reviewed(query(world));
         check(world, openBuilt(engine, world, query), query, seed);
@@ -292,56 +291,16 @@ class TiledQueriesTest {
   }
 
   @Test
-  void aPeriodThatChangedAfterItsRequestIsNotBuilt() throws IOException {
-    World world = temperatures(2);
-    tiled(world).open(world.state(), Query.of(Selection.ALL).hinting(ScanHint.BY_STATION)).close();
-
-    World.DAYS.forEach(day -> world.put(new RowKey(World.STATIONS.get(0), day * Day.MICROS)));
-
-    assertThat(tiles.build(world.state())).containsOnly(TileStore.Outcome.OBSOLETE);
-  }
-
-  private static CatalogueState withDays(CatalogueState state, CatalogueState other) {
-    return new CatalogueState(
-        state.clusterId(),
-        state.commit(),
-        state.timeMicros(),
-        other.days(),
-        state.tombstones(),
-        state.tokens(),
-        state.condemned(),
-        state.condemnEpoch(),
-        state.runsEpoch());
-  }
-
-  @Test
-  void periodsFollowTheDeletionsAndTheDateOfStatesThatShareTheirDays() {
-    World world = temperatures(4);
-    QueryEngine engine = tiled(world);
-    CatalogueState before = world.state();
-    Set<String> periods = engine.tilePeriods(before);
-
-    world.tombstones.add(new Tombstone(1, TimeRange.ALL, Set.of("8"), List.of()));
-    assertThat(engine.tilePeriods(withDays(world.state(), before)))
-        .hasSameSizeAs(periods)
-        .doesNotContainAnyElementsOf(periods);
-
-    world.nowMicros = 0;
-    world.tombstones.clear();
-    assertThat(engine.tilePeriods(withDays(world.state(), before))).isNotEqualTo(periods);
-    assertThat(engine.tilePeriods(before)).isEqualTo(periods);
-  }
-
-  @Test
-  void todayAndYesterdayAreNotTiled() {
+  void todayAndYesterdayAreNotTiled() throws IOException {
     World world = temperatures(3);
     QueryEngine engine = tiled(world);
     world.days.tailMap(new Day(18_324)).clear();
     world.days.headMap(new Day(18_322)).clear();
 
     world.nowMicros = 18_325 * Day.MICROS - 1;
-    assertThat(engine.tilePeriods(world.state())).isEmpty();
+    assertThat(tiles.build(world.state())).isEmpty();
     world.nowMicros++;
+    tiles.build(world.state());
     assertThat(engine.tilePeriods(world.state())).hasSize(1);
   }
 }

@@ -3,13 +3,14 @@ package org.mesohub.retrieval;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.catalog.CatalogueState;
@@ -18,52 +19,107 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.TileStore;
 
 class TileCacheTest {
-  private static final String A = "a".repeat(32);
-  private static final String B = "b".repeat(32);
-  private static final String C = "c".repeat(32);
   private static final long SECOND = 1_000_000_000L;
+  private static final CatalogueState STATE = CatalogueState.empty("here");
 
   private final AtomicLong nanos = new AtomicLong();
   private final AtomicLong free = new AtomicLong(-1);
   private final Pins pins = new Pins();
-  private volatile Set<String> periods = Set.of(A, B, C);
+  private final List<TileStore.Job> jobs = new ArrayList<>();
+  private final StringBuilder log = new StringBuilder();
+  private TileCache cache;
   @TempDir Path folder;
 
-  private TileCache open(long bytesMax) {
-    var cache =
-        new TileCache(
-            folder,
-            bytesMax,
-            free::get,
-            () -> pins.pin(() -> CatalogueState.empty("here")),
-            nanos::get);
-    cache.start(state -> periods);
-    return cache;
+  private void open(long bytesMax) {
+    cache = new TileCache(folder, bytesMax, free::get, () -> pins.pin(() -> STATE), nanos::get);
+    cache.maintainWith(
+        new TileStore.Maintainer() {
+          @Override
+          public void observe(CatalogueState at) {}
+
+          @Override
+          public List<TileStore.Job> jobs(CatalogueState at) {
+            return List.copyOf(jobs);
+          }
+        });
   }
 
-  /** Takes a second and writes 100 bytes; fails if the outcome is null. */
-  private record Fake(String file, TimeRange period, TileStore.Outcome outcome, AtomicLong nanos)
-      implements TileStore.Build {
+  @AfterEach
+  void close() {
+    cache.close();
+  }
+
+  private static String name(char period) {
+    return String.valueOf(period).repeat(32);
+  }
+
+  private static String keys(char period) {
+    return name(period) + ".keys";
+  }
+
+  /** Takes a second and writes 100 bytes. Logged in lower case if it builds all columns. */
+  private final class Fake implements TileStore.Job {
+    private final char period;
+    boolean requested;
+    boolean stale;
+    boolean fails;
+
+    Fake(char period) {
+      this.period = period;
+      jobs.add(this);
+    }
+
     @Override
-    public TileStore.Outcome write(CatalogueState at, OutputStream out) throws IOException {
+    public TimeRange period() {
+      return new Day(period).range();
+    }
+
+    @Override
+    public boolean isRequested() {
+      return requested;
+    }
+
+    @Override
+    public boolean isStale() {
+      return stale;
+    }
+
+    @Override
+    public boolean isPatch() {
+      return stale;
+    }
+
+    @Override
+    public void run(boolean all, Executor helper, Runnable checkpoint) throws IOException {
       nanos.addAndGet(SECOND);
-      out.write(new byte[100]);
-      if (outcome == null) {
-        throw new IOException("No space left on device");
-      }
-      return outcome;
+      log.append(all ? period : Character.toUpperCase(period));
+      cache.write(
+          keys(period),
+          out -> {
+            out.write(new byte[100]);
+            if (fails) {
+              throw new IOException("No space left on device");
+            }
+          });
+      jobs.remove(this);
+    }
+
+    @Override
+    public void abandon() {
+      log.append('-');
+      stale = false;
     }
   }
 
-  private Fake keys(String period, int day) {
-    return new Fake(period + ".keys", new Day(day).range(), TileStore.Outcome.WRITTEN, nanos);
+  private void turns(int count) throws IOException {
+    for (int i = 0; i < count; i++) {
+      cache.preparation().observe(STATE);
+      cache.preparation().advance(STATE, () -> {});
+    }
   }
 
-  private static void build(TileCache cache, TileStore.Build... files) throws InterruptedException {
-    cache.request(List.of(files));
-    while (cache.pending() > 0) {
-      Thread.sleep(1);
-    }
+  private void sweep() {
+    cache.sweep(state -> Set.of(name('a'), name('b'), name('c')));
   }
 
   private String[] files() {
@@ -71,68 +127,124 @@ class TileCacheTest {
   }
 
   @Test
-  void filesSurviveARestartAndPartialOnesDoNot() throws Exception {
-    try (TileCache cache = open(1_000)) {
-      build(cache, keys(A, 0));
-    }
+  void filesSurviveARestartAndPartialOnesDoNot() throws IOException {
+    open(1_000);
+    new Fake('a');
+    turns(1);
+    cache.close();
     Files.writeString(folder.resolve("building.tmp"), "half");
-    try (TileCache cache = open(1_000)) {
-      build(cache, keys(A, 0));
 
-      assertThat(cache.built()).isZero();
-      assertThat(cache.read(A + ".keys", 90, 10)).hasSize(10);
-      assertThat(files()).containsExactly(A + ".keys");
-    }
+    open(1_000);
+    turns(1);
+
+    assertThat(cache.read(keys('a'), 90, 10)).hasSize(10);
+    assertThat(files()).containsExactly(keys('a'));
   }
 
   @Test
-  void aChangedPeriodIsRebuiltAfterACoolDownAndItsOldFilesAreRemoved() throws Exception {
-    try (TileCache cache = open(1_000)) {
-      build(cache, keys(A, 0));
-      periods = Set.of(B);
-      build(cache, keys(B, 0));
-      cache.sweep(state -> periods);
-      assertThat(files()).containsExactly(A + ".keys");
+  void stalePeriodsComeFirstAndRequestedOnesNext() throws IOException {
+    open(1_000);
+    new Fake('a');
+    new Fake('b').requested = true;
+    new Fake('c').stale = true;
+    assertThat(cache.pending()).isEqualTo(3);
 
-      nanos.addAndGet(20 * SECOND);
-      build(cache, keys(B, 0));
-      cache.sweep(state -> periods);
-      assertThat(files()).containsExactly(B + ".keys");
-    }
+    turns(3);
+
+    assertThat(log).hasToString("cba");
+    assertThat(cache.pending()).isZero();
+    assertThat(pins.held()).isZero();
   }
 
   @Test
-  void theBudgetEvictsTheLeastRecentlyUsedAndAFullNodeKeepsNone() throws Exception {
-    try (TileCache cache = open(200)) {
-      build(cache, keys(A, 0), keys(B, 1), keys(C, 2));
-      assertThat(files()).containsExactlyInAnyOrder(A + ".keys", B + ".keys");
+  void obsoleteFilesAreRemovedOnceTheyAreUnused() throws IOException {
+    open(1_000);
+    new Fake('d');
+    turns(1);
+    sweep();
+    assertThat(files()).containsExactly(keys('d'));
 
-      nanos.addAndGet(SECOND);
-      assertThat(cache.size(A + ".keys")).isEqualTo(100);
-      free.set(300);
-      cache.sweep(state -> periods);
-      assertThat(files()).containsExactly(A + ".keys");
-
-      free.set(0);
-      cache.sweep(state -> periods);
-      assertThat(files()).isEmpty();
-    }
+    nanos.addAndGet(10 * SECOND);
+    sweep();
+    assertThat(files()).isEmpty();
   }
 
   @Test
-  void aFailedBuildLeavesNothingAndIsNotRetriedAtOnce() throws Exception {
-    for (TileStore.Outcome outcome : Arrays.asList(null, TileStore.Outcome.TOO_LARGE)) {
-      try (TileCache cache = open(1_000)) {
-        nanos.set(0);
-        var failing = new Fake(A + "." + B, new Day(0).range(), outcome, nanos);
-        build(cache, failing, keys(A, 0));
-        nanos.addAndGet(60 * SECOND);
-        build(cache, failing, keys(A, 0));
+  void theLastQuarterOfTheBudgetIsForRequestedFiles() throws IOException {
+    open(250);
+    new Fake('a');
+    new Fake('b');
+    var last = new Fake('c');
+    turns(3);
+    assertThat(log).hasToString("ab");
+    assertThat(cache.pending()).isZero();
 
-        assertThat(nanos).hasValue(61 * SECOND);
-        assertThat(files()).isEmpty();
-        assertThat(pins.held()).isZero();
-      }
+    last.requested = true;
+    turns(1);
+    assertThat(log).hasToString("abC");
+  }
+
+  @Test
+  void theBudgetEvictsTheLeastRecentlyUsedAndAFullNodeKeepsNone() throws IOException {
+    open(1_000);
+    new Fake('a');
+    new Fake('b');
+    turns(2);
+    nanos.addAndGet(SECOND);
+    assertThat(cache.size(keys('a'))).isEqualTo(100);
+    free.set(300);
+    sweep();
+    assertThat(files()).containsExactly(keys('a'));
+
+    free.set(0);
+    sweep();
+    assertThat(files()).isEmpty();
+
+    free.set(-1);
+    new Fake('a');
+    assertThat(cache.pending()).as("evicted files are not rebuilt at once").isZero();
+    nanos.addAndGet(600 * SECOND);
+    assertThat(cache.pending()).isOne();
+  }
+
+  @Test
+  void aFailedBuildLeavesNothingAndIsRetriedEverLater() throws IOException {
+    open(1_000);
+    new Fake('a').fails = true;
+    new Fake('b');
+    turns(3);
+    assertThat(files()).containsExactly(keys('b'));
+    assertThat(cache.pending()).isZero();
+
+    for (int i = 0; i < 2; i++) {
+      nanos.addAndGet(TileSchedule.RETRY_DELAY.toNanos());
+      turns(1);
     }
+    assertThat(log).hasToString("aba");
+  }
+
+  @Test
+  void filesThatCannotBeRefreshedAreAbandoned() throws IOException {
+    open(1_000);
+    free.set(0);
+    new Fake('a').stale = true;
+    turns(1);
+    assertThat(log).isEmpty();
+
+    nanos.addAndGet(TileSchedule.STALE_MAX.toNanos());
+    turns(1);
+    assertThat(log).hasToString("-");
+  }
+
+  @Test
+  void endlessPatchesTakeAFifthOfTheTime() throws IOException {
+    open(1_000);
+    while (nanos.get() < 1_000 * SECOND) {
+      jobs.clear();
+      new Fake('a').stale = true;
+      turns(1);
+      nanos.addAndGet(SECOND / 10);
+    }
+    assertThat(log.length()).isBetween(200, 210);
   }
 }

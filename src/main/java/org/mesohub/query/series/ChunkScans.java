@@ -9,7 +9,7 @@ import org.mesohub.query.scan.ScanTask;
 
 /** What tiles need of the query engine: the rows in chunks, and a hash that identifies them. */
 public interface ChunkScans {
-  /** Changes whenever a current row of the range may have changed. */
+  /** Changes whenever a current row of the range may have changed, as with other owners. */
   String fingerprint(CatalogueState at, TimeRange range);
 
   /** All current rows of a range, in key order, with at least the given columns. */

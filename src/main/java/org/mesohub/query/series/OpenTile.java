@@ -19,18 +19,22 @@ final class OpenTile {
   final Tile[] cells;
 
   /**
-   * @param files of the columns
+   * @param indexes of the columns
    */
-  OpenTile(TileReader reader, String keyFile, List<Column> columns, List<String> files, int number)
+  OpenTile(
+      TileReader reader,
+      TileIndex keyIndex,
+      List<Column> columns,
+      List<TileIndex> indexes,
+      int number)
       throws IOException {
     this.columns = columns;
-    keyIndex = reader.index(keyFile);
+    this.keyIndex = keyIndex;
+    this.indexes = indexes.toArray(new TileIndex[0]);
     keys = reader.tile(keyIndex, number);
-    indexes = new TileIndex[files.size()];
-    cells = new Tile[files.size()];
+    cells = new Tile[indexes.size()];
     for (int i = 0; i < cells.length; i++) {
-      indexes[i] = reader.index(files.get(i));
-      cells[i] = reader.tile(indexes[i], number);
+      cells[i] = reader.tile(this.indexes[i], number);
     }
   }
 }

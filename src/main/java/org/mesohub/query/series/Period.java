@@ -3,6 +3,7 @@ package org.mesohub.query.series;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
@@ -11,18 +12,11 @@ import org.mesohub.observation.TimeRange;
  * Consecutive days that share tile files.
  *
  * @param range from the first to the last day with rows
- * @param name a hash of everything that the files' content depends on
+ * @param files null until they are built
  */
-record Period(TimeRange range, String name, Set<String> networks) {
-  String keyFile() {
-    return name + ".keys";
-  }
-
-  /**
-   * @param column from {@link #nameOf}
-   */
-  String file(String column) {
-    return name + "." + column;
+record Period(TimeRange range, Set<String> networks, @Nullable TileSet files) {
+  boolean overlaps(TimeRange other) {
+    return !range.intersect(other).isEmpty();
   }
 
   static String nameOf(Column column) {

@@ -1,23 +1,18 @@
 package org.mesohub.query.series;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.ValueKind;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.Selection;
 import org.mesohub.query.TileSettings;
 import org.mesohub.query.TileStore;
 import org.mesohub.query.scan.ScanContext;
-import org.mesohub.query.scan.ScanTask;
 import org.mesohub.query.tile.TileIndex;
 import org.mesohub.query.tile.TileReader;
 
@@ -28,46 +23,79 @@ import org.mesohub.query.tile.TileReader;
 public final class PeriodFiles {
   private final TileStore store;
   private final TileSettings settings;
-  private final ChunkSource chunks;
-  private final ChunkScans scans;
   private final TileReader reader;
-  private final Periods periods;
+  private final TileKeeper keeper;
 
   public PeriodFiles(TileStore store, TileSettings settings, ChunkSource chunks, ChunkScans scans) {
     this.store = store;
     this.settings = settings;
-    this.chunks = chunks;
-    this.scans = scans;
     this.reader = new TileReader(store, settings.cacheBytes());
-    this.periods = new Periods(settings, scans::fingerprint);
+    this.keeper = new TileKeeper(new TileBuilder.Parts(store, reader, settings, chunks, scans));
+    store.maintainWith(keeper);
   }
 
   /** The periods that overlap a range, ascending. */
   List<Period> periods(CatalogueState at, TimeRange range) {
-    return periods.of(at, range);
+    var periods = new ArrayList<>(keeper.periods());
+    periods.removeIf(period -> !period.overlaps(range));
+    return periods;
   }
 
-  /** The names of the periods of a state. Files of other periods are obsolete. */
+  /** The names of the periods that have files. Files of other periods are obsolete. */
   public Set<String> periodNames(CatalogueState at) {
-    return periods.of(at, TimeRange.ALL).stream().map(Period::name).collect(Collectors.toSet());
+    return keeper.names();
   }
 
-  /** What tiles hold of some periods, in ascending and disjoint ranges. Chunks hold the rest. */
+  /**
+   * What tiles hold of some periods, in ascending and disjoint ranges. Chunks hold the rest, which
+   * includes the days that have changed since the build.
+   */
   List<PeriodRead> reads(
       CatalogueState at, List<Period> wanted, ScanContext scan, Selection selection) {
     var reads = new ArrayList<PeriodRead>();
     List<String> names = scan.columns().stream().map(Period::nameOf).toList();
     for (Period period : wanted) {
-      List<String> files = names.stream().map(period::file).toList();
-      TileIndex index = index(period, scan.columns(), files);
-      if (index != null) {
-        ScanContext within = scan.withScope(scan.scope().within(period.range()));
-        reads.add(
-            new PeriodRead(
-                reader, within, period.keyFile(), index, files, tiles(index, selection)));
+      TileSet set = period.files();
+      if (set == null) {
+        keeper.request(period, scan.columns());
+        continue;
+      }
+      List<String> files = names.stream().map(set::file).toList();
+      if (hasAll(period, set, scan.columns(), names, files)) {
+        try {
+          addReads(at, set, files, scan, selection, reads);
+        } catch (IOException discarded) {
+          // Chunks hold the same rows.
+        }
       }
     }
     return reads;
+  }
+
+  private void addReads(
+      CatalogueState at,
+      TileSet set,
+      List<String> files,
+      ScanContext scan,
+      Selection selection,
+      List<PeriodRead> into)
+      throws IOException {
+    // Both count as uses, which protect the files from eviction.
+    store.size(set.manifestFile());
+    store.size(set.keyFile());
+    TileIndex keys = reader.index(set.keyFile());
+    var indexes = new ArrayList<TileIndex>();
+    for (String file : files) {
+      indexes.add(reader.index(file, keys));
+    }
+    List<Integer> tiles = tiles(keys, selection);
+    int daysMin = Math.min(settings.queryDaysMin(), Period.days(set.range()));
+    for (TimeRange valid : set.validRanges(at)) {
+      ScanContext within = scan.withScope(scan.scope().within(valid));
+      if (Period.days(valid) >= daysMin && !within.scope().range().isEmpty()) {
+        into.add(new PeriodRead(reader, within, keys, indexes, tiles));
+      }
+    }
   }
 
   private static List<Integer> tiles(TileIndex index, Selection selection) {
@@ -78,59 +106,21 @@ public final class PeriodFiles {
     return tiles.filter(tile -> tile >= 0).distinct().sorted().boxed().toList();
   }
 
-  /** The index of a period's key file; null unless all files are there. */
-  private @Nullable TileIndex index(Period period, List<Column> columns, List<String> files) {
-    var missing = new ArrayList<TileStore.Build>();
+  /** Requests the missing files, unless one of them cannot be built. */
+  private boolean hasAll(
+      Period period, TileSet set, List<Column> columns, List<String> names, List<String> files) {
+    var missing = new ArrayList<Column>();
     for (int i = 0; i < files.size(); i++) {
-      if (store.size(files.get(i)) < 0) {
-        // Texts first: if one is too large, the other files would be of no use.
-        int position = columns.get(i).kind() == ValueKind.TEXT ? 0 : missing.size();
-        missing.add(position, new FileBuild(period, files.get(i), columns.get(i)));
+      if (!files.get(i).isEmpty() && store.size(files.get(i)) < 0) {
+        if (set.manifest().refused().contains(names.get(i))) {
+          return false;
+        }
+        missing.add(columns.get(i));
       }
-    }
-    if (store.size(period.keyFile()) < 0) {
-      missing.add(new FileBuild(period, period.keyFile(), null));
     }
     if (!missing.isEmpty()) {
-      store.request(missing);
-      return null;
+      keeper.request(period, missing);
     }
-    try {
-      return reader.index(period.keyFile());
-    } catch (IOException discarded) {
-      return null;
-    }
-  }
-
-  private final class FileBuild implements TileStore.Build {
-    private final Period period;
-    private final String file;
-    private final @Nullable Column column;
-
-    FileBuild(Period period, String file, @Nullable Column column) {
-      this.period = period;
-      this.file = file;
-      this.column = column;
-    }
-
-    @Override
-    public String file() {
-      return file;
-    }
-
-    @Override
-    public TimeRange period() {
-      return period.range();
-    }
-
-    @Override
-    public TileStore.Outcome write(CatalogueState at, OutputStream out) throws IOException {
-      if (!periods.of(at, period.range()).contains(period)) {
-        return TileStore.Outcome.OBSOLETE;
-      }
-      List<ScanTask> tasks =
-          scans.currentRows(at, period.range(), column == null ? Set.of() : Set.of(column));
-      return new TileBuilder(column, settings).build(tasks, chunks, file, out);
-    }
+    return missing.isEmpty();
   }
 }

@@ -1,7 +1,9 @@
 package org.mesohub.query.series;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.tile.Tile;
@@ -9,26 +11,47 @@ import org.mesohub.query.tile.TileIndex;
 import org.mesohub.query.tile.TileReader;
 
 /**
- * What a query reads of one period.
+ * What a query reads of consecutive days of one period.
  *
- * @param scan with the range narrowed to the period
+ * @param scan with the range narrowed to those days
  * @param index of the key file
- * @param files of the scan's columns
+ * @param indexes of the scan's columns
  * @param tiles those that may have selected stations, ascending
  */
 record PeriodRead(
     TileReader reader,
     ScanContext scan,
-    String keyFile,
     TileIndex index,
-    List<String> files,
+    List<TileIndex> indexes,
     List<Integer> tiles) {
   TimeRange range() {
     return scan.scope().range();
   }
 
   OpenTile open(int tile) throws IOException {
-    return new OpenTile(reader, keyFile, scan.columns(), files, tile);
+    return new OpenTile(reader, index, scan.columns(), indexes, tile);
+  }
+
+  /** A tile with only some of the scan's columns. */
+  OpenTile open(int tile, List<Column> some) throws IOException {
+    var own = new ArrayList<TileIndex>();
+    for (Column column : some) {
+      own.add(index(column));
+    }
+    return new OpenTile(reader, index, some, own, tile);
+  }
+
+  /** Of one of the scan's columns. */
+  TileIndex index(Column column) {
+    return indexes.get(scan.columns().indexOf(column));
+  }
+
+  String keyFile() {
+    return index.file();
+  }
+
+  List<String> files() {
+    return indexes.stream().map(TileIndex::file).toList();
   }
 
   /** Whether a block of a key tile may have selected rows within a range. */
@@ -45,6 +68,6 @@ record PeriodRead(
   private PeriodRead only(int tile) {
     TileIndex.Entry entry = index.tiles().get(tile);
     ScanContext narrowed = scan.withScope(scan.scope().withIds(entry.firstId(), entry.lastId()));
-    return new PeriodRead(reader, narrowed, keyFile, index, files, List.of(tile));
+    return new PeriodRead(reader, narrowed, index, indexes, List.of(tile));
   }
 }

@@ -1,97 +1,78 @@
 package org.mesohub.query.series;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.TileSettings;
-import org.mesohub.query.tile.TileWriter;
-import org.mesohub.segment.Tombstone;
 
 /**
- * Partitions the settled days of a catalogue into periods. An aligned window of 512 days is halved
- * until it is small enough and ends before yesterday. A change therefore leaves the other periods
- * alone, and a live feed has each day rebuilt at most nine times. Thread-safe.
+ * Partitions the days before yesterday into periods. An aligned window of 512 days is halved until
+ * it is small enough, so a change leaves the other periods alone.
  */
 final class Periods {
-  private static final int WINDOW_DAYS = 512;
+  static final int WINDOW_DAYS = 512;
 
-  private final TileSettings settings;
-  private final BiFunction<CatalogueState, TimeRange, String> fingerprint;
+  /** Longer windows have a lower row limit, because each change rewrites the files of a period. */
+  private static final int SHORT_DAYS = 64;
 
-  /** What periods depend on besides the days. */
-  private record Basis(String cluster, List<Tombstone> tombstones, int today) {}
+  private static final int LONG_ROWS_MAX = 4 << 20;
 
-  /** The periods by the first day of their window. */
-  private record Windows(Basis basis, Map<Integer, List<Period>> periods) {}
+  /** In a store that has tiles, a period needs this share of the rows that the store needs. */
+  private static final int EDGE_SHARE = 16;
 
-  /**
-   * By the identity of the days: each query has a state of its own, but states share their days.
-   */
-  private final Cache<Object, Windows> cache =
-      Caffeine.newBuilder().weakKeys().maximumSize(16).executor(Runnable::run).build();
+  private Periods() {}
 
-  Periods(TileSettings settings, BiFunction<CatalogueState, TimeRange, String> fingerprint) {
-    this.settings = settings;
-    this.fingerprint = fingerprint;
-  }
-
-  /** The periods that overlap a range, ascending. */
-  List<Period> of(CatalogueState at, TimeRange range) {
-    Map<Integer, List<Period>> windows = windows(at);
+  /** Ascending, without files. */
+  static List<Period> of(CatalogueState at, TileSettings settings) {
+    var yesterday = new Day(Day.epochDayOf(at.timeMicros()) - 1);
+    List<Map.Entry<Day, DayEntry>> days = List.copyOf(at.days().headMap(yesterday).entrySet());
     var periods = new ArrayList<Period>();
-    Day day = at.days().ceilingKey(range.firstDay());
-    while (day != null && day.startMicros() < range.toMicros()) {
-      int start = Math.floorDiv(day.epochDay(), WINDOW_DAYS) * WINDOW_DAYS;
-      periods.addAll(windows.computeIfAbsent(start, first -> split(at, first, WINDOW_DAYS)));
-      day = at.days().ceilingKey(new Day(start + WINDOW_DAYS));
+    if (rows(days) >= settings.periodRowsMin()) {
+      split(days, WINDOW_DAYS, settings, periods);
     }
-    periods.removeIf(period -> period.range().intersect(range).isEmpty());
     return periods;
   }
 
-  private Map<Integer, List<Period>> windows(CatalogueState at) {
-    var basis = new Basis(at.clusterId(), at.tombstones(), Day.epochDayOf(at.timeMicros()));
-    Windows windows = cache.getIfPresent(at.days());
-    if (windows == null || !windows.basis.equals(basis)) {
-      windows = new Windows(basis, new ConcurrentHashMap<>());
-      cache.put(at.days(), windows);
+  private static void split(
+      List<Map.Entry<Day, DayEntry>> days, int length, TileSettings settings, List<Period> into) {
+    int rowsMax = settings.periodRowsMax();
+    rowsMax = length > SHORT_DAYS ? Math.min(rowsMax, LONG_ROWS_MAX) : rowsMax;
+    for (int from = 0, to = 1; to <= days.size(); to++) {
+      if (to < days.size() && window(days.get(to), length) == window(days.get(from), length)) {
+        continue;
+      }
+      List<Map.Entry<Day, DayEntry>> window = days.subList(from, to);
+      long rows = rows(window);
+      if (window.size() > 1 && rows > rowsMax) {
+        split(window, length / 2, settings, into);
+      } else if (window.size() > 1 && rows * EDGE_SHARE >= settings.periodRowsMin()) {
+        into.add(period(window));
+      }
+      from = to;
     }
-    return windows.periods;
   }
 
-  private List<Period> split(CatalogueState at, int first, int length) {
-    List<Map.Entry<Day, DayEntry>> days =
-        at.daysBetween(new Day(first), new Day(first + length - 1));
-    long rows = days.stream().mapToLong(day -> day.getValue().rows()).sum();
-    if (days.size() < 2 || rows < settings.periodRowsMin()) {
-      return List.of();
+  private static int window(Map.Entry<Day, DayEntry> day, int length) {
+    return Math.floorDiv(day.getKey().epochDay(), length);
+  }
+
+  static long rows(List<Map.Entry<Day, DayEntry>> days) {
+    long rows = 0;
+    for (Map.Entry<Day, DayEntry> day : days) {
+      rows += day.getValue().rows();
     }
-    if (rows > settings.periodRowsMax() || first + length >= Day.epochDayOf(at.timeMicros())) {
-      var halves = new ArrayList<>(split(at, first, length / 2));
-      halves.addAll(split(at, first + length / 2, length / 2));
-      return halves;
-    }
-    var range =
-        new TimeRange(
-            days.get(0).getKey().startMicros(), days.get(days.size() - 1).getKey().endMicros());
-    String name =
-        Period.hash(
-            TileWriter.FORMAT,
-            settings.release(),
-            settings.tileRows(),
-            settings.blockRows(),
-            fingerprint.apply(at, range));
+    return rows;
+  }
+
+  private static Period period(List<Map.Entry<Day, DayEntry>> days) {
     var networks = new HashSet<String>();
     days.forEach(day -> networks.addAll(day.getValue().networks()));
-    return List.of(new Period(range, name, networks));
+    long end = days.get(days.size() - 1).getKey().endMicros();
+    return new Period(new TimeRange(days.get(0).getKey().startMicros(), end), networks, null);
   }
 }

@@ -1,18 +1,23 @@
 package org.mesohub.query.series;
 
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.io.OutputStream;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.CellState;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Function;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.query.AnswerSources.Source;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.RowSources;
 import org.mesohub.query.TileSettings;
@@ -21,137 +26,202 @@ import org.mesohub.query.result.Hits;
 import org.mesohub.query.result.SelectionVector;
 import org.mesohub.query.scan.ScanPipeline;
 import org.mesohub.query.scan.ScanTask;
-import org.mesohub.query.tile.TileBlock;
-import org.mesohub.query.tile.TileWriter;
+import org.mesohub.query.tile.Tile;
+import org.mesohub.query.tile.TileIndex;
+import org.mesohub.query.tile.TileLayout;
+import org.mesohub.query.tile.TileReader;
+import org.mesohub.query.tile.Transposer;
 
-/** Builds one tile file from an ordinary scan, which resolves versions and deletions. */
+/**
+ * Builds the keys and some columns of a period in one pass. Slabs of days are read by an ordinary
+ * scan, which resolves versions and deletions, or their blocks are copied from earlier files.
+ */
 final class TileBuilder {
-  /** Every scan of a file holds its dictionaries, so free text is left to the chunks. */
-  private static final int DICTIONARY_BYTES_MAX = 4 << 20;
+  /** What builds work with. */
+  record Parts(
+      TileStore store,
+      TileReader reader,
+      TileSettings settings,
+      ChunkSource chunks,
+      ChunkScans scans) {
+    private static final int HEAP_BYTES_PER_ROW = 24;
+    private static final int HEAP_BYTES_MIN = 8 << 20;
 
-  private static final int ENTRY_BYTES = 64;
-
-  /** Exceeded only where nearly every row has its own station, or a day's row count is far off. */
-  private static final int HEAP_BYTES_PER_ROW_MAX = 24;
-
-  private static final int HEAP_BYTES_MIN = 8 << 20;
-
-  private final @Nullable Column column;
-  private final long heapBytesMax;
-  private final TileWriter writer;
-  private final Map<Source, Integer> sources = new LinkedHashMap<>();
-  private final Map<String, Integer> texts = new LinkedHashMap<>();
-  private long dictionaryBytes;
-
-  /**
-   * @param column null for the key file
-   */
-  TileBuilder(@Nullable Column column, TileSettings settings) {
-    this.column = column;
-    this.heapBytesMax =
-        Math.max(HEAP_BYTES_MIN, (long) HEAP_BYTES_PER_ROW_MAX * settings.periodRowsMax());
-    this.writer =
-        new TileWriter(
-            column == null ? null : column.kind(), settings.tileRows(), settings.blockRows());
+    /** The heap for one pass. */
+    long heapBytes() {
+      return Math.max(HEAP_BYTES_MIN, (long) HEAP_BYTES_PER_ROW * settings.periodRowsMax());
+    }
   }
 
-  TileStore.Outcome build(List<ScanTask> tasks, ChunkSource chunks, String file, OutputStream out)
-      throws IOException {
-    try (var scan = new ScanPipeline<Hits>(tasks, chunks, hits -> hits, null, 0)) {
+  /** The pass needs more heap than it may take. */
+  static final class TooLargeException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    TooLargeException() {
+      super("a column has too many rows, stations or sources for this heap");
+    }
+  }
+
+  private final Parts parts;
+  private final CatalogueState at;
+  private final Runnable checkpoint;
+
+  /** The keys, then the columns. */
+  private final List<FileBuilder> files;
+
+  private final Set<Column> columns = new HashSet<>();
+  private final AtomicLong heapBytes = new AtomicLong();
+  private final List<Tile[]> encoded = new ArrayList<>();
+
+  TileBuilder(Parts parts, CatalogueState at, List<FileBuilder> files, Runnable checkpoint) {
+    this.parts = parts;
+    this.at = at;
+    this.files = files;
+    this.checkpoint = checkpoint;
+    files.stream().map(file -> file.column).filter(Objects::nonNull).forEach(columns::add);
+  }
+
+  /** Reads and encodes slabs, on this thread and on one of the executor's. */
+  void encode(List<TimeRange> slabs, Executor helper) {
+    var results = new AtomicReferenceArray<Tile[]>(slabs.size());
+    var next = new AtomicInteger();
+    Runnable work =
+        () -> {
+          try {
+            for (int slab; (slab = next.getAndIncrement()) < slabs.size(); ) {
+              results.set(slab, encode(slabs.get(slab)));
+            }
+          } finally {
+            next.set(slabs.size());
+          }
+        };
+    CompletableFuture<Void> other = CompletableFuture.runAsync(work, helper);
+    try {
+      work.run();
+    } finally {
+      await(other);
+    }
+    for (int slab = 0; slab < slabs.size(); slab++) {
+      encoded.add(results.get(slab));
+    }
+  }
+
+  private static void await(CompletableFuture<Void> work) {
+    try {
+      work.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  private Tile[] encode(TimeRange slab) {
+    long expected = Periods.rows(at.daysBetween(slab.firstDay(), slab.lastDay()));
+    var rows = new Transposer(files.size(), (int) Math.max(0, expected));
+    List<ScanTask> tasks = parts.scans.currentRows(at, slab, columns);
+    long held = 0;
+    try (var scan = new ScanPipeline<Hits>(tasks, parts.chunks, hits -> hits, null, 0)) {
       for (Hits hits; (hits = scan.next()) != null; ) {
-        add(hits);
-        if (dictionaryBytes > DICTIONARY_BYTES_MAX || writer.heapBytes() > heapBytesMax) {
-          return TileStore.Outcome.TOO_LARGE;
-        }
-        if (Thread.currentThread().isInterrupted()) {
-          throw new InterruptedIOException("the build of " + file + " was cancelled");
-        }
+        add(hits, rows);
+        held += account(rows.heapBytes() - held);
+        checkpoint.run();
       }
     }
-    writer.write(file, List.copyOf(sources.keySet()), List.copyOf(texts.keySet()), out);
-    return TileStore.Outcome.WRITTEN;
+    var tiles = new Tile[files.size()];
+    for (int i = 0; i < tiles.length; i++) {
+      tiles[i] = rows.encode(i, files.get(i).kind(), parts.settings.blockRows());
+      held += account(rows.heapBytes() - held);
+      account(tiles[i].heapBytes());
+      checkpoint.run();
+    }
+    account(-held);
+    return tiles;
   }
 
-  private void add(Hits hits) {
+  private long account(long bytes) {
+    long all = heapBytes.addAndGet(bytes);
+    for (FileBuilder file : files) {
+      all += file.dictionaryBytes();
+    }
+    if (all > parts.heapBytes() || files.get(0).isTooLarge()) {
+      throw new TooLargeException();
+    }
+    return bytes;
+  }
+
+  private void add(Hits hits, Transposer rows) {
+    int count = hits.count();
     int[] picks = hits.picks();
     int[] station = picks == null ? hits.station() : SelectionVector.gather(hits.station(), picks);
-    var tags = new int[hits.count()];
-    long[] values = column == null ? keys(hits, tags) : cells(hits, column, tags);
-    for (int from = 0, to = 1; to <= tags.length; to++) {
-      if (to == tags.length || station[to] != station[from]) {
-        writer.add(hits.stations().get(station[from]), values, tags, from, to);
-        from = to;
+    long[] times =
+        picks == null ? hits.timeMicros() : SelectionVector.gather(hits.timeMicros(), picks);
+    RowSources newest = hits.sources(Set::of);
+    rows.add(hits.stations(), station, count);
+    rows.set(0, times, flags(hits), files.get(0).sources(newest, null, count));
+    boolean oneSource = FileBuilder.areEqual(newest, hits.sources(() -> columns), count);
+    for (int i = 1; i < files.size(); i++) {
+      FileBuilder file = files.get(i);
+      Column column = Objects.requireNonNull(file.column);
+      ColumnVector cells = file.isTooLarge() ? null : hits.picked(column);
+      if (cells != null) {
+        int[] own =
+            oneSource ? null : file.sources(hits.sources(() -> Set.of(column)), newest, count);
+        rows.set(i, file.numbers(cells, count), cells.states(), own);
       }
     }
   }
 
-  private long[] keys(Hits hits, int[] tags) {
+  private static byte[] flags(Hits hits) {
     int[] picks = hits.picks();
-    byte[] flags = hits.flags();
-    RowSources newest = hits.sources(Set::of);
-    int source = 0;
-    for (int row = 0; row < tags.length; row++) {
-      if (row == 0 || newest.indexOf(row) != newest.indexOf(row - 1)) {
-        source = code(newest.of(row));
-      }
-      tags[row] =
-          TileBlock.tag(flags == null ? 0 : flags[picks == null ? row : picks[row]], source);
+    byte[] all = hits.flags();
+    var flags = new byte[hits.count()];
+    for (int row = 0; all != null && row < flags.length; row++) {
+      flags[row] = all[picks == null ? row : picks[row]];
     }
-    return picks == null ? hits.timeMicros() : SelectionVector.gather(hits.timeMicros(), picks);
+    return flags;
   }
 
-  private long[] cells(Hits hits, Column wanted, int[] tags) {
-    ColumnVector cells = hits.picked(wanted);
-    if (cells == null) {
-      Arrays.fill(tags, TileBlock.tag(CellState.ABSENT, TileBlock.ROW_SOURCE));
-      return new long[tags.length];
-    }
-    RowSources newest = hits.sources(Set::of);
-    RowSources own = hits.sources(() -> Set.of(wanted));
-    byte[] states = cells.states();
-    int source = 0;
-    for (int row = 0; row < tags.length; row++) {
-      if (row == 0
-          || own.indexOf(row) != own.indexOf(row - 1)
-          || newest.indexOf(row) != newest.indexOf(row - 1)) {
-        source = own.of(row).equals(newest.of(row)) ? TileBlock.ROW_SOURCE : code(own.of(row));
-      }
-      tags[row] = TileBlock.tag(states[row], source);
-    }
-    return numbers(cells, tags.length);
-  }
-
-  private long[] numbers(ColumnVector cells, int rows) {
-    if (cells instanceof ColumnVector.Decimals decimals) {
-      return decimals.unscaled();
-    }
-    var numbers = new long[rows];
-    for (int row = 0; row < rows; row++) {
-      if (cells instanceof ColumnVector.Floats floats) {
-        numbers[row] = Float.floatToRawIntBits(floats.values()[row]);
-      } else if (cells instanceof ColumnVector.Texts coded && coded.isPresent(row)) {
-        String text = coded.dictionary()[coded.codes()[row]];
-        numbers[row] = code(texts, text, text.length());
+  /**
+   * Writes the files that have a name and are not too large.
+   *
+   * @param kept the slabs whose blocks are copied
+   * @param names empty for a file that exists
+   */
+  void write(Collection<TimeRange> kept, Function<FileBuilder, String> names) throws IOException {
+    List<Tile> keys = parts(0);
+    var blocks = new ArrayList<TileLayout.Block>();
+    var copied = new ArrayList<TileLayout.Block>();
+    for (int part = 0; part < keys.size(); part++) {
+      for (int number = 0; number < keys.get(part).blocks(); number++) {
+        long micros = keys.get(part).firstMicros(number);
+        if (part < encoded.size()) {
+          blocks.add(new TileLayout.Block(part, keys.get(part), number));
+        } else if (kept.stream().anyMatch(slab -> slab.contains(micros))) {
+          copied.add(new TileLayout.Block(part, keys.get(part), number));
+        }
       }
     }
-    return numbers;
-  }
-
-  /** A cell comes from one version, so it has one source. */
-  private int code(List<Source> single) {
-    Source source = single.get(0);
-    return code(
-        sources,
-        source,
-        source.cluster().length() + source.source().length() + source.licence().length());
-  }
-
-  private <T> int code(Map<T, Integer> dictionary, T entry, int characters) {
-    Integer known = dictionary.putIfAbsent(entry, dictionary.size());
-    if (known != null) {
-      return known;
+    blocks.addAll(copied);
+    var layout = new TileLayout(blocks, parts.settings.tileRows());
+    for (int i = 0; i < files.size(); i++) {
+      FileBuilder file = files.get(i);
+      String name = names.apply(file);
+      if (!name.isEmpty() && !file.isTooLarge()) {
+        List<Tile> own = i == 0 ? keys : parts(i);
+        parts.store.write(name, out -> file.write(name, layout, own, copied, out));
+        parts.reader.forget(name);
+        checkpoint.run();
+      }
     }
-    dictionaryBytes += ENTRY_BYTES + characters;
-    return dictionary.size() - 1;
+  }
+
+  /** The encoded slabs of a file, followed by the tiles of its earlier version. */
+  private List<Tile> parts(int file) throws IOException {
+    var tiles = new ArrayList<Tile>();
+    encoded.forEach(slab -> tiles.add(slab[file]));
+    TileIndex earlier = files.get(file).earlier;
+    for (int tile = 0; tile < files.get(0).earlier.tiles().size(); tile++) {
+      tiles.add(parts.reader.uncached(earlier, tile));
+    }
+    return tiles;
   }
 }

@@ -3,14 +3,15 @@ package org.mesohub.query.tile;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** Decodes what {@link SequenceWriter} wrote. The caller has verified the checksum of the input. */
 final class SequenceReader {
-  /** Centres ASCII on zero, where a zig-zag varint takes one byte. */
-  static final int TEXT_BIAS = 64;
+  /** The widest values of which one unaligned 8-byte load yields four. */
+  private static final int QUAD_BITS_MAX = SequenceWriter.PACKED_BITS_MAX / 4;
 
-  private static final VarHandle LONGS =
+  static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
   private final byte[] bytes;
@@ -41,38 +42,52 @@ final class SequenceReader {
   }
 
   String text() {
-    var units = new char[integer()];
-    for (int i = 0; i < units.length; i++) {
-      units[i] = (char) (integer() + TEXT_BIAS);
-    }
-    return new String(units);
+    int length = integer();
+    position += length;
+    return new String(bytes, position - length, length, StandardCharsets.UTF_8);
+  }
+
+  /** Skips a section, and returns a reader of it. */
+  SequenceReader section(int length) {
+    position += length;
+    return at(-length);
+  }
+
+  /** A second reader, some bytes ahead. */
+  SequenceReader at(int offset) {
+    return new SequenceReader(bytes, position + offset);
   }
 
   long[] sequence(int count) {
     var values = new long[count];
+    sequence(values, count);
+    return values;
+  }
+
+  private void sequence(long[] values, int count) {
+    if (count == 0) {
+      return;
+    }
     values[0] = number();
     long divisor = number();
     if (divisor == 0) {
-      Arrays.fill(values, values[0]);
-      return values;
+      Arrays.fill(values, 0, count, values[0]);
+      return;
     }
     for (int from = 1; from < count; from += SequenceWriter.FRAME) {
       frame(values, from, Math.min(count, from + SequenceWriter.FRAME), divisor);
     }
-    return values;
   }
 
-  long[] values(int count) {
-    int distinct = integer();
-    if (distinct == 0) {
-      return sequence(count);
+  /** Fills the start of an array. */
+  void values(long[] into, int count) {
+    long[] dictionary = sequence(integer());
+    sequence(into, count);
+    if (dictionary.length > 0) {
+      for (int i = 0; i < count; i++) {
+        into[i] = dictionary[(int) into[i]];
+      }
     }
-    long[] dictionary = sequence(distinct);
-    long[] values = sequence(count);
-    for (int i = 0; i < count; i++) {
-      values[i] = dictionary[(int) values[i]];
-    }
-    return values;
   }
 
   private void frame(long[] values, int from, int to, long divisor) {
@@ -93,7 +108,15 @@ final class SequenceReader {
       long mask = (1L << width) - 1;
       int start = position;
       int bit = 0;
-      for (int i = from; i < to; i++, bit += width) {
+      int i = from;
+      for (; width <= QUAD_BITS_MAX && i + 3 < to; i += 4, bit += 4 * width) {
+        long word = (long) LONGS.get(bytes, start + (bit >>> 3)) >>> (bit & 7);
+        values[i] = value += step + (word & mask) * divisor;
+        values[i + 1] = value += step + ((word >>>= width) & mask) * divisor;
+        values[i + 2] = value += step + ((word >>>= width) & mask) * divisor;
+        values[i + 3] = value += step + ((word >>> width) & mask) * divisor;
+      }
+      for (; i < to; i++, bit += width) {
         long word = (long) LONGS.get(bytes, start + (bit >>> 3));
         value += step + ((word >>> (bit & 7)) & mask) * divisor;
         values[i] = value;

@@ -1,5 +1,6 @@
 package org.mesohub.query.tile;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -34,12 +35,16 @@ final class SequenceWriter {
   }
 
   void text(String text) {
-    number(text.length());
-    text.chars().forEach(unit -> number(unit - SequenceReader.TEXT_BIAS));
+    byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+    number(utf8.length);
+    append(utf8, 0, utf8.length);
   }
 
-  /** At least one number; the reader must know their count. */
+  /** The reader must know the count. */
   void sequence(long[] values, int count) {
+    if (count == 0) {
+      return;
+    }
     long divisor = divisor(values, count);
     number(values[0]);
     number(divisor);
@@ -60,29 +65,26 @@ final class SequenceWriter {
   /**
    * As {@link #sequence}, or as a dictionary and ranks if that is shorter. Values that were
    * converted from another unit, such as knots, have few distinct numbers but no common divisor.
+   *
+   * @param min of the values
+   * @param max of the values
    */
-  void values(long[] values, int count) {
+  void values(long[] values, int count, long min, long max) {
     int start = size;
     number(0);
     sequence(values, count);
-    if ((size - start) * Byte.SIZE <= SHORT_BITS * count) {
+    if (min >= max || (size - start) * Byte.SIZE <= SHORT_BITS * count) {
       return;
     }
-    SequenceWriter ranked = ranked(values, count);
+    SequenceWriter ranked = ranked(values, count, min, max);
     if (ranked != null && ranked.size < size - start) {
       size = start;
       append(ranked);
     }
   }
 
-  /** Null if the values are spread too widely for a bitmap. */
-  private static @Nullable SequenceWriter ranked(long[] values, int count) {
-    long min = values[0];
-    long max = values[0];
-    for (int i = 1; i < count; i++) {
-      min = Math.min(min, values[i]);
-      max = Math.max(max, values[i]);
-    }
+  /** Null if the values are spread too widely for a bitmap, or too densely for ranks to gain. */
+  private static @Nullable SequenceWriter ranked(long[] values, int count, long min, long max) {
     if (max - min >= (long) Long.SIZE * count) {
       return null;
     }
@@ -96,6 +98,9 @@ final class SequenceWriter {
     for (int word = 0; word < bitmap.length; word++) {
       before[word] = distinct;
       distinct += Long.bitCount(bitmap[word]);
+    }
+    if (2L * distinct > Math.min(count, (max - min) / divisor(values, count))) {
+      return null;
     }
     var dictionary = new long[distinct];
     var ranks = new long[count];
@@ -117,6 +122,9 @@ final class SequenceWriter {
     long divisor = 0;
     for (int i = 1; i < count && divisor != 1; i++) {
       long other = Math.abs(values[i] - values[i - 1]);
+      if (other == 0) {
+        continue;
+      }
       while (divisor != 0 && divisor != other) {
         long rest = other % divisor;
         other = divisor;
@@ -130,36 +138,46 @@ final class SequenceWriter {
   private void pack(int length, long min, int width) {
     number(min);
     number(width);
-    long pending = 0;
-    int bits = 0;
-    for (int i = 0; i < length; i++) {
-      if (width > PACKED_BITS_MAX) {
+    if (width > PACKED_BITS_MAX) {
+      for (int i = 0; i < length; i++) {
         number(frame[i] - min);
-        continue;
       }
-      pending |= (frame[i] - min) << bits;
-      for (bits += width; bits >= Byte.SIZE; bits -= Byte.SIZE, pending >>>= Byte.SIZE) {
-        put(pending);
+    } else if (width > 0) {
+      reserve((FRAME + 1) * Long.BYTES);
+      long pending = 0;
+      int bits = 0;
+      int at = size;
+      for (int i = 0; i < length; i++) {
+        pending |= (frame[i] - min) << bits;
+        bits += width;
+        SequenceReader.LONGS.set(bytes, at, pending);
+        at += bits >>> 3;
+        pending >>>= bits & ~7;
+        bits &= 7;
       }
-    }
-    if (bits > 0) {
-      put(pending);
+      size = bits > 0 ? at + 1 : at;
     }
   }
 
   void append(SequenceWriter other) {
-    if (size + other.size > bytes.length) {
-      bytes = Arrays.copyOf(bytes, size + other.size);
-    }
-    System.arraycopy(other.bytes, 0, bytes, size, other.size);
-    size += other.size;
+    append(other.bytes, 0, other.size);
+  }
+
+  void append(byte[] other, int from, int length) {
+    reserve(length);
+    System.arraycopy(other, from, bytes, size, length);
+    size += length;
   }
 
   private void put(long lowByte) {
-    if (size == bytes.length) {
-      bytes = Arrays.copyOf(bytes, 2 * size + 1);
-    }
+    reserve(1);
     bytes[size++] = (byte) lowByte;
+  }
+
+  private void reserve(int more) {
+    if (size + more > bytes.length) {
+      bytes = Arrays.copyOf(bytes, Math.max(size + more, 2 * size));
+    }
   }
 
   /** Padded, so that the reader's 8-byte loads stay in bounds. */

@@ -1,30 +1,36 @@
 package org.mesohub.query.tile;
 
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.CellState;
-import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.ValueKind;
 
 /**
  * The blocks of a range of station ids in one file, with their bounds: the unit of reading,
  * verifying and caching. All files of a period have the same tiles and blocks. Immutable.
  */
 public final class Tile {
+  /** The bound of a block without numbers. */
+  static final long NO_BOUND = Float.floatToIntBits(Float.NaN);
+
+  /** Stands for any tile of a column that its period lacks. */
+  public static final Tile ABSENT = new Encoder().toTile();
+
   private static final int BLOCK_HEAP_BYTES = 24;
   private static final int STATION_HEAP_BYTES = 80;
 
   private final byte[] bytes;
+  private final int payload;
   private final long[] offsets;
   private final long[] low;
   private final long[] high;
+
+  /** Empty in a column tile. */
   private final StationKey[] stations;
-  private final int payload;
+
+  private final long[] rows;
 
   Tile(byte[] bytes) {
     var in = new SequenceReader(bytes, 0);
@@ -34,16 +40,28 @@ public final class Tile {
     low = in.sequence(blocks);
     high = in.sequence(blocks);
     stations = new StationKey[in.integer()];
-    var networks = new HashMap<String, String>();
+    rows = in.sequence(stations.length);
+    String network = "";
     for (int block = 0; block < stations.length; ) {
       int end = block + in.integer();
-      String network = networks.computeIfAbsent(in.text(), name -> name);
+      network = in.integer() == 0 ? network : in.text().intern();
       Arrays.fill(stations, block, end, new StationKey(network, in.text()));
       block = end;
     }
     payload = in.position();
   }
 
+  private Tile(Encoder from) {
+    bytes = from.payload.toBytes();
+    payload = 0;
+    offsets = from.offsets.build().toArray();
+    low = from.low.build().toArray();
+    high = from.high.build().toArray();
+    stations = from.stations.toArray(StationKey[]::new);
+    rows = from.rows.build().toArray();
+  }
+
+  /** 0 for {@link #ABSENT}. */
   public int blocks() {
     return low.length;
   }
@@ -55,13 +73,33 @@ public final class Tile {
         : new TileBlock(new SequenceReader(bytes, payload + (int) offsets[block]));
   }
 
+  /** Of a column tile: whether every cell of a block has a value. Decodes only the spans. */
+  public boolean isFull(int block) {
+    if (isAbsent(block)) {
+      return false;
+    }
+    var in = new SequenceReader(bytes, payload + (int) offsets[block]);
+    int spans = in.integer();
+    in.sequence(spans);
+    long all = 0;
+    for (long tag : in.sequence(spans)) {
+      all |= tag;
+    }
+    return (byte) all >= 0;
+  }
+
   public boolean isAbsent(int block) {
-    return offsets[block] == offsets[block + 1];
+    return blocks() == 0 || offsets[block] == offsets[block + 1];
   }
 
   /** Of a key tile. */
   public StationKey station(int block) {
     return stations[block];
+  }
+
+  /** Of a key tile. */
+  public int rows(int block) {
+    return (int) rows[block];
   }
 
   /** Of a key tile. */
@@ -76,83 +114,88 @@ public final class Tile {
 
   /** Of a column tile: the float nearest to the least number; NaN if there is none. */
   public float min(int block) {
-    return Float.intBitsToFloat((int) low[block]);
+    return blocks() == 0 ? Float.NaN : Float.intBitsToFloat((int) low[block]);
   }
 
   /** Of a column tile: the float nearest to the greatest number; NaN if there is none. */
   public float max(int block) {
-    return Float.intBitsToFloat((int) high[block]);
+    return blocks() == 0 ? Float.NaN : Float.intBitsToFloat((int) high[block]);
   }
 
-  int heapBytes() {
+  public int heapBytes() {
     return bytes.length + BLOCK_HEAP_BYTES * blocks() + STATION_HEAP_BYTES * stations.length;
   }
 
-  /** Encodes one tile. */
+  /** Encodes one tile. Used once. */
   static final class Encoder {
-    private final @Nullable ValueKind kind;
-    private final SequenceWriter payload = new SequenceWriter();
+    final SequenceWriter payload = new SequenceWriter();
     private final LongStream.Builder offsets = LongStream.builder().add(0);
     private final LongStream.Builder low = LongStream.builder();
     private final LongStream.Builder high = LongStream.builder();
-    private final Map<StationKey, Integer> stations = new LinkedHashMap<>();
-    private int blocks;
+    private final List<StationKey> stations = new ArrayList<>();
+    private final LongStream.Builder rows = LongStream.builder();
 
-    /**
-     * @param kind null for keys
-     */
-    Encoder(@Nullable ValueKind kind) {
-      this.kind = kind;
+    /** Describes the next block of a key tile. */
+    void describe(StationKey station, int rowCount) {
+      stations.add(station);
+      rows.add(rowCount);
     }
 
-    void add(StationKey station, long[] values, int[] tags, int rows) {
-      if (kind == null) {
-        stations.merge(station, 1, Integer::sum);
-        low.add(values[0]);
-        high.add(values[rows - 1]);
-      } else {
-        addBounds(values, tags, rows);
-      }
-      if (Arrays.stream(tags, 0, rows).anyMatch(tag -> (byte) tag != CellState.ABSENT)) {
-        TileBlock.write(values, tags, rows, payload);
-      }
+    /** Ends the block that was appended to the payload; it is empty if all cells are absent. */
+    void endBlock(long lowBound, long highBound) {
       offsets.add(payload.size());
-      blocks++;
+      low.add(lowBound);
+      high.add(highBound);
     }
 
-    private void addBounds(long[] values, int[] tags, int rows) {
-      double min = Double.POSITIVE_INFINITY;
-      double max = Double.NEGATIVE_INFINITY;
-      for (int row = 0; kind != ValueKind.TEXT && row < rows; row++) {
-        byte state = (byte) tags[row];
-        if (state >= 0) {
-          double value =
-              kind == ValueKind.FLOAT32
-                  ? Float.intBitsToFloat((int) values[row])
-                  : Decimal.toDouble(values[row], state);
-          min = value < min ? value : min;
-          max = value > max ? value : max;
-        }
+    /** Appends a block of another tile without decoding it. */
+    void copy(Tile from, int block) {
+      if (from.isAbsent(block)) {
+        endBlock(NO_BOUND, NO_BOUND);
+        return;
       }
-      low.add(Float.floatToIntBits(min > max ? Float.NaN : (float) min));
-      high.add(Float.floatToIntBits(min > max ? Float.NaN : (float) max));
+      if (from.stations.length > 0) {
+        describe(from.station(block), from.rows(block));
+      }
+      int start = (int) from.offsets[block];
+      payload.append(from.bytes, from.payload + start, (int) from.offsets[block + 1] - start);
+      endBlock(from.low[block], from.high[block]);
     }
 
-    byte[] finish() {
+    Tile toTile() {
+      return new Tile(this);
+    }
+
+    byte[] toBytes() {
+      long[] starts = offsets.build().toArray();
+      int blocks = starts.length - 1;
       var out = new SequenceWriter();
       out.number(blocks);
-      out.sequence(offsets.build().toArray(), blocks + 1);
+      out.sequence(starts, blocks + 1);
       out.sequence(low.build().toArray(), blocks);
       out.sequence(high.build().toArray(), blocks);
-      out.number(kind == null ? blocks : 0);
-      stations.forEach(
-          (station, count) -> {
-            out.number(count);
-            out.text(station.network());
-            out.text(station.station());
-          });
+      out.number(stations.size());
+      out.sequence(rows.build().toArray(), stations.size());
+      writeStations(out);
       out.append(payload);
       return out.toBytes();
+    }
+
+    private void writeStations(SequenceWriter out) {
+      String network = "";
+      for (int from = 0, to = 1; to <= stations.size(); to++) {
+        StationKey station = stations.get(from);
+        if (to == stations.size() || !stations.get(to).equals(station)) {
+          out.number(to - from);
+          out.number(station.network().equals(network) ? 0 : 1);
+          if (!station.network().equals(network)) {
+            network = station.network();
+            out.text(network);
+          }
+          out.text(station.station());
+          from = to;
+        }
+      }
     }
   }
 }

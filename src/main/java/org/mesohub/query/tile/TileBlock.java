@@ -1,31 +1,71 @@
 package org.mesohub.query.tile;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.Decimal;
 
 /**
- * Consecutive cells of one station, each a number and a run-length encoded tag.
+ * Consecutive cells of one station, each a number and a tag. Not thread-safe.
  *
  * <p>In a key file the number is the time, and the tag has the row's flags and the source of its
  * newest version. In a column file the number is a decimal's digits, a float's bits or a text's
  * code, and the tag has the cell's state and its source, or {@link #ROW_SOURCE}.
+ *
+ * <p>Decimals are stored at one scale, in a few long <i>spans</i> of cells with or without values.
+ * Where their spellings differ, as in 885 and 884.1, the digits and the <i>runs</i> of equal tags
+ * are derived on first use, which costs more than decoding.
  */
 public final class TileBlock {
   /** The source of a cell that has the source of its row. */
   public static final int ROW_SOURCE = -1;
 
-  private final long[] values;
-  private final long[] ends;
-  private final long[] tags;
+  /** How the state of a decimal follows from that of its span. */
+  enum Spelling {
+    /** It is the span's, and has the block's scale. */
+    UNIFORM,
+    /** It is the span's. */
+    LISTED,
+    /** In spans with the block's scale, it has no trailing zeros after the point. */
+    TRIMMED
+  }
+
+  /** By their stored codes. */
+  static final List<Spelling> SPELLINGS = List.of(Spelling.values());
+
+  private final long[] spanEnds;
+  private final long[] spanTags;
+  private final long[] scaled;
+  private final int scale;
+  private final Spelling spelling;
+  private long @Nullable [] digits;
+
+  /** Per row; null until the digits of a trimmed block are derived. */
+  private byte @Nullable [] trimmedStates;
+
+  private @Nullable Runs runs;
+
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Runs(long[] ends, long[] tags) {}
 
   TileBlock(SequenceReader in) {
-    int runs = in.integer();
-    ends = in.sequence(runs);
-    tags = in.sequence(runs);
-    values = in.values((int) ends[runs - 1]);
-    for (int run = 0; run < runs; run++) {
-      if ((byte) tags[run] < 0) {
-        Arrays.fill(values, start(run), (int) ends[run], 0);
+    int spans = in.integer();
+    spanEnds = in.sequence(spans);
+    spanTags = in.sequence(spans);
+    scale = in.integer();
+    spelling = SPELLINGS.get(in.integer());
+    scaled = new long[spanEnd(spans - 1)];
+    int present = in.integer();
+    in.values(scaled, present);
+    for (int span = spans - 1; span >= 0 && present < spanEnd(span); span--) {
+      int start = spanStart(span);
+      if (spanHasValues(span)) {
+        present -= spanEnd(span) - start;
+        System.arraycopy(scaled, present, scaled, start, spanEnd(span) - start);
+      } else {
+        Arrays.fill(scaled, start, spanEnd(span), 0);
       }
     }
   }
@@ -34,43 +74,155 @@ public final class TileBlock {
     return (source << Byte.SIZE) | (state & 0xff);
   }
 
+  /** The largest scale of the decimals; -1 for other kinds, or if scaling would overflow. */
+  public int scale() {
+    return scale;
+  }
+
   /**
-   * Overwrites the numbers of cells without a value with their neighbour's, which costs no bits.
+   * Per row, the value times 10^{@link #scale}; 0 where there is none. Equal to {@link #values} if
+   * the block {@link #isUniform}.
    */
-  static void write(long[] values, int[] tags, int rows, SequenceWriter out) {
-    var ends = new long[rows];
-    var runTags = new long[rows];
-    int runs = 0;
-    int first = 0;
-    while (first < rows - 1 && (byte) tags[first] < 0) {
-      first++;
-    }
-    for (int row = 0; row < rows; row++) {
-      if ((byte) tags[row] < 0) {
-        values[row] = values[row == 0 ? first : row - 1];
-      }
-      if (row == rows - 1 || tags[row + 1] != tags[row]) {
-        ends[runs] = row + 1L;
-        runTags[runs++] = tags[row];
-      }
-    }
-    out.number(runs);
-    out.sequence(ends, runs);
-    out.sequence(runTags, runs);
-    out.values(values, rows);
+  public long[] scaled() {
+    return scaled;
   }
 
-  private int start(int run) {
-    return run == 0 ? 0 : (int) ends[run - 1];
+  /** Whether all values are spelled with {@link #scale} digits, or the block has no scale. */
+  public boolean isUniform() {
+    return spelling == Spelling.UNIFORM;
   }
 
-  private int runOf(int row) {
-    int found = Arrays.binarySearch(ends, row);
+  public int spans() {
+    return spanEnds.length;
+  }
+
+  private int spanStart(int span) {
+    return span == 0 ? 0 : spanEnd(span - 1);
+  }
+
+  /** The row after a span. */
+  public int spanEnd(int span) {
+    return (int) spanEnds[span];
+  }
+
+  public boolean spanHasValues(int span) {
+    return (byte) spanTags[span] >= 0;
+  }
+
+  public int spanSource(int span) {
+    return (int) (spanTags[span] >> Byte.SIZE);
+  }
+
+  /** The span that contains a row. */
+  public int spanOf(int row) {
+    int found = Arrays.binarySearch(spanEnds, row);
     return found < 0 ? -found - 1 : found + 1;
+  }
+
+  public byte state(int row) {
+    return state(spanOf(row), row);
+  }
+
+  /** The state of a row in a known span. */
+  public byte state(int span, int row) {
+    byte state = (byte) spanTags[span];
+    if (isTrimmed(span)) {
+      for (long rest = scaled[row]; state > 0 && rest % 10 == 0; rest /= 10) {
+        state--;
+      }
+    }
+    return state;
+  }
+
+  private boolean isTrimmed(int span) {
+    return spelling == Spelling.TRIMMED && (byte) spanTags[span] == scale;
+  }
+
+  /** One element of {@link #values}. */
+  public long value(int row) {
+    return isUniform() ? scaled[row] : scaled[row] / factor(state(row));
+  }
+
+  private long factor(byte state) {
+    return state < 0 ? 1 : Decimal.pow10(scale - CellState.scale(state));
+  }
+
+  public int source(int row) {
+    return spanSource(spanOf(row));
+  }
+
+  /** Per row, the digits as they are spelled; 0 where a cell has no value. */
+  public long[] values() {
+    if (digits == null) {
+      digits = isUniform() ? scaled : spell();
+    }
+    return digits;
+  }
+
+  private long[] spell() {
+    var spelled = new long[scaled.length];
+    var states = new byte[scaled.length];
+    for (int span = 0; span < spans(); span++) {
+      if (isTrimmed(span)) {
+        trim(spanStart(span), spanEnd(span), spelled, states);
+        continue;
+      }
+      long factor = factor((byte) spanTags[span]);
+      for (int row = spanStart(span); row < spanEnd(span); row++) {
+        spelled[row] = factor == 1 ? scaled[row] : scaled[row] / factor;
+        states[row] = (byte) spanTags[span];
+      }
+    }
+    trimmedStates = spelling == Spelling.TRIMMED ? states : null;
+    return spelled;
+  }
+
+  private void trim(int from, int to, long[] spelled, byte[] states) {
+    for (int row = from; row < to; row++) {
+      long rest = scaled[row];
+      int state = scale;
+      for (; state > 0 && rest % 10 == 0; state--) {
+        rest /= 10;
+      }
+      spelled[row] = rest;
+      states[row] = (byte) state;
+    }
+  }
+
+  /** Null unless the states differ within spans. */
+  private byte @Nullable [] trimmedStates() {
+    if (spelling == Spelling.TRIMMED && digits == null) {
+      digits = spell();
+    }
+    return trimmedStates;
+  }
+
+  private Runs runs() {
+    if (runs == null) {
+      byte[] states = trimmedStates();
+      runs = states == null ? new Runs(spanEnds, spanTags) : split(states);
+    }
+    return runs;
+  }
+
+  private Runs split(byte[] states) {
+    var ends = new long[states.length];
+    var tags = new long[states.length];
+    int count = 0;
+    for (int span = 0, row = 0; span < spans(); span++) {
+      for (int end = spanEnd(span); row < end; row++) {
+        if (row + 1 == end || states[row + 1] != states[row]) {
+          ends[count] = row + 1L;
+          tags[count++] = tag(states[row], spanSource(span));
+        }
+      }
+    }
+    return new Runs(ends, tags);
   }
 
   /** The run of equal tags that contains a row; the search starts at {@code firstRun}. */
   public int runAt(int row, int firstRun) {
+    long[] ends = runs().ends;
     int run = firstRun;
     while (ends[run] <= row) {
       run++;
@@ -80,53 +232,44 @@ public final class TileBlock {
 
   /** The row after a run. */
   public int runEnd(int run) {
-    return (int) ends[run];
+    return (int) runs().ends[run];
   }
 
   public byte runState(int run) {
-    return (byte) tags[run];
+    return (byte) runs().tags[run];
   }
 
   public int runSource(int run) {
-    return (int) (tags[run] >> Byte.SIZE);
-  }
-
-  /** One per row; 0 where a cell has no value. */
-  public long[] values() {
-    return values;
+    return (int) (runs().tags[run] >> Byte.SIZE);
   }
 
   /** Copies the states or flags of rows {@code from} to {@code to - 1}. */
   public void states(int from, int to, byte[] into, int at) {
-    for (int run = runOf(from), row = from; row < to; run++) {
-      int end = (int) Math.min(to, ends[run]);
-      Arrays.fill(into, at + row - from, at + end - from, (byte) tags[run]);
+    byte[] states = trimmedStates();
+    if (states != null) {
+      System.arraycopy(states, from, into, at, to - from);
+      return;
+    }
+    for (int span = spanOf(from), row = from; row < to; span++) {
+      int end = Math.min(to, spanEnd(span));
+      Arrays.fill(into, at + row - from, at + end - from, (byte) spanTags[span]);
       row = end;
     }
   }
 
   /** Copies the sources of rows {@code from} to {@code to - 1}, renumbered. */
   public void sources(int from, int to, IntUnaryOperator renumber, int[] into, int at) {
-    for (int run = runOf(from), row = from; row < to; run++) {
-      int end = (int) Math.min(to, ends[run]);
-      int source = renumber.applyAsInt((int) (tags[run] >> Byte.SIZE));
-      Arrays.fill(into, at + row - from, at + end - from, source);
+    for (int span = spanOf(from), row = from; row < to; span++) {
+      int end = Math.min(to, spanEnd(span));
+      Arrays.fill(into, at + row - from, at + end - from, renumber.applyAsInt(spanSource(span)));
       row = end;
     }
-  }
-
-  public byte state(int row) {
-    return runState(runOf(row));
-  }
-
-  public int source(int row) {
-    return runSource(runOf(row));
   }
 
   /** Whether some row of a key block has flags. */
   public boolean hasFlags() {
     long all = 0;
-    for (long tag : tags) {
+    for (long tag : spanTags) {
       all |= tag;
     }
     return (byte) all != 0;
@@ -135,7 +278,7 @@ public final class TileBlock {
   /** Whether some cell of a column block has another source than its row. */
   public boolean hasOwnSources() {
     long all = -1;
-    for (long tag : tags) {
+    for (long tag : spanTags) {
       all &= tag;
     }
     return all >> Byte.SIZE != ROW_SOURCE;

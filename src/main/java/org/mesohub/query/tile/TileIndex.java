@@ -1,74 +1,56 @@
 package org.mesohub.query.tile;
 
-import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
-import java.util.zip.CRC32C;
 import org.mesohub.query.AnswerSources.Source;
 
 /**
- * The footer of a tile file. It is followed by its length and its CRC-32C, four bytes each.
+ * The {@link Footer} of a tile file.
  *
- * @param file the file's own name, so that a renamed file is rejected
+ * @param layout a hash of the tiles and blocks, equal in all files of a period
  * @param tiles ascending by station id
  * @param sources dictionary of the blocks' sources
  * @param texts dictionary of a text column
  */
-public record TileIndex(String file, List<Entry> tiles, List<Source> sources, List<String> texts) {
-  static final int TRAILER_BYTES = 2 * Integer.BYTES;
+public record TileIndex(
+    String file, long layout, List<Entry> tiles, List<Source> sources, List<String> texts) {
+  /** Stands for the file of a column that its period lacks. */
+  public static final TileIndex ABSENT = new TileIndex("", 0, List.of(), List.of(), List.of());
 
-  /** Locates a tile, which has the station ids from its first to its last, in all networks. */
+  /**
+   * Locates a tile. In a key file it has the station ids from the first to the last, in all
+   * networks; other files leave the ids empty.
+   */
   public record Entry(String firstId, String lastId, long position, int length, int checksum) {}
 
-  static int checksum(byte[] bytes) {
-    var crc = new CRC32C();
-    crc.update(bytes);
-    return (int) crc.getValue();
+  void write(SequenceWriter out) {
+    out.number(layout);
+    LazyList.write(tiles, TileIndex::writeEntry, out);
+    LazyList.write(sources, TileIndex::writeSource, out);
+    LazyList.write(texts, SequenceWriter::text, out);
   }
 
-  void write(OutputStream to) throws IOException {
-    var out = new SequenceWriter();
-    out.text(file);
-    out.number(tiles.size());
-    for (Entry tile : tiles) {
-      out.text(tile.firstId);
-      out.text(tile.lastId);
-      out.number(tile.position);
-      out.number(tile.length);
-      out.number(tile.checksum);
-    }
-    out.number(sources.size());
-    for (Source source : sources) {
-      out.text(source.cluster());
-      out.text(source.source());
-      out.text(source.licence());
-    }
-    out.number(texts.size());
-    texts.forEach(out::text);
-    byte[] bytes = out.toBytes();
-    to.write(bytes);
-    to.write(
-        ByteBuffer.allocate(TRAILER_BYTES).putInt(bytes.length).putInt(checksum(bytes)).array());
+  private static void writeEntry(SequenceWriter out, Entry tile) {
+    out.text(tile.firstId);
+    out.text(tile.lastId);
+    out.number(tile.position);
+    out.number(tile.length);
+    out.number(tile.checksum);
   }
 
-  static TileIndex read(byte[] bytes) {
-    var in = new SequenceReader(bytes, 0);
+  private static void writeSource(SequenceWriter out, Source source) {
+    out.text(source.cluster());
+    out.text(source.source());
+    out.text(source.licence());
+  }
+
+  static TileIndex read(String file, SequenceReader in) {
     return new TileIndex(
-        in.text(),
-        list(in, () -> new Entry(in.text(), in.text(), in.number(), in.integer(), in.integer())),
-        list(in, () -> new Source(in.text().intern(), in.text(), in.text().intern())),
-        list(in, in::text));
-  }
-
-  private static <T> List<T> list(SequenceReader in, Supplier<T> element) {
-    var list = new ArrayList<T>();
-    for (int left = in.integer(); left > 0; left--) {
-      list.add(element.get());
-    }
-    return list;
+        file,
+        in.number(),
+        new LazyList<>(
+            in, at -> new Entry(at.text(), at.text(), at.number(), at.integer(), at.integer())),
+        new LazyList<>(in, at -> new Source(at.text(), at.text(), at.text())),
+        new LazyList<>(in, SequenceReader::text));
   }
 
   /** The tile whose range has a station id; -1 if there is none. */

@@ -4,25 +4,34 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Scheduler;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import org.mesohub.query.TileStore;
 
 /**
  * Reads, verifies and caches the parts of tile files. A file that fails is discarded, and the
- * caller gets an {@link IOException}. Thread-safe.
+ * caller gets an {@link UnreadableException}. The empty name stands for a column without cells.
+ * Thread-safe.
  */
 public final class TileReader {
   private static final int INDEX = -1;
-  private static final int INDEX_BYTES_MAX = 32 << 20;
   private static final int ENTRY_HEAP_BYTES = 160;
 
   /** Parts unused for this long are dropped, so that an idle node holds little. */
   private static final Duration IDLE_MAX = Duration.ofSeconds(60);
 
-  private record Key(String file, int tile) {}
+  /** A rebuilt file may number its sources differently, so the checksum identifies a tile. */
+  private record Key(String file, int tile, int checksum) {}
 
   private record Cached(Object part, int heapBytes) {}
+
+  /** A file could not be read, and was discarded. */
+  public static final class UnreadableException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    private UnreadableException(IOException cause) {
+      super(cause.getMessage(), cause);
+    }
+  }
 
   private final TileStore store;
   private final Cache<Key, Cached> cache;
@@ -40,60 +49,81 @@ public final class TileReader {
   }
 
   public TileIndex index(String file) throws IOException {
-    return (TileIndex) cached(new Key(file, INDEX), () -> loadIndex(file));
+    if (file.isEmpty()) {
+      return TileIndex.ABSENT;
+    }
+    var key = new Key(file, INDEX, 0);
+    Cached cached = cache.getIfPresent(key);
+    if (cached == null) {
+      SequenceReader in = footer(file);
+      TileIndex index = TileIndex.read(file, in);
+      int entries = index.tiles().size() + index.sources().size() + index.texts().size();
+      cached = new Cached(index, 2 * in.position() + ENTRY_HEAP_BYTES * entries);
+      cache.put(key, cached);
+    }
+    return (TileIndex) cached.part;
+  }
+
+  /** The index of a column's file, checked against that of the key file. */
+  public TileIndex index(String file, TileIndex keys) throws IOException {
+    TileIndex index = index(file);
+    if (!file.isEmpty() && index.layout() != keys.layout()) {
+      throw discard(file, new IOException("its blocks differ from those of the key file"));
+    }
+    return index;
   }
 
   public Tile tile(TileIndex index, int number) throws IOException {
-    return (Tile) cached(new Key(index.file(), number), () -> loadTile(index, number));
-  }
-
-  private interface Loader {
-    Cached load() throws IOException;
-  }
-
-  private Object cached(Key key, Loader loader) throws IOException {
+    if (index.file().isEmpty()) {
+      return Tile.ABSENT;
+    }
+    var key = new Key(index.file(), number, index.tiles().get(number).checksum());
     Cached cached = cache.getIfPresent(key);
     if (cached == null) {
-      try {
-        cached = loader.load();
-      } catch (IOException e) {
-        store.discard(key.file, e);
-        throw e;
-      }
+      Tile tile = uncached(index, number);
+      cached = new Cached(tile, tile.heapBytes());
       cache.put(key, cached);
     }
-    return cached.part;
+    return (Tile) cached.part;
   }
 
-  private Cached loadIndex(String file) throws IOException {
-    long end = store.size(file) - TileIndex.TRAILER_BYTES;
-    if (end < 0) {
-      throw new IOException("it is missing or truncated");
+  /** Reads a tile that is needed only once. */
+  public Tile uncached(TileIndex index, int number) throws IOException {
+    if (index.file().isEmpty()) {
+      return Tile.ABSENT;
     }
-    var trailer = ByteBuffer.wrap(store.read(file, end, TileIndex.TRAILER_BYTES));
-    int length = trailer.getInt();
-    if (length <= 0 || length > Math.min(end, INDEX_BYTES_MAX)) {
-      throw new IOException("its index has an invalid length");
-    }
-    TileIndex index = TileIndex.read(verified(file, end - length, length, trailer.getInt()));
-    if (!index.file().equals(file)) {
-      throw new IOException("it has the content of " + index.file());
-    }
-    int entries = index.tiles().size() + index.sources().size() + index.texts().size();
-    return new Cached(index, length + ENTRY_HEAP_BYTES * entries);
-  }
-
-  private Cached loadTile(TileIndex index, int number) throws IOException {
     TileIndex.Entry entry = index.tiles().get(number);
-    var tile = new Tile(verified(index.file(), entry.position(), entry.length(), entry.checksum()));
-    return new Cached(tile, tile.heapBytes());
+    try {
+      byte[] bytes = store.read(index.file(), entry.position(), entry.length());
+      if (Footer.checksum(bytes, 0, bytes.length) != entry.checksum()) {
+        throw new IOException("checksum mismatch at byte " + entry.position());
+      }
+      return new Tile(bytes);
+    } catch (IOException e) {
+      throw discard(index.file(), e);
+    }
   }
 
-  private byte[] verified(String file, long position, int length, int checksum) throws IOException {
-    byte[] bytes = store.read(file, position, length);
-    if (TileIndex.checksum(bytes) != checksum) {
-      throw new IOException("checksum mismatch at byte " + position);
+  public PeriodManifest manifest(String file) throws IOException {
+    return PeriodManifest.read(footer(file));
+  }
+
+  /** To be called when a file has been replaced. */
+  public void forget(String file) {
+    cache.invalidate(new Key(file, INDEX, 0));
+  }
+
+  private SequenceReader footer(String file) throws IOException {
+    try {
+      return Footer.read(store, file);
+    } catch (IOException e) {
+      throw discard(file, e);
     }
-    return bytes;
+  }
+
+  private IOException discard(String file, IOException cause) {
+    store.discard(file, cause);
+    forget(file);
+    return new UnreadableException(cause);
   }
 }

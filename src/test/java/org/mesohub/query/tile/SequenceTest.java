@@ -2,19 +2,32 @@ package org.mesohub.query.tile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
+import java.util.LongSummaryStatistics;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class SequenceTest {
+  private static void write(long[] values, SequenceWriter out) {
+    LongSummaryStatistics range = Arrays.stream(values).summaryStatistics();
+    out.values(values, values.length, range.getMin(), range.getMax());
+  }
+
+  private static long[] read(SequenceReader in, int count) {
+    var values = new long[count];
+    in.values(values, count);
+    return values;
+  }
+
   @Test
   void convertedValuesAreRanked() {
     long[] knots =
         new Random(1).longs(1_000, -8, 8).map(speed -> Math.round(speed * 194.384)).toArray();
     var out = new SequenceWriter();
-    out.values(knots, knots.length);
+    write(knots, out);
 
     assertThat(out.size()).isLessThan(750);
-    assertThat(new SequenceReader(out.toBytes(), 0).values(knots.length)).isEqualTo(knots);
+    assertThat(read(new SequenceReader(out.toBytes(), 0), knots.length)).isEqualTo(knots);
   }
 
   @Test
@@ -29,12 +42,12 @@ class SequenceTest {
               .map(value -> value * divisor + 7)
               .toArray();
       var out = new SequenceWriter();
-      out.values(values, values.length);
+      write(values, out);
       out.text("Zürich 東京 🌧");
 
       var in = new SequenceReader(out.toBytes(), 0);
 
-      assertThat(in.values(values.length)).as("seed %d", seed).isEqualTo(values);
+      assertThat(read(in, values.length)).as("seed %d", seed).isEqualTo(values);
       assertThat(in.text()).isEqualTo("Zürich 東京 🌧");
     }
   }

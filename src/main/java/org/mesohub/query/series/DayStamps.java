@@ -1,0 +1,107 @@
+package org.mesohub.query.series;
+
+import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.catalog.RunRef;
+import org.mesohub.catalog.Tombstones;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.segment.ChunkId;
+import org.mesohub.segment.Tombstone;
+
+/**
+ * Identifies the rows of each day of a range in one state, by a hash of the day's runs and
+ * tombstones. Unlike a commit number, it differs between histories. Immutable.
+ */
+final class DayStamps {
+  /** Per day; 0 if it has no entry. */
+  final long[] stamps;
+
+  /** Per day, as {@link CatalogueState#dayVersion}. */
+  final long[] versions;
+
+  private final WeakReference<Object> days;
+  private final List<Tombstone> tombstones;
+  private final long[] deletions;
+  private final @Nullable Object[] runs;
+
+  /**
+   * @param before of the same range in another state, to save hashing the days that both share
+   */
+  static DayStamps of(CatalogueState at, TimeRange range, @Nullable DayStamps before) {
+    if (before == null || !isSame(before.tombstones, at.tombstones())) {
+      return new DayStamps(at, range, null);
+    }
+    return before.days.refersTo(at.days()) ? before : new DayStamps(at, range, before);
+  }
+
+  private DayStamps(CatalogueState at, TimeRange range, @Nullable DayStamps before) {
+    int first = range.firstDay().epochDay();
+    days = new WeakReference<>(at.days());
+    tombstones = at.tombstones();
+    deletions = before == null ? deletions(tombstones, range) : before.deletions;
+    stamps = new long[deletions.length];
+    versions = new long[deletions.length];
+    runs = new Object[deletions.length];
+    for (Map.Entry<Day, DayEntry> day :
+        at.days().subMap(range.firstDay(), true, range.lastDay(), true).entrySet()) {
+      int i = day.getKey().epochDay() - first;
+      DayEntry entry = day.getValue();
+      runs[i] = entry.runs();
+      versions[i] = entry.version();
+      stamps[i] =
+          before != null && isSame(before.runs[i], entry.runs())
+              ? before.stamps[i]
+              : hash(deletions[i], entry.runs());
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality") // states share what has not changed
+  private static boolean isSame(@Nullable Object one, Object other) {
+    return one == other;
+  }
+
+  private static long[] deletions(List<Tombstone> tombstones, TimeRange range) {
+    var hashes = new long[Period.days(range)];
+    for (Tombstone tombstone : tombstones) {
+      TimeRange covered = tombstone.range().intersect(range);
+      if (!covered.isEmpty()) {
+        long hash = prefix(ChunkId.of(Tombstones.toProto(tombstone).toByteArray()));
+        int first = covered.firstDay().epochDay() - range.firstDay().epochDay();
+        for (int i = first + Period.days(covered) - 1; i >= first; i--) {
+          hashes[i] = mix(hashes[i], hash);
+        }
+      }
+    }
+    return hashes;
+  }
+
+  private static long hash(long seed, List<RunRef> runs) {
+    long hash = seed;
+    for (RunRef run : runs) {
+      ChunkId content =
+          run.body() instanceof RunRef.Body.Stored stored
+              ? stored.manifest()
+              : ((RunRef.Body.Inline) run.body()).id();
+      hash = mix(mix(mix(hash, prefix(content)), run.commit()), run.commitTimeMicros());
+    }
+    return hash;
+  }
+
+  private static long prefix(ChunkId id) {
+    return ByteBuffer.wrap(id.hash()).getLong();
+  }
+
+  /** The finalizer of SplitMix64. */
+  private static long mix(long hash, long value) {
+    long mixed = hash + value + 0x9e3779b97f4a7c15L;
+    mixed = (mixed ^ (mixed >>> 30)) * 0xbf58476d1ce4e5b9L;
+    mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
+    return mixed ^ (mixed >>> 31);
+  }
+}

@@ -1,0 +1,119 @@
+package org.mesohub.query.series;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.tile.PeriodManifest;
+
+/** The files of one build of a period, and the days for which they are still valid. Thread-safe. */
+final class TileSet {
+  static final String MANIFEST = ".days";
+
+  final String name;
+  private volatile PeriodManifest manifest;
+  private volatile DayStamps seen;
+
+  /** Per day, its version at {@link #followedCommit} if the files were valid for it; else 0. */
+  private final long[] validVersions;
+
+  private long followedCommit;
+  private @Nullable DayStamps followed;
+
+  TileSet(String name, PeriodManifest manifest, CatalogueState at) {
+    this.name = name;
+    this.manifest = manifest;
+    this.seen = DayStamps.of(at, manifest.range(), null);
+    this.validVersions = new long[manifest.stamps().length];
+    follow(at);
+  }
+
+  PeriodManifest manifest() {
+    return manifest;
+  }
+
+  TimeRange range() {
+    return manifest.range();
+  }
+
+  String manifestFile() {
+    return name + MANIFEST;
+  }
+
+  String keyFile() {
+    return keyFile(name);
+  }
+
+  static String keyFile(String name) {
+    return name + ".keys";
+  }
+
+  /**
+   * The file of a column; empty if the period has no such column.
+   *
+   * @param column from {@link Period#nameOf}
+   */
+  String file(String column) {
+    return manifest.isComplete() && !manifest.columns().contains(column) ? "" : name + "." + column;
+  }
+
+  private DayStamps stamps(CatalogueState at) {
+    DayStamps now = DayStamps.of(at, range(), seen);
+    seen = now;
+    return now;
+  }
+
+  /** The ranges of the days whose current rows the files hold, ascending. */
+  List<TimeRange> validRanges(CatalogueState at) {
+    long[] held = manifest.stamps();
+    long[] wanted = stamps(at).stamps;
+    var ranges = new ArrayList<TimeRange>();
+    for (int from = 0; from < held.length; from++) {
+      int equal = Arrays.mismatch(held, from, held.length, wanted, from, held.length);
+      int to = equal < 0 ? held.length : from + equal;
+      if (to > from) {
+        ranges.add(new TimeRange(day(from).startMicros(), day(to).startMicros()));
+      }
+      from = to;
+    }
+    return ranges;
+  }
+
+  private Day day(int position) {
+    return new Day(range().firstDay().epochDay() + position);
+  }
+
+  /**
+   * Adopts the stamps of days that were only compacted. That is known from their versions, which
+   * can be compared only within one history: so the states must be the node's own, in order.
+   *
+   * @return whether the manifest has changed
+   */
+  synchronized boolean follow(CatalogueState at) {
+    DayStamps now = stamps(at);
+    if (now.equals(followed) && at.commit() == followedCommit) {
+      return false;
+    }
+    followed = now;
+    long[] held = manifest.stamps().clone();
+    for (int i = 0; i < held.length; i++) {
+      if (held[i] != now.stamps[i]
+          && now.versions[i] != 0
+          && now.versions[i] == validVersions[i]
+          && !at.mayHaveDeleted(followedCommit, Stream.of(day(i)))) {
+        held[i] = now.stamps[i];
+      }
+      validVersions[i] = held[i] == now.stamps[i] ? now.versions[i] : 0;
+    }
+    followedCommit = at.commit();
+    if (Arrays.equals(held, manifest.stamps())) {
+      return false;
+    }
+    manifest = manifest.withStamps(held);
+    return true;
+  }
+}
