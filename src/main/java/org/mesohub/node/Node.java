@@ -57,7 +57,9 @@ import org.mesohub.retrieval.Pins;
 import org.mesohub.retrieval.Preparer;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.retrieval.StationDirectory;
+import org.mesohub.retrieval.StationPreparation;
 import org.mesohub.retrieval.StationRegister;
+import org.mesohub.retrieval.SummaryFolder;
 import org.mesohub.retrieval.TileCache;
 import org.mesohub.segment.VersionRank;
 import org.mesohub.service.LocalCommitsAdapter;
@@ -342,8 +344,8 @@ public final class Node {
                     started(alerts).api(),
                     started(mqtt)::status,
                     join))
-        .onSuccess(ready -> started(preparer).start())
-        .compose(ready -> Future.join(started(alerts).start(), started(mqtt).start()));
+        .compose(ready -> Future.join(started(alerts).start(), started(mqtt).start()))
+        .onSuccess(ready -> started(preparer).start());
   }
 
   /**
@@ -359,6 +361,7 @@ public final class Node {
       RejectStore rejects,
       CachedChunks chunks,
       StationRegister stations,
+      StationDirectory directory,
       QueryEngine queries,
       Retrieval retrieval,
       WorkerExecutor workers,
@@ -384,6 +387,8 @@ public final class Node {
     var chunks = new CachedChunks(chunkStore, ComponentSettings.cacheBytes(config.limits()));
     var rank = new VersionRank(config.owned(), identity.clusterId());
     var stations = new StationRegister(chunkStore, FederationModule.closedNetworks(config));
+    var summaries = new SummaryFolder(config.data().resolve("stations"), disk::freeBytes);
+    var directory = new StationDirectory(chunks, stations, summaries);
     tiles =
         new TileCache(
             config.data().resolve("tiles"),
@@ -393,6 +398,7 @@ public final class Node {
             System::nanoTime);
     QueryEngine queries =
         new QueryEngine(chunks, rank, stations, lookAhead, LOOK_AHEAD)
+            .withStations(directory.stored())
             .withTiles(tiles, ComponentSettings.tiles(config.limits()));
     tiles.start(queries::tilePeriods);
     WorkerExecutor workers = vertx.createSharedWorkerExecutor("mesohub-work", 2 * Ports.cores());
@@ -403,6 +409,7 @@ public final class Node {
         cluster == null ? rejects : cluster.rejects(rejects),
         chunks,
         stations,
+        directory,
         queries,
         new Retrieval(catalogue, queries, pins, workers, config.limits().queriesMax()),
         workers,
@@ -442,6 +449,7 @@ public final class Node {
             () -> engine.retrieval.running() > 0);
     var created = new Preparer(engine.catalogue::rows, engine.pins, activity, System::nanoTime);
     created.add(started(tiles).preparation());
+    created.add(new StationPreparation(engine.directory, engine.chunks, System::nanoTime));
     return created;
   }
 
@@ -503,7 +511,7 @@ public final class Node {
     metrics.edits(engine.catalogue);
     metrics.damage(started(damage));
     metrics.recovery(started(guard));
-    var directory = new StationDirectory(engine.chunks, engine.stations);
+    StationDirectory directory = engine.directory;
     NetworkRules networks = ComponentSettings.networks(config.networks());
     monitor =
         new StationMonitor(

@@ -14,7 +14,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
-import org.mesohub.concurrent.Threads;
 import org.mesohub.query.TileStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +44,7 @@ public final class TileCache implements TileStore, AutoCloseable {
   private final LongSupplier nanos;
   private final TileSchedule schedule;
   private final LongAdder built = new LongAdder();
-  private final ScheduledExecutorService thread = Threads.scheduler("mesohub-tiles");
+  private final ScheduledExecutorService thread = Preparer.daemon("mesohub-tiles");
   private volatile long evictedNanos;
 
   /**

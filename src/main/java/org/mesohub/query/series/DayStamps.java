@@ -2,13 +2,14 @@ package org.mesohub.query.series;
 
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
-import org.mesohub.catalog.Tombstones;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.segment.ChunkId;
@@ -71,7 +72,7 @@ final class DayStamps {
     for (Tombstone tombstone : tombstones) {
       TimeRange covered = tombstone.range().intersect(range);
       if (!covered.isEmpty()) {
-        long hash = prefix(ChunkId.of(Tombstones.toProto(tombstone).toByteArray()));
+        long hash = hash(tombstone);
         int first = covered.firstDay().epochDay() - range.firstDay().epochDay();
         for (int i = first + Period.days(covered) - 1; i >= first; i--) {
           hashes[i] = mix(hashes[i], hash);
@@ -79,6 +80,18 @@ final class DayStamps {
       }
     }
     return hashes;
+  }
+
+  private static long hash(Tombstone one) {
+    String hash =
+        Period.hash(
+            one.commit(),
+            one.range().fromMicros(),
+            one.range().toMicros(),
+            new TreeSet<>(one.networks()),
+            one.stations(),
+            String.valueOf(one.author()));
+    return HexFormat.fromHexDigitsToLong(hash, 0, 2 * Long.BYTES);
   }
 
   private static long hash(long seed, List<RunRef> runs) {

@@ -90,7 +90,8 @@ final class PeriodBuild {
         earlier != null && hasKeys
             ? earlier.name
             : prefix
-                + Period.hash(range, slabDays, Arrays.toString(stamps)).substring(prefix.length());
+                + Period.hash(range.fromMicros(), slabDays, Arrays.toString(stamps))
+                    .substring(prefix.length());
     for (Day day = range.firstDay(); day.startMicros() < range.toMicros(); ) {
       long start = Math.floorDiv(day.epochDay(), slabDays) * slabDays * Day.MICROS;
       var window = new TimeRange(start, start + slabDays * Day.MICROS);
