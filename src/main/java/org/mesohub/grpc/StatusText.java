@@ -9,6 +9,10 @@ import org.mesohub.Internal;
 
 /** The words that a call ended with, for clients. */
 public final class StatusText {
+  /** Trailer of {@code PutFiles}: the position of the file that failed. No later one is stored. */
+  @Internal(shared = true)
+  public static final String FAILED_FILE = "mesohub-failed-file";
+
   private StatusText() {}
 
   /**

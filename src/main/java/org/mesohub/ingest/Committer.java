@@ -48,7 +48,11 @@ public final class Committer implements AutoCloseable {
     }
   }
 
-  private record Exclusive<T>(Callable<T> work, CompletableFuture<T> done) implements Job {
+  /**
+   * @param skipped releases what the work would have
+   */
+  private record Exclusive<T>(Callable<T> work, CompletableFuture<T> done, Runnable skipped)
+      implements Job {
     void run() {
       try {
         done.complete(work.call());
@@ -59,6 +63,7 @@ public final class Committer implements AutoCloseable {
 
     @Override
     public void reject(RuntimeException failure) {
+      skipped.run();
       done.completeExceptionally(failure);
     }
   }
@@ -111,6 +116,13 @@ public final class Committer implements AutoCloseable {
     return done;
   }
 
+  /** Queues files that were prepared together; see {@link PutGroupCommit#commitPrepared}. */
+  CompletableFuture<Boolean> putTogether(List<PutJob> jobs, PreparedCommit draft) {
+    var done = new CompletableFuture<Boolean>();
+    offer(new Exclusive<>(() -> commit.commitPrepared(jobs, draft), done, draft::release));
+    return done;
+  }
+
   /** The answer that a put's token had before for the same content, if any; without waiting. */
   @Internal
   public @Nullable PutOutcome answerOf(PutInfo info) {
@@ -120,7 +132,7 @@ public final class Committer implements AutoCloseable {
   /** Runs something between two commits, on the committer's thread; it may block. */
   public <T> CompletableFuture<T> exclusively(Callable<T> work) {
     var done = new CompletableFuture<T>();
-    offer(new Exclusive<>(work, done));
+    offer(new Exclusive<>(work, done, () -> {}));
     return done;
   }
 

@@ -8,13 +8,17 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -28,7 +32,9 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
 import org.mesohub.api.StationEdits;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Journal;
+import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.format.ReaderOptions;
@@ -43,6 +49,7 @@ import org.mesohub.ingest.commit.FollowerCacheWarmer;
 import org.mesohub.ingest.commit.PreparedCommit;
 import org.mesohub.ingest.commit.PutGroupCommit;
 import org.mesohub.ingest.commit.PutInfo;
+import org.mesohub.ingest.commit.PutJob;
 import org.mesohub.ingest.commit.SourceCleanup;
 import org.mesohub.ingest.commit.StationPut;
 import org.mesohub.ingest.session.FairScheduler;
@@ -50,6 +57,7 @@ import org.mesohub.ingest.session.LargePutLimiter;
 import org.mesohub.ingest.session.OverflowPut;
 import org.mesohub.ingest.session.PutIds;
 import org.mesohub.ingest.session.PutQueue;
+import org.mesohub.ingest.session.PutSeries;
 import org.mesohub.ingest.session.PutTarget;
 import org.mesohub.ingest.session.ReplacingPut;
 import org.mesohub.ingest.session.StationDictionaryPool;
@@ -107,6 +115,12 @@ public final class Ingest implements AutoCloseable {
   /** Comparisons after which a node that prepares itself has compiled what they need. */
   private static final int PREPARING_PUTS = 200;
 
+  /** Rows of files that share a commit; reverting one of them reads the keys of all. */
+  private static final int SERIES_ROWS_MAX = 1 << 19;
+
+  /** How long parsed files wait for further ones to share their commit. */
+  private static final long SERIES_LINGER_MS = 5_000;
+
   private final Vertx vertx;
   private final WorkerExecutor workers;
   private final CatalogueLog catalogue;
@@ -145,6 +159,8 @@ public final class Ingest implements AutoCloseable {
   private final LargePutLimiter largePuts;
   private final OverflowPut surplus;
   private final StreamingPutSession.Shared shared;
+  private final Map<PutOptions.Series, PutSeries> series =
+      Collections.synchronizedMap(new WeakHashMap<>());
 
   /**
    * @param clockMicros wall clock, microseconds since 1970
@@ -288,7 +304,22 @@ public final class Ingest implements AutoCloseable {
             .withTemporary(settings.spillFolder)
             .withProfiles(settings.profiles.select(options.format()))
             .withHints(hints);
-    return new StreamingPutSession(shared, options, reading, putId, collector);
+    PutSeries.Turn turn =
+        options.series() == null
+            ? null
+            : series.computeIfAbsent(options.series(), key -> newSeries()).join();
+    return new StreamingPutSession(shared, options, reading, putId, collector, turn);
+  }
+
+  /** Leaves its caller half of the slots for large puts, and all puts half of the row memory. */
+  private PutSeries newSeries() {
+    int readers =
+        Math.min(
+            Runtime.getRuntime().availableProcessors() + 1, settings.limits.largePutsMax() / 2);
+    return new PutSeries(
+        new SeriesTarget(),
+        Math.max(1, readers),
+        Math.min(SERIES_ROWS_MAX, settings.limits.rowsInMemoryMax() / 4));
   }
 
   /**
@@ -446,6 +477,39 @@ public final class Ingest implements AutoCloseable {
     }
   }
 
+  private final class SeriesTarget implements PutSeries.Target {
+    @Override
+    public boolean mayShare(PutInfo info, PutRows rows) {
+      return committer.featureLevel() >= Snapshots.WITH_SHARED_SOURCES
+          && committer.answerOf(info) == null
+          && spellings.areStored(rows.networks());
+    }
+
+    @Override
+    public CompletableFuture<Boolean> commitTogether(List<PutJob> jobs) {
+      return puts.draft(
+              jobs,
+              () -> {
+                needRoom();
+                return draftNow(state -> drafter.draftGroup(state, jobs, false), false);
+              })
+          .thenCompose(draft -> committer.putTogether(jobs, draft))
+          // The series forms its next group on the thread that completes this.
+          .whenCompleteAsync((done, failure) -> {});
+    }
+
+    @Override
+    public boolean isMemoryShort() {
+      return rowsInMemory.get() > settings.limits.rowsInMemoryMax() / 4 * 3;
+    }
+
+    @Override
+    public void afterLinger(Runnable action) {
+      CompletableFuture.delayedExecutor(SERIES_LINGER_MS, TimeUnit.MILLISECONDS, Runnable::run)
+          .execute(action);
+    }
+  }
+
   /** Refuses whatever needs room while there is none. */
   private void needRoom() {
     ApiException shortage = PutGroupCommit.shortage(space);
@@ -482,11 +546,17 @@ public final class Ingest implements AutoCloseable {
   }
 
   private PreparedCommit draftNow(PutRows rows, PutOptions options) {
+    return draftNow(
+        state -> drafter.draft(state, rows, origin(options), options.dryRun()), options.dryRun());
+  }
+
+  private PreparedCommit draftNow(
+      Function<CatalogueState, PreparedCommit> prepare, boolean dryRun) {
     PreparedCommit draft;
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
-      draft = drafter.draft(pinned.state(), rows, origin(options), options.dryRun());
+      draft = prepare.apply(pinned.state());
     }
-    if (options.dryRun()) {
+    if (dryRun) {
       return draft;
     }
     // What was committed during a long draft is looked at here, however much it is.

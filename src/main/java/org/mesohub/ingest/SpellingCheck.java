@@ -56,6 +56,14 @@ final class SpellingCheck {
     }
   }
 
+  /** Whether all networks have rows in this spelling, so that there is nothing to warn of. */
+  boolean areStored(Set<String> networks) {
+    if (!networks.stream().allMatch(stored::contains)) {
+      stored = NetworkSpellings.ofRows(catalogue.get());
+    }
+    return networks.stream().allMatch(stored::contains);
+  }
+
   private void forget(String putId) {
     synchronized (pending) {
       pending.remove(putId);

@@ -46,6 +46,8 @@ final class ArchivingPutSession implements PutSession {
     this.options = options;
     this.open = open;
     this.id = id(options);
+    // A series has only files, and orders them as they are opened.
+    this.rows = options.series() == null ? null : open.apply(named());
   }
 
   /** The same for a put that is repeated. */
@@ -71,6 +73,8 @@ final class ArchivingPutSession implements PutSession {
     if (file == null) {
       file = open.apply(named());
       rows = file;
+    }
+    if (upload == null) {
       upload =
           objects.put(
               new ObjectApi.Wanted(

@@ -12,14 +12,14 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class RequestStream<Q, R> implements AutoCloseable {
   private final NodeClient client;
-  private final GrpcClientRequest<Q, R> request;
+  private final GrpcClientRequest<Q, ?> request;
   private final CompletableFuture<R> answer;
   private final int inFlightMax;
   private final ArrayDeque<CompletableFuture<Void>> inFlight = new ArrayDeque<>();
 
   public RequestStream(
       NodeClient client,
-      GrpcClientRequest<Q, R> request,
+      GrpcClientRequest<Q, ?> request,
       CompletableFuture<R> answer,
       int inFlightMax) {
     this.client = client;

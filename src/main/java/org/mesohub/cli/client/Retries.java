@@ -61,7 +61,14 @@ public final class Retries {
    * it does only knowing the token.
    */
   public <T> T run(Attempt<T> attempt) {
-    boolean mayHaveHappened = false;
+    return run(attempt, false);
+  }
+
+  /**
+   * @param inDoubt whether an attempt that was made elsewhere may have taken effect
+   */
+  public <T> T run(Attempt<T> attempt, boolean inDoubt) {
+    boolean mayHaveHappened = inDoubt;
     progressed();
     while (true) {
       try {

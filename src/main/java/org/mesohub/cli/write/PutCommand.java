@@ -53,6 +53,12 @@ public final class PutCommand implements Callable<Integer> {
   /** More only makes the node wait for its disk. */
   private static final int PARALLEL_MAX = 64;
 
+  /** Fewer files gain little from a series, and keep a commit each. */
+  private static final int SERIES_FILES_MIN = 32;
+
+  /** A larger file shares no commit, and would stall its series beyond the idle timeout. */
+  private static final long SERIES_FILE_BYTES_MAX = 16 << 20;
+
   private final Console console;
   private final AtomicLong bytesSent = new AtomicLong();
   private final AtomicLong rows = new AtomicLong();
@@ -77,8 +83,9 @@ public final class PutCommand implements Callable<Integer> {
       names = "--parallel",
       paramLabel = "N",
       description =
-          "Number of concurrent puts (default: 2; 1 with a folder, so that later files correct"
-              + " earlier ones).")
+          "Number of concurrent puts, each with its own commit (default: 2; 1 with a folder, so that"
+              + " later files correct earlier ones). Without it, 32 or more files are stored in order and"
+              + " share commits, which is faster.")
   @Nullable Integer parallel;
 
   @Option(
@@ -153,18 +160,97 @@ public final class PutCommand implements Callable<Integer> {
                         seconds,
                         filesDone.get(),
                         expanded.size()))) {
-      var results = new ArrayList<Future<Integer>>();
-      for (String file : expanded) {
-        PutToken token = tokens.token();
-        results.add(pool.submit(() -> put(client, fetcher, meter, file, token)));
+      var codes = new ArrayList<Integer>();
+      List<Input> inputs = expanded.stream().map(file -> new Input(file, meter, codes)).toList();
+      if (parallel == null && !dryRun && !options.header("").getReplace()) {
+        putSeries(client, fetcher, inputs, codes);
       }
-      int code = exitCode(results.stream().map(PutCommand::code).toList());
+      List<Future<Integer>> results =
+          inputs.subList(codes.size(), inputs.size()).stream()
+              .map(input -> pool.submit(() -> put(client, fetcher, input)))
+              .toList();
+      results.forEach(result -> codes.add(code(result)));
+      int code = exitCode(codes);
       if (withoutPosition.get() > 0 && !dryRun && !json) {
         meter.aside(() -> MissingPositionWarning.of(client).tell(console, withoutPosition.get()));
       }
       return code;
     } finally {
       pool.shutdownNow();
+    }
+  }
+
+  /** An argument after expansion, with the token of all its attempts. */
+  private final class Input implements SeriesUpload.Input {
+    final String argument;
+    final PutToken token = tokens.token();
+    final ProgressMeter meter;
+    final List<Integer> codes;
+    final long bytes;
+
+    /** Whether a series that broke off may have stored it. */
+    boolean inDoubt;
+
+    Input(String argument, ProgressMeter meter, List<Integer> codes) {
+      this.argument = argument;
+      this.meter = meter;
+      this.codes = codes;
+      this.bytes = !WebAddress.isUrl(argument) && isRegularFile(argument) ? size(argument) : 0;
+    }
+
+    boolean fitsSeries() {
+      return bytes > 0 && bytes <= SERIES_FILE_BYTES_MAX;
+    }
+
+    @Override
+    public Path path() {
+      return Path.of(argument);
+    }
+
+    @Override
+    public PutHeader header() {
+      return options.header(String.valueOf(path().getFileName())).setToken(token).build();
+    }
+
+    @Override
+    public void stored(PutResponse done) {
+      bytesSent.addAndGet(bytes);
+      rows.addAndGet(done.getStored() + done.getUnchanged() + done.getCorrected());
+      codes.add(report(meter, argument, done));
+    }
+  }
+
+  /**
+   * Puts many files in order, and adds their exit codes. Leaves the files to the caller if they are
+   * few, and the rest of them if the node is too old. The file at which a series ends is put alone,
+   * with retries and its own message; so are ever more files while no series gets anywhere.
+   */
+  private void putSeries(
+      NodeClient client, Fetcher fetcher, List<Input> inputs, List<Integer> codes) {
+    if (inputs.stream().filter(Input::fitsSeries).count()
+        < Math.max(SERIES_FILES_MIN, inputs.size() / 2)) {
+      return;
+    }
+    int alone = 1;
+    while (codes.size() < inputs.size()) {
+      List<Input> series =
+          inputs.subList(codes.size(), inputs.size()).stream()
+              .takeWhile(Input::fitsSeries)
+              .toList();
+      if (series.size() > 1) {
+        SeriesUpload.Result result = SeriesUpload.send(client, series);
+        if (result.unsupported()) {
+          return;
+        }
+        series.stream()
+            .skip(result.stored())
+            .limit(result.inDoubt())
+            .forEach(input -> input.inDoubt = true);
+        alone = result.stored() > 0 ? 1 : Math.min(2 * alone, SERIES_FILES_MIN);
+      }
+      for (int i = 0; i < alone && codes.size() < inputs.size(); i++) {
+        codes.add(put(client, fetcher, inputs.get(codes.size())));
+      }
     }
   }
 
@@ -260,20 +346,18 @@ public final class PutCommand implements Callable<Integer> {
   }
 
   /** Exit code of one file, after its result was printed. */
-  private int put(
-      NodeClient client, Fetcher fetcher, ProgressMeter meter, String argument, PutToken token) {
+  private int put(NodeClient client, Fetcher fetcher, Input input) {
+    String argument = input.argument;
+    ProgressMeter meter = input.meter;
+    PutToken token = input.token;
     WebAddress url = WebAddress.isUrl(argument) ? WebAddress.parse(argument) : null;
     String file = url == null ? argument : url.toString();
     try {
       PutResponse done =
           url == null
-              ? upload(client, meter, file, token)
+              ? upload(client, meter, file, token, input.inDoubt)
               : download(client, fetcher, meter, url, token);
-      filesDone.incrementAndGet();
-      withoutPosition.addAndGet(done.getWithoutPosition());
-      meter.aside(() -> PutReport.print(console, file, withNewNotes(done), json, dryRun));
-      boolean lostAny = done.getRejected() + done.getRejectedCells() > 0;
-      return (strict && lostAny) || PutReport.isUnreadable(done) ? ExitCode.PARTIAL : ExitCode.OK;
+      return report(meter, file, done);
     } catch (CallException e) {
       String text =
           url == null
@@ -290,6 +374,15 @@ public final class PutCommand implements Callable<Integer> {
       meter.aside(() -> console.message(file + ": " + e.getMessage()));
       return e.exitCode();
     }
+  }
+
+  /** Prints the response to a file, and gives its exit code. */
+  private int report(ProgressMeter meter, String file, PutResponse done) {
+    filesDone.incrementAndGet();
+    withoutPosition.addAndGet(done.getWithoutPosition());
+    meter.aside(() -> PutReport.print(console, file, withNewNotes(done), json, dryRun));
+    boolean lostAny = done.getRejected() + done.getRejectedCells() > 0;
+    return (strict && lostAny) || PutReport.isUnreadable(done) ? ExitCode.PARTIAL : ExitCode.OK;
   }
 
   /** Omits the notes that an earlier file had, such as the explanation of the same headings. */
@@ -314,8 +407,9 @@ public final class PutCommand implements Callable<Integer> {
         .response();
   }
 
-  private PutResponse upload(NodeClient client, ProgressMeter meter, String file, PutToken token) {
-    boolean repeatable = !file.equals(Globs.STDIN) && Files.isRegularFile(Path.of(file));
+  private PutResponse upload(
+      NodeClient client, ProgressMeter meter, String file, PutToken token, boolean inDoubt) {
+    boolean repeatable = isRegularFile(file);
     double rowsPerByte =
         repeatable && meter.isVisible() ? RowEstimate.rowsPerByte(Path.of(file)) : 0;
     String name = repeatable ? String.valueOf(Path.of(file).getFileName()) : "stdin";
@@ -352,7 +446,12 @@ public final class PutCommand implements Callable<Integer> {
             rows.addAndGet(-rowsNow.get());
             throw e;
           }
-        });
+        },
+        inDoubt);
+  }
+
+  private static boolean isRegularFile(String file) {
+    return !file.equals(Globs.STDIN) && Files.isRegularFile(Path.of(file));
   }
 
   private InputStream open(String file) throws IOException {

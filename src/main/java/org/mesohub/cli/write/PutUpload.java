@@ -4,6 +4,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.grpc.client.GrpcClientRequest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,7 @@ public final class PutUpload {
    * Pieces handed to the connection but not yet on the wire: 4 MiB, the size of the stream's
    * window.
    */
-  private static final int PIECES_IN_FLIGHT_MAX = 16;
+  static final int PIECES_IN_FLIGHT_MAX = 16;
 
   /**
    * The node commits a long put after its last byte; that may take this many times the usual
@@ -62,11 +63,18 @@ public final class PutUpload {
         client.answer(request).toCompletionStage().toCompletableFuture();
     try (var pieces = new RequestStream<>(client, request, answer, PIECES_IN_FLIGHT_MAX)) {
       request.write(PutRequest.newBuilder().setHeader(header).build());
-      pump(in, pieces);
-      return pieces.answer(client.silenceMax().multipliedBy(ANSWER_PATIENCE_FACTOR));
+      if (pump(in, pieces, sent)) {
+        pieces.end();
+      }
+      return pieces.answer(patience(client));
     } catch (IOException e) {
       throw new CliException(ExitCode.USAGE, "cannot be read: " + e.getMessage());
     }
+  }
+
+  /** The longest wait for a response after the last byte. */
+  static Duration patience(NodeClient client) {
+    return client.silenceMax().multipliedBy(ANSWER_PATIENCE_FACTOR);
   }
 
   /** A full piece, or less from a slow stream so that the node does not find the put idle. */
@@ -84,19 +92,18 @@ public final class PutUpload {
     return length == PIECE_BYTES ? piece : Arrays.copyOf(piece, length);
   }
 
-  /** Sends all pieces, or those before the answer came. */
-  private void pump(InputStream in, RequestStream<PutRequest, PutResponse> pieces)
+  /** Sends all pieces; false if the call has ended before. */
+  static boolean pump(InputStream in, RequestStream<PutRequest, ?> pieces, LongConsumer sent)
       throws IOException {
     while (true) {
       byte[] piece = nextPiece(in);
       if (piece.length == 0) {
-        pieces.end();
-        return;
+        return true;
       }
       PutRequest message =
           PutRequest.newBuilder().setData(UnsafeByteOperations.unsafeWrap(piece)).build();
       if (!pieces.send(message, () -> sent.accept(piece.length))) {
-        return;
+        return false;
       }
     }
   }

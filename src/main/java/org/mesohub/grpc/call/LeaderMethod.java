@@ -30,6 +30,7 @@ public record LeaderMethod(Right right, boolean changes, int stalenessField) {
   static final Map<String, LeaderMethod> ALL =
       Map.ofEntries(
           observation("Put", Right.PUT, true),
+          observation("PutFiles", Right.PUT, true),
           observation("Delete", Right.DELETE, true),
           observation("Revert", Right.DELETE, true),
           observation("Commits", Right.READ, false),

@@ -64,6 +64,8 @@ public final class ObservationApi {
     var reads = new ObservationReads(node, results);
     return context.service(ObservationServiceGrpcService.SERVICE_DESCRIPTOR).stream(
             "Put", Right.PUT, call -> ObservationPut.handle(node.calledBy(call.caller()), call))
+        .stream(
+            "PutFiles", Right.PUT, call -> PutFilesCall.handle(node.calledBy(call.caller()), call))
         .unary("Delete", Right.DELETE, DeleteRequest.parser(), api::delete)
         .unary("Commits", Right.READ, CommitsRequest.parser(), api::commits)
         .unary("Revert", Right.DELETE, RevertRequest.parser(), api::revert)

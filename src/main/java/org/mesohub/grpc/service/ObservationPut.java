@@ -114,10 +114,14 @@ final class ObservationPut {
   }
 
   private Future<Void> data(MessageBytes data) {
+    return append(enter(State.BYTES), data);
+  }
+
+  /** Appends the data of one message to a file. */
+  static Future<Void> append(PutSession open, MessageBytes data) {
     if (data.length() > DATA_BYTES_MAX) {
       throw invalid("data: " + data.length() + " bytes in one message, at most " + DATA_BYTES_MAX);
     }
-    PutSession open = enter(State.BYTES);
     MessageBytes kept = data.compact();
     return open.bytes(kept.array(), kept.from(), kept.length());
   }

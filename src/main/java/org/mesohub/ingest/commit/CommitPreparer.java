@@ -243,34 +243,47 @@ public final class CommitPreparer {
   /** Drafts several small puts of one origin as one commit; for the committer's thread. */
   public PreparedCommit draftGroup(
       CatalogueState basis, List<ObservationBatch> puts, Origin origin) {
-    return draftGroup(basis, puts, Collections.nCopies(puts.size(), origin), Withdrawals.NONE);
+    return draftGroup(
+        basis, puts, Collections.nCopies(puts.size(), origin), Withdrawals.NONE, true);
   }
 
   /**
-   * Drafts small puts with equal withdrawals as one commit.
+   * Drafts puts with equal withdrawals as one commit. Those of different origins have no key in
+   * common.
    *
-   * @param origins by put; puts of different origins have no key in common
+   * @param small whether they are few rows on the committer's thread, which has the key caches
    */
+  public PreparedCommit draftGroup(CatalogueState basis, List<PutJob> jobs, boolean small) {
+    return draftGroup(
+        basis,
+        jobs.stream().map(job -> PutGroup.batch(job.rows())).toList(),
+        jobs.stream().map(PutJob::origin).toList(),
+        jobs.get(0).rows().withdrawals(),
+        small);
+  }
+
   PreparedCommit draftGroup(
       CatalogueState basis,
       List<ObservationBatch> puts,
       List<Origin> origins,
-      Withdrawals withdrawals) {
+      Withdrawals withdrawals,
+      boolean small) {
     Sorter.Sorted sorted = Sorter.sort(Sorter.concat(puts), origins.get(0));
-    int[] putOf = new int[sorted.inputRow().length];
-    int[] endOfPut = new int[puts.size()];
-    int end = 0;
-    for (int put = 0; put < endOfPut.length; put++) {
-      end += puts.get(put).rows();
-      endOfPut[put] = end;
-    }
-    for (int row = 0; row < sorted.batch().rows().rows(); row++) {
-      int found = Arrays.binarySearch(endOfPut, sorted.inputRow()[row] + 1);
-      putOf[row] = found >= 0 ? firstEqual(endOfPut, found) : -found - 1;
-    }
+    int[] putOf = putOf(puts, sorted.inputRow());
+    VersionBatch rows = withOrigins(sorted.batch().rows(), row -> origins.get(putOf[row]));
     var run = new Run(basis, puts.size(), false, withdrawals);
-    return run.draftSmall(
-        withOrigins(sorted.batch().rows(), row -> origins.get(putOf[row])), putOf);
+    return small ? run.draftSmall(rows, putOf) : run.draftFiles(rows, putOf);
+  }
+
+  /** By sorted row, its put. */
+  private static int[] putOf(List<ObservationBatch> puts, int[] inputRow) {
+    var ofInput = new int[inputRow.length];
+    for (int put = 0, from = 0; put < puts.size(); from += puts.get(put++).rows()) {
+      Arrays.fill(ofInput, from, from + puts.get(put).rows(), put);
+    }
+    var putOf = new int[inputRow.length];
+    Arrays.setAll(putOf, row -> ofInput[inputRow[row]]);
+    return putOf;
   }
 
   /** Rows with a table of their distinct origins. */
@@ -286,15 +299,6 @@ public final class CommitPreparer {
       previous = origin;
     }
     return new VersionBatch(rows, List.copyOf(table.keySet()), index);
-  }
-
-  /** Leftmost of equal ends: empty puts share the end of the one before them. */
-  private static int firstEqual(int[] ends, int found) {
-    int first = found;
-    while (first > 0 && ends[first - 1] == ends[found]) {
-      first--;
-    }
-    return first;
   }
 
   /** Gives the rows of puts that name no licence the licence of their network. */
@@ -429,6 +433,22 @@ public final class CommitPreparer {
         if (changed != null) {
           keys.add(changed);
           shares = PutShares.of(only.rows(), putOf, List.of(tallies), changed, days.networks());
+        }
+        return finish();
+      } catch (RuntimeException | Error e) {
+        giveUp();
+        throw e;
+      }
+    }
+
+    PreparedCommit draftFiles(VersionBatch all, int[] putOf) {
+      try {
+        noteStations(all.rows());
+        keys.add(all.rows());
+        PutDiff.Result diff = withdrawing(all, putOf, diff(all, putOf, stored(all.rows())));
+        ObservationBatch changed = take(all.rows(), diff, putOf);
+        if (changed != null) {
+          shares = PutShares.of(all.rows(), putOf, List.of(tallies), changed, days.networks());
         }
         return finish();
       } catch (RuntimeException | Error e) {

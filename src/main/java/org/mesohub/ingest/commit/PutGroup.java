@@ -80,12 +80,12 @@ public final class PutGroup {
     }
     for (; indexed < jobs.size(); indexed++) {
       Origin own = jobs.get(indexed).origin();
-      ObservationBatch batch = batch(jobs.get(indexed));
+      ObservationBatch batch = batch(jobs.get(indexed).rows());
       for (int row = 0; row < batch.rows(); row++) {
         keys.put(RowKey.of(batch, row), own);
       }
     }
-    ObservationBatch batch = batch(job);
+    ObservationBatch batch = batch(job.rows());
     for (int row = 0; row < batch.rows(); row++) {
       if (!origin.equals(keys.getOrDefault(RowKey.of(batch, row), origin))) {
         return false;
@@ -94,9 +94,11 @@ public final class PutGroup {
     return true;
   }
 
-  /** The rows of a small put. */
-  static ObservationBatch batch(PutJob job) {
-    return ((PutRows.Few) job.rows()).batch();
+  /** The rows of a put that may share a commit. */
+  static ObservationBatch batch(PutRows rows) {
+    return rows instanceof PutRows.Sorted sorted
+        ? sorted.batch().rows()
+        : ((PutRows.Few) rows).batch();
   }
 
   /** Adds a put that was admitted. */

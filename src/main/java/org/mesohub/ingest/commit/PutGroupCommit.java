@@ -196,11 +196,7 @@ public final class PutGroupCommit {
     if (!isSmall(first)) {
       return drafter.draft(state, first.rows(), first.origin(), isDryRun(jobs));
     }
-    return drafter.draftGroup(
-        state,
-        jobs.stream().map(PutGroup::batch).toList(),
-        jobs.stream().map(PutJob::origin).toList(),
-        first.rows().withdrawals());
+    return drafter.draftGroup(state, jobs, true);
   }
 
   /** The draft if it is still true; it was made beside this thread, and is made anew there. */
@@ -232,23 +228,9 @@ public final class PutGroupCommit {
     if (attempt == 0) {
       keepRejects(jobs);
     }
-    // A leader that was succeeded unawares may know only what rows were before.
-    Entry.Builder entry = entry(jobs, draft);
-    List<Repeats> repeated = recordsRepeats ? repeats.of(jobs, draft) : List.of();
-    entry.getRecordBuilder().addAllRepeats(repeated);
-    Applied applied =
-        isWritten(jobs, draft) || !repeated.isEmpty()
-            ? catalogue.propose(entry)
-            : catalogue.check(entry);
+    Applied applied = submit(jobs, draft, recordsRepeats ? repeats.of(jobs, draft) : List.of());
     return switch (applied.getResultCase()) {
-      case DONE -> {
-        repeats.committed(jobs, draft);
-        drafter.committed(draft, applied.getDone().getCommit());
-        for (int i = 0; i < jobs.size(); i++) {
-          complete(jobs.get(i), draft, i, applied.getDone().getCommit());
-        }
-        yield List.of();
-      }
+      case DONE -> List.of();
       case CONFLICT, REPLAYED -> jobs;
       case REFUSED -> {
         // Only one of them may be at fault.
@@ -262,6 +244,62 @@ public final class PutGroupCommit {
       }
       case RESULT_NOT_SET -> throw new IllegalStateException("the catalogue did not respond");
     };
+  }
+
+  /** Completes the jobs if their entry is applied. */
+  private Applied submit(List<PutJob> jobs, PreparedCommit draft, List<Repeats> repeated) {
+    // A leader that was succeeded unawares may know only what rows were before.
+    Entry.Builder entry = entry(jobs, draft);
+    entry.getRecordBuilder().addAllRepeats(repeated);
+    Applied applied =
+        isWritten(jobs, draft) || !repeated.isEmpty()
+            ? catalogue.propose(entry)
+            : catalogue.check(entry);
+    if (applied.hasDone()) {
+      repeats.committed(jobs, draft);
+      drafter.committed(draft, applied.getDone().getCommit());
+      for (int i = 0; i < jobs.size(); i++) {
+        complete(jobs.get(i), draft, i, applied.getDone().getCommit());
+      }
+    }
+    return applied;
+  }
+
+  /**
+   * Commits the puts of a {@link FileGroup}, all or none, and releases their draft. Needs the
+   * feature level of shared sources.
+   *
+   * @return false if the draft is outdated, a token stops a put, or the entry cannot record as much
+   *     as the puts would alone; the jobs are then left as they were
+   */
+  public boolean commitPrepared(List<PutJob> jobs, PreparedCommit early) {
+    boolean settled = true;
+    try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
+      PreparedCommit draft = drafter.rebased(early, pinned.state(), REREAD_ROWS_MAX);
+      if (draft == null
+          || shortage(space) != null
+          || jobs.stream().anyMatch(job -> hasToken(pinned.state(), job))) {
+        return false;
+      }
+      List<Repeats> repeated = repeats.of(jobs, draft);
+      if (!RepeatSelection.isComplete(repeated)) {
+        return false;
+      }
+      keepRejects(jobs);
+      return submit(jobs, draft, repeated).hasDone();
+    } catch (LogException e) {
+      settled = e.reason() != LogException.Reason.INDETERMINATE;
+      throw e;
+    } finally {
+      if (settled) {
+        early.release();
+      }
+    }
+  }
+
+  private static boolean hasToken(CatalogueState state, PutJob job) {
+    PutOptions.Token token = job.info().options().token();
+    return token != null && state.tokens().has(token.client(), token.sequence());
   }
 
   private static boolean isDryRun(List<PutJob> jobs) {

@@ -37,6 +37,34 @@ public final class PutShares {
       return CommitRecord.getDefaultInstance();
     }
     var shares = new PutShares(tallies.size());
+    if (written.rows() == incoming.rows()) {
+      shares.addAll(written, putOf, networks);
+    } else {
+      shares.addWritten(incoming, putOf, tallies, written, networks);
+    }
+    var record = CommitRecord.newBuilder().setRows(written.rows());
+    Arrays.stream(shares.puts).forEach(record::addPuts);
+    return record.build();
+  }
+
+  /** For rows with distinct keys that are all written. */
+  private void addAll(ObservationBatch rows, int[] putOf, List<String> networks) {
+    int[] station = rows.station();
+    for (int from = 0, to = 0; from < rows.rows(); from = to) {
+      while (to < rows.rows() && putOf[to] == putOf[from] && station[to] == station[from]) {
+        to++;
+      }
+      int network = Collections.binarySearch(networks, rows.stationAt(from).network());
+      add(putOf[from], from, to - from, network);
+    }
+  }
+
+  private void addWritten(
+      ObservationBatch incoming,
+      int[] putOf,
+      List<PutTally> tallies,
+      ObservationBatch written,
+      List<String> networks) {
     int row = 0;
     for (int position = 0; position < written.rows(); position++) {
       RowKey key = RowKey.of(written, position);
@@ -48,29 +76,26 @@ public final class PutShares {
       for (; row < incoming.rows() && RowKey.of(incoming, row).equals(key); row++) {
         int put = putOf[row];
         if (put != previous && tallies.get(put).changes()) {
-          shares.add(put, position, network);
+          add(put, position, 1, network);
           if (previous >= 0) {
-            shares.puts[previous].setOverlaps(true);
-            shares.puts[put].setOverlaps(true);
+            puts[previous].setOverlaps(true);
+            puts[put].setOverlaps(true);
           }
           previous = put;
         }
       }
     }
-    var record = CommitRecord.newBuilder().setRows(written.rows());
-    Arrays.stream(shares.puts).forEach(record::addPuts);
-    return record.build();
   }
 
-  private void add(int put, int position, int network) {
+  private void add(int put, int position, int rows, int network) {
     RecordedPut.Builder share = puts[put];
     int last = share.getRowRunsCount() - 1;
     if (last >= 0 && ends[put] == position) {
-      share.setRowRuns(last, share.getRowRuns(last) + 1);
+      share.setRowRuns(last, share.getRowRuns(last) + rows);
     } else {
-      share.addRowRuns(position - ends[put]).addRowRuns(1);
+      share.addRowRuns(position - ends[put]).addRowRuns(rows);
     }
-    ends[put] = position + 1;
+    ends[put] = position + rows;
     int known = share.getNetworksCount() - 1;
     while (known >= 0 && share.getNetworks(known) != network) {
       known--;

@@ -41,6 +41,11 @@ final class RepeatSelection {
     return chosen;
   }
 
+  /** Whether no record had to be left out of a result of {@link #of}. */
+  static boolean isComplete(List<Repeats> chosen) {
+    return !chosen.contains(Repeats.getDefaultInstance());
+  }
+
   void committed(List<PutJob> jobs, PreparedCommit draft) {
     for (int i = 0; i < jobs.size(); i++) {
       remembered.put(hash(jobs, draft, i), true);

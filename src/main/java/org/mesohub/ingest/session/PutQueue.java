@@ -1,5 +1,6 @@
 package org.mesohub.ingest.session;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -7,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
@@ -15,6 +17,7 @@ import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PreparedCommit;
 import org.mesohub.ingest.commit.PutGroupCommit;
 import org.mesohub.ingest.commit.PutInfo;
+import org.mesohub.ingest.commit.PutJob;
 import org.mesohub.ingest.commit.WriteConflictException;
 import org.mesohub.retrieval.IdleThreads;
 
@@ -88,6 +91,12 @@ public final class PutQueue implements AutoCloseable {
     }
     inTurn(info, rows, done);
     return done.whenComplete((outcome, failure) -> waiting.decrementAndGet());
+  }
+
+  /** Drafts files of one caller together, in that caller's turn. */
+  public <T> CompletableFuture<T> draft(List<PutJob> files, Supplier<T> draft) {
+    return drafts.submit(
+        FairScheduler.callerOf(files.get(0).info().options()), yielding -> draft.get());
   }
 
   /** Number of puts that are drafted or wait for it or for their commit after it. */

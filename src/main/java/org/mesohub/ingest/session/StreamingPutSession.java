@@ -2,11 +2,13 @@ package org.mesohub.ingest.session;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -23,6 +25,7 @@ import org.mesohub.format.profile.Profiles;
 import org.mesohub.ingest.buffer.PreviewCollector;
 import org.mesohub.ingest.buffer.PutCollector;
 import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.ingest.commit.PutFootprint;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -37,6 +40,9 @@ import org.mesohub.segment.Origin;
 public final class StreamingPutSession implements PutSession {
   /** Input gathered before a worker reads it, bytes. */
   private static final int PIECE_BYTES = 256 << 10;
+
+  /** The same in a series, whose next file is received only after this one's last piece. */
+  private static final int SERIES_PIECE_BYTES = 1 << 20;
 
   /** A put up to this size is read where it arrives: a change of threads costs more, bytes. */
   private static final int SMALL_BYTES = 16 << 10;
@@ -73,6 +79,9 @@ public final class StreamingPutSession implements PutSession {
   private final ReaderOptions readerOptions;
   private final @Nullable PreviewCollector preview;
 
+  /** Null unless the put belongs to a series. */
+  private final PutSeries.@Nullable Turn turn;
+
   /** Why the input of a preview cannot be read; the rest of it is then skipped. */
   private @Nullable FormatException refusal;
 
@@ -94,7 +103,9 @@ public final class StreamingPutSession implements PutSession {
       PutOptions options,
       ReaderOptions readerOptions,
       String putId,
-      PutCollector collector) {
+      PutCollector collector,
+      PutSeries.@Nullable Turn turn) {
+    this.turn = turn;
     this.shared = shared;
     this.options = options;
     this.putId = putId;
@@ -125,6 +136,9 @@ public final class StreamingPutSession implements PutSession {
 
   @Override
   public Future<Void> announce(int more) {
+    if (turn != null) {
+      return later(turn.admitted());
+    }
     return over || bytes + more < PIECE_BYTES
         ? Future.succeededFuture()
         : place.turn(context()).compose(turn -> enter());
@@ -187,7 +201,7 @@ public final class StreamingPutSession implements PutSession {
     }
     gathered.add(piece);
     gatheredBytes += bytes;
-    if (gatheredBytes < PIECE_BYTES) {
+    if (gatheredBytes < (turn == null ? PIECE_BYTES : SERIES_PIECE_BYTES)) {
       return running.failed() ? running : Future.succeededFuture();
     }
     if (!options.dryRun()) {
@@ -258,16 +272,42 @@ public final class StreamingPutSession implements PutSession {
     boolean small = plain && bytes <= SMALL_BYTES && running.succeeded();
     return (small ? prepareHere(rest) : schedule(() -> prepare(rest)))
         .onFailure(failure -> discard())
-        .compose(
-            prepared ->
-                shared.overflow.mayTake(options) && !replaces()
-                    ? hereOrElsewhere(prepared)
-                    : here(prepared))
+        .compose(prepared -> turn == null ? alone(prepared) : inTurn(turn, prepared))
         .onComplete(
-            ignored -> {
+            outcome -> {
               collector.releaseMemory();
               place.leave();
+              if (turn != null) {
+                turn.leave(outcome.succeeded());
+              }
             });
+  }
+
+  private Future<PutOutcome> alone(Prepared prepared) {
+    return shared.overflow.mayTake(options) && !replaces()
+        ? hereOrElsewhere(prepared)
+        : here(prepared);
+  }
+
+  private Future<PutOutcome> inTurn(PutSeries.Turn own, Prepared prepared) {
+    if (!(prepared.rows instanceof PutRows.Spilled)) {
+      place.leave(); // the series bounds the rows that wait in memory
+    }
+    return later(own.offer(prepared.info, prepared.rows, prepared.footprint))
+        .onFailure(failure -> close(prepared.rows))
+        .compose(outcome -> outcome.map(Future::succeededFuture).orElseGet(() -> alone(prepared)));
+  }
+
+  /** A result of the series, delivered outside of its lock. */
+  private <T> Future<T> later(CompletableFuture<T> result) {
+    if (result.isDone() && !result.isCompletedExceptionally()) {
+      return Future.succeededFuture(result.join());
+    }
+    Context context = context();
+    Promise<T> promise = Promise.promise();
+    result.whenComplete(
+        (value, failure) -> context.runOnContext(task -> promise.complete(value, failure)));
+    return promise.future();
   }
 
   private Future<Prepared> prepareHere(List<Piece> rest) {
@@ -296,7 +336,7 @@ public final class StreamingPutSession implements PutSession {
   /** Elsewhere only if there is no room here: what is known by its token is answered here. */
   private Future<PutOutcome> hereOrElsewhere(Prepared prepared) {
     PutRows rows = prepared.rows;
-    return here(new Prepared(prepared.info, rows.lend()))
+    return here(new Prepared(prepared.info, rows.lend(), null))
         .recover(
             failure ->
                 OverflowPut.isShortage(failure) && rows.rows() > 0
@@ -324,6 +364,9 @@ public final class StreamingPutSession implements PutSession {
     } else {
       guard.cancel();
       over = true;
+      if (turn != null) {
+        turn.leave(false);
+      }
       gathered = new ArrayList<>();
       running.onComplete(
           ignored -> {
@@ -343,7 +386,7 @@ public final class StreamingPutSession implements PutSession {
     collector.discard();
   }
 
-  private record Prepared(PutInfo info, PutRows rows) {}
+  private record Prepared(PutInfo info, PutRows rows, @Nullable PutFootprint footprint) {}
 
   private Prepared prepare(List<Piece> rest) {
     read(rest);
@@ -386,7 +429,7 @@ public final class StreamingPutSession implements PutSession {
             collector.days(),
             collector.span(),
             collector.findings());
-    return new Prepared(info, rows);
+    return new Prepared(info, rows, turn == null ? null : PutFootprint.of(info, rows));
   }
 
   private void read(List<Piece> pieces) {

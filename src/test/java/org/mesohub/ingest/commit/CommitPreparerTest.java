@@ -45,7 +45,8 @@ class CommitPreparerTest {
               List.of(
                   batch(new Row("A", 2, 1)), batch(new Row("A", 1, 1)), batch(new Row("A", 0, 1))),
               List.of(Origin.local("a", ""), Origin.local("b", "MIT"), Origin.local("c", "")),
-              Withdrawals.NONE);
+              Withdrawals.NONE,
+              true);
       Chunk chunk = Chunk.open(((RunRef.Body.Inline) Objects.requireNonNull(draft.body())).chunk());
       assertThat(Arrays.stream(chunk.block(0).origin()).mapToObj(chunk.origins()::get))
           .containsExactly(

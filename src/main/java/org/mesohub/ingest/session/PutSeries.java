@@ -1,0 +1,274 @@
+package org.mesohub.ingest.session;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.PutOptions;
+import org.mesohub.api.PutOutcome;
+import org.mesohub.cluster.LogException;
+import org.mesohub.ingest.IngestLimits;
+import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.ingest.commit.FileGroup;
+import org.mesohub.ingest.commit.PutFootprint;
+import org.mesohub.ingest.commit.PutInfo;
+import org.mesohub.ingest.commit.PutJob;
+
+/**
+ * Orders the puts of a {@link PutOptions.Series} and commits neighbours together. One group or put
+ * is committed at a time, while the next files are parsed. A group that cannot be committed is
+ * tried in smaller parts, and a single put takes the ordinary path, which also reports its errors.
+ * Thread-safe; futures complete under the lock, so their dependents must change threads.
+ */
+public final class PutSeries {
+  static final int GROUP_PUTS_MAX = 512;
+
+  /** The destination of groups. No method blocks. */
+  public interface Target {
+    /** Whether a put needs nothing that only the ordinary path does. */
+    boolean mayShare(PutInfo info, PutRows rows);
+
+    /** Completes the jobs and gives true, or stores nothing. Only the log's failure is in doubt. */
+    CompletableFuture<Boolean> commitTogether(List<PutJob> jobs);
+
+    /** Whether all puts together hold so many rows that none should wait for more. */
+    boolean isMemoryShort();
+
+    /** Runs an action on another thread when a group has waited long enough. */
+    void afterLinger(Runnable action);
+  }
+
+  private final Target target;
+  private final int readersMax;
+  private final long groupWeightMax;
+
+  /** In order of opening, until they are committed or have failed. */
+  private final List<Turn> turns = new ArrayList<>();
+
+  /** The first {@link #grouped} turns, while they wait for more. */
+  private @Nullable FileGroup group;
+
+  private int grouped;
+  private long groups;
+
+  /** Leading turns that are being committed. */
+  private int committing;
+
+  /** Admitted turns that are being parsed, or lie spilled. */
+  private int readers;
+
+  /** Of the turns that are parsed and not being committed. */
+  private long waitingRows;
+
+  private int groupPutsMax = GROUP_PUTS_MAX;
+  private boolean overdue;
+  private boolean stopped;
+
+  /**
+   * @param readersMax files that are parsed or lie spilled at once
+   * @param groupWeightMax rows of a group, as {@link IngestLimits#weight}; as many more may wait
+   */
+  public PutSeries(Target target, int readersMax, long groupWeightMax) {
+    this.target = target;
+    this.readersMax = readersMax;
+    this.groupWeightMax = groupWeightMax;
+  }
+
+  /** Appends a put, which must {@link Turn#leave} in the end. */
+  public synchronized Turn join() {
+    var turn = new Turn();
+    if (stopped) {
+      turn.stop();
+    } else {
+      turns.add(turn);
+      advance();
+    }
+    return turn;
+  }
+
+  /** The position of one put. */
+  public final class Turn {
+    private final CompletableFuture<Void> admitted = new CompletableFuture<>();
+    private final CompletableFuture<Optional<PutOutcome>> result = new CompletableFuture<>();
+    private @Nullable PutJob job;
+    private @Nullable PutFootprint footprint;
+
+    /** Parsed rows and kept rejects. */
+    private long rows;
+
+    /** Completes when there is room to parse the put. */
+    CompletableFuture<Void> admitted() {
+      return admitted;
+    }
+
+    /**
+     * Queues the parsed put.
+     *
+     * @param keys null if it cannot share a commit
+     * @return its outcome in a shared commit, or empty when it is to be committed alone now
+     */
+    CompletableFuture<Optional<PutOutcome>> offer(
+        PutInfo info, PutRows parsed, @Nullable PutFootprint keys) {
+      synchronized (PutSeries.this) {
+        job = new PutJob(info, parsed, null, new CompletableFuture<>());
+        footprint = keys;
+        rows = parsed.rows() + info.firstRejects().size();
+        waitingRows += rows;
+        readers -= parsed instanceof PutRows.Spilled ? 0 : 1;
+        advance();
+        return result;
+      }
+    }
+
+    /** Ends the put; unless it has succeeded, all later ones fail. Idempotent. */
+    void leave(boolean succeeded) {
+      synchronized (PutSeries.this) {
+        int index = turns.indexOf(this);
+        if (index < 0) {
+          return;
+        }
+        if (index < committing) {
+          committing = 0;
+        }
+        if (succeeded) {
+          turns.remove(index);
+          readers -= job != null && job.rows() instanceof PutRows.Spilled ? 1 : 0;
+        } else {
+          stopFrom(index);
+        }
+        advance();
+      }
+    }
+
+    private void stop() {
+      var failure =
+          new ApiException(
+              ApiException.Reason.UNAVAILABLE,
+              "an earlier file of the call failed; nothing was stored, put this file again");
+      admitted.completeExceptionally(failure);
+      result.completeExceptionally(failure);
+    }
+  }
+
+  private void stopFrom(int index) {
+    stopped = true;
+    List<Turn> rest = turns.subList(index, turns.size());
+    List<Turn> failed = List.copyOf(rest);
+    rest.clear();
+    failed.forEach(Turn::stop);
+  }
+
+  private void advance() {
+    if (committing == 0 && !turns.isEmpty()) {
+      commitIfDue();
+    }
+    admit();
+  }
+
+  /** Admits turns in order, while those before them leave room. */
+  private void admit() {
+    int next = turns.size();
+    while (next > 0 && !turns.get(next - 1).admitted.isDone()) {
+      next--;
+    }
+    for (; next < turns.size() && (next == 0 || hasRoomFor(next)); next++) {
+      readers++;
+      turns.get(next).admitted.complete(null);
+    }
+  }
+
+  private boolean hasRoomFor(int index) {
+    return readers < readersMax
+        && waitingRows < groupWeightMax
+        && index - committing < GROUP_PUTS_MAX
+        && !target.isMemoryShort();
+  }
+
+  private long rowsOfFirst(int count) {
+    return turns.subList(0, count).stream().mapToLong(turn -> turn.rows).sum();
+  }
+
+  private void commitIfDue() {
+    boolean mayGrow = grow();
+    if (mayGrow) {
+      admit();
+    }
+    if (mayGrow && (grouped == 0 || (!overdue && turns.get(grouped).admitted.isDone()))) {
+      return;
+    }
+    committing = Math.max(1, grouped);
+    waitingRows -= rowsOfFirst(committing);
+    group = null;
+    grouped = 0;
+    overdue = false;
+    if (committing == 1) {
+      groupPutsMax = Math.max(2, groupPutsMax);
+      turns.get(0).result.complete(Optional.empty());
+      return;
+    }
+    List<PutJob> jobs =
+        turns.subList(0, committing).stream().map(t -> Objects.requireNonNull(t.job)).toList();
+    target.commitTogether(jobs).whenComplete((done, failure) -> settle(jobs, done, failure));
+  }
+
+  /** Adds parsed puts to the group; true if the next one, which is not parsed yet, might join. */
+  private boolean grow() {
+    for (; grouped < Math.min(turns.size(), groupPutsMax); grouped++) {
+      Turn turn = turns.get(grouped);
+      PutJob job = turn.job;
+      PutFootprint footprint = turn.footprint;
+      if (job == null) {
+        return true;
+      }
+      if (footprint == null
+          || !target.mayShare(job.info(), job.rows())
+          || !openGroup().add(job, footprint)) {
+        return false;
+      }
+    }
+    return false;
+  }
+
+  private FileGroup openGroup() {
+    if (group != null) {
+      return group;
+    }
+    var opened = new FileGroup(groupWeightMax);
+    group = opened;
+    long number = ++groups;
+    target.afterLinger(() -> expire(number));
+    return opened;
+  }
+
+  private synchronized void expire(long number) {
+    if (group != null && number == groups) {
+      overdue = true;
+      advance();
+    }
+  }
+
+  private synchronized void settle(
+      List<PutJob> jobs, @Nullable Boolean done, @Nullable Throwable failure) {
+    committing = 0;
+    List<Turn> own = turns.subList(0, jobs.size());
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (Boolean.TRUE.equals(done)) {
+      for (int i = 0; i < jobs.size(); i++) {
+        own.get(i).result.complete(Optional.of(jobs.get(i).done().join()));
+      }
+      own.clear();
+      groupPutsMax = Math.min(GROUP_PUTS_MAX, groupPutsMax + 1 + groupPutsMax / 8);
+    } else if (cause instanceof LogException e && e.reason() == LogException.Reason.INDETERMINATE) {
+      own.forEach(turn -> turn.result.completeExceptionally(e));
+      stopFrom(0);
+    } else {
+      waitingRows += rowsOfFirst(jobs.size());
+      groupPutsMax = failure == null ? jobs.size() / 2 : 1;
+    }
+    advance();
+  }
+}
