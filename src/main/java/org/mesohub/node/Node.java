@@ -506,7 +506,7 @@ public final class Node {
     metrics.node(started(raft).log(), disk, started(upkeep), started(scrub), backups);
     registry.measureFreshness(
         engine.chunks, () -> engine.pins.pin(engine.catalogue::rows), clockMicros);
-    metrics.tiles(started(tiles));
+    metrics.tiles(started(tiles), started(preparer));
     metrics.reads(engine.retrieval.totals());
     metrics.edits(engine.catalogue);
     metrics.damage(started(damage));

@@ -39,6 +39,7 @@ import org.mesohub.replication.Repair;
 import org.mesohub.replication.ReplicationCounters;
 import org.mesohub.replication.Scrub;
 import org.mesohub.replication.Surplus;
+import org.mesohub.retrieval.Preparer;
 import org.mesohub.retrieval.TileCache;
 import org.mesohub.upkeep.Upkeep;
 import org.mesohub.upkeep.damage.DamageMonitor;
@@ -87,9 +88,9 @@ final class NodeMetrics {
     gauge("mesohub.station.edits.bytes", catalogue, c -> c.state().edits().bytes());
   }
 
-  void tiles(TileCache tiles) {
+  void tiles(TileCache tiles, Preparer preparer) {
     gauge("mesohub.tiles.bytes", tiles, TileCache::bytes);
-    gauge("mesohub.tiles.pending", tiles, TileCache::pending);
+    gauge("mesohub.tiles.pending", preparer, Preparer::pending);
     counter("mesohub.tiles.built", tiles, TileCache::built);
   }
 
