@@ -1,39 +1,51 @@
 #!/usr/bin/env bash
-# Measures archive queries in Mesohub, DuckDB and ClickHouse on the same rows, checks that the answers agree, and writes
-# bench/out/archive-DATA-xSCALE.md. Exits with 1 if they differ. Needs Node.js and npm.
-# Environment: DATA (decade; or month), SCALE (1; or 10 times the rows), RUNS (7) of each query after the first and WARMUP (3) more,
-# HEAP (2g) of the node, JAR: another jar of the product, CSV_LOAD (1 at scale 1; 0 skips Mesohub's loads from CSV files),
-# PEERS (duckdb clickhouse; empty for Mesohub alone).
-# Rows, stores and load times are cached in bench/out/archive/DATA-xSCALE: remove a system's folder there to load it again.
+# Measures first and warm times of archive queries in Mesohub, DuckDB and ClickHouse on the same rows, checks that the responses agree,
+# and writes bench/out/archive-NAME.md. Exits with 1 if they differ. Needs Node.js and npm.
+#   bench/archive.sh [FOLDER]   FOLDER holds yearly files of INMET's automatic stations; the default is the sample in the shared data
+# Environment:
+#   DATA (inmet); decade and month are generated       SCALE (1); 10 for ten times the rows
+#   QUESTIONS (36) random ones, from SEED (1)          WARMUP (2) runs of each after the first, and RUNS (5) timed ones
+#   HEAP (2g) of the node                              JAR: another jar of the product
+#   PEERS (duckdb clickhouse)                          FILES (1 at scale 1): 0 skips the load from single files
+#   LIVE (1): 0 skips the queries beside a feed
+# Rows, stores and load times are cached in bench/out/archive/NAME: remove a system's folder there to load it again.
 set -euo pipefail
+folder=${1:+$(realpath "$1")}
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-jar=${JAR:-$PWD/target/mesohub.jar}
-data=${DATA:-decade} scale=${SCALE:-1} peers=${PEERS-duckdb clickhouse}
+export MESOHUB_JAR=${JAR:-$PWD/target/mesohub.jar}
+data=${DATA:-inmet} scale=${SCALE:-1} peers=${PEERS-duckdb clickhouse}
+name=$data${folder:+-$(basename "$folder")}-x$scale
 packages=$PWD/bench/out/archive/packages
-work=$PWD/bench/out/archive/$data-x$scale
-[ -n "$peers" ] || work+=-alone
-export RUNS=${RUNS:-7} WARMUP=${WARMUP:-3} SCALE=$scale
+work=$PWD/bench/out/archive/$name
+export RUNS=${RUNS:-5} WARMUP=${WARMUP:-2} QUESTIONS=${QUESTIONS:-36} SEED=${SEED:-1} XDG_CACHE_HOME=$work/cache
+IDLE_SECONDS=20
 
-# Larger data sets are generated in parts, which bounds the disk space of the text files.
+# Larger data sets are made in parts, which bounds the disk space of the text files.
+parts=$scale options=()
 case $data-$scale in
-  decade-1) parts=1 days=3650 shape=(--stations 120 --networks 1 --interval 60) ;;
-  decade-10) parts=10 days=365 shape=(--stations 120 --networks 1 --interval 5) ;;
-  month-1) parts=1 days=30 shape=() ;;
-  month-10) parts=10 days=30 shape=() ;;
-  *) echo "archive.sh: DATA=$data SCALE=$scale: DATA is decade or month, and SCALE is 1 or 10" >&2 && exit 2 ;;
+  inmet-1 | inmet-10) options=(--network INMET) ;;
+  decade-1) days=3650 shape=(--stations 120 --networks 1 --interval 60) ;;
+  decade-10) days=365 shape=(--stations 120 --networks 1 --interval 5) ;;
+  month-1 | month-10) days=30 shape=() ;;
+  *) echo "archive.sh: DATA=$data SCALE=$scale: DATA is inmet, decade or month, and SCALE is 1 or 10" >&2 && exit 2 ;;
 esac
 
-mesohub() { java -Xmx1g -jar "$jar" "$@"; }
-now() { date +%s%3N; }
+mesohub() { MESOHUB_JAVA=-Xmx1g deploy/mesohub "$@"; }
+measure() { node bench/archive/measure.mjs "$1" "$2" "$data" "$work" "$packages"; }
+
+# Runs a command, and writes its duration in milliseconds to a file.
+timed() { # file, command
+  local start file=$1
+  shift
+  start=$(date +%s%3N)
+  "$@"
+  echo $(($(date +%s%3N) - start)) >"$file"
+}
 
 server=''
 start_node() { # folder
-  local port
-  port=$(java bench/FreePort.java)
-  export MESOHUB_NODE=127.0.0.1:$port
-  mkdir -p "$1"
   printf 'data: "%s"\nlisten: %s\n' "$1/data" "$MESOHUB_NODE" >"$1/node.yaml"
-  java -Xmx"${HEAP:-2g}" -jar "$jar" serve --config "$1/node.yaml" >"$1/node.log" 2>&1 &
+  java -Xmx"${HEAP:-2g}" -jar "$MESOHUB_JAR" serve --config "$1/node.yaml" >"$1/node.log" 2>&1 &
   server=$!
   until curl -fso /dev/null "http://$MESOHUB_NODE/health/ready"; do
     kill -0 "$server" 2>/dev/null || { echo "archive.sh: the node did not start; see $1/node.log" >&2 && exit 1; }
@@ -52,85 +64,89 @@ install_package() { # name version
     echo "archive.sh: $1@$2 could not be installed; its column stays empty" >&2
 }
 
-# Maintenance starts after 30 idle seconds and can take minutes. It is over when a minute passes without progress.
-await_maintenance() {
-  local before=none counters=''
-  until [ "$counters" = "$before" ]; do
-    before=$counters
-    sleep 60
-    counters=$(curl -fs "http://$MESOHUB_NODE/metrics" | grep -E '^mesohub_maintenance_(compacted_days|collected_chunks)_total')
-  done
+# Lists the single files, separated by NUL: INMET's by station and year, generated ones by day.
+list_files() {
+  if [ "$data" = inmet ]; then
+    find -L "${folder:-$work/files}" -type f -iname '*.csv' -printf '%f\t%p\0' | LC_ALL=C sort -z | cut -z -f2
+  else
+    find "$work/files" -type f -print0 | sort -z
+  fi
 }
 
-# Puts the daily files, and converts them to the CSV files that the other systems load.
-load_files() {
-  local part start millis=0
-  rm -rf "$work/mesohub" "$work/csv" "$work/files"
-  mkdir -p "$work/csv"
-  start_node "$work/mesohub"
-  for ((part = 0; part < parts; part++)); do
-    mesohub generate -q "${shape[@]}" --days "$days" --from "$(date -u -d "2010-01-01 + $((part * days)) days" +%F)" --daily -o "$work/files"
-    start=$(now)
-    mesohub put -q "$work/files"/* >/dev/null
-    millis=$((millis + $(now) - start))
-    if [ -n "$peers" ] || [ "$parts" = 1 ]; then
-      find "$work/files" -type f -print0 | sort -z | xargs -0 cat | awk -f bench/archive/csv.awk >"$work/csv/$part.csv"
-      [ "$parts" = 1 ] || gzip -1 "$work/csv/$part.csv"
-    elif [ "$part" = 0 ]; then # only for the name of a station
-      head -n 100 "$work/files"/20100101* | awk -f bench/archive/csv.awk >"$work/csv/0.csv"
-    fi
-    rm -r "$work/files"
-  done
-  await_maintenance
-  stop_node
-  echo "$millis" >"$work/mesohub/files.ms"
+# Makes the single files of a part, and converts them to the CSV file that all systems load.
+make_part() { # number
+  local csv=$work/csv.tmp/$1.csv
+  if [ "$data" != inmet ]; then
+    rm -rf "$work/files"
+    mesohub generate -q "${shape[@]}" --days "$days" --from "$(date -u -d "2010-01-01 + $(($1 * days)) days" +%F)" --daily -o "$work/files"
+    list_files | xargs -0 cat | awk -f bench/archive/csv.awk >"$csv"
+  elif [ "$1" = 0 ]; then
+    [ -n "$folder" ] || { mkdir -p "$work/files" && tar -xJf "${MESOHUB_SHARED_DATA:-../shared/data}"/inmet/*.tar.xz -C "$work/files"; }
+    list_files | xargs -0 cat | LC_ALL=C awk -f bench/archive/inmet.awk >"$csv"
+  else # the same values under other station ids
+    LC_ALL=C sed "2,\$s/^/X$1/" "$work/csv.tmp/0.csv" >"$csv"
+  fi
 }
 
-time_put() { # name, files
-  local start name=$1
-  shift
-  rm -rf "$work/scratch"
-  start_node "$work/scratch"
-  start=$(now)
-  mesohub put -q --strict --timeout 30m "$@" >/dev/null
-  echo $(($(now) - start)) >"$work/mesohub/$name.ms"
-  stop_node
-  rm -r "$work/scratch"
+await_preparation() {
+  sleep 1 # the metrics are cached for that long
+  while curl -fs "http://$MESOHUB_NODE/metrics" | grep '^mesohub_tiles_pending[^ ]* [1-9]' >/dev/null; do sleep 0.5; done
 }
 
 load_csv() {
-  time_put load "$work/csv"/*
-  [ "$data-$scale" = decade-1 ] || return 0
-  mkdir -p "$work/stations"
-  awk -F, -v folder="$work/stations" 'NR == 1 { header = $0; next }
-    { file = folder "/" $1 ".csv"; if (!seen[$1]++) print header >file; print >file }' "$work/csv/0.csv"
-  time_put stations "$work/stations"/*
-  rm -r "$work/stations"
+  rm -rf "$work/mesohub" && mkdir "$work/mesohub"
+  start_node "$work/mesohub"
+  timed "$work/mesohub/load.ms" mesohub put -q --timeout 60m "${options[@]}" "$work/csv"/* >/dev/null
+  timed "$work/mesohub/prepared.ms" await_preparation
+  measure facts mesohub
+  curl -fs -H 'content-type: application/json' -d '{}' "http://$MESOHUB_NODE/mesohub.v1.ObservationService/Status" >"$work/mesohub/status.json"
+  stop_node
 }
 
-idle_heap_kib() {
-  sleep 75 # caches expire after a minute
-  jcmd "$server" GC.run >/dev/null
-  jcmd "$server" GC.heap_info | sed -n 's/.*heap .*used \([0-9]*\)K.*/\1/p'
+load_files() {
+  local files
+  mapfile -d '' files < <(list_files)
+  rm -rf "$work/scratch" && mkdir "$work/scratch"
+  start_node "$work/scratch"
+  timed "$work/files.ms" mesohub put -q "${options[@]}" "${files[@]}" >/dev/null
+  stop_node
 }
 
-[ -f "$jar" ] || mvn -q -Pfast package -DskipTests
+# The median of five runs, after one that creates the launcher's class archive.
+time_latest() {
+  local run station
+  station=$(node -p "require('$work/facts.json').lasting[0]")
+  for run in 0 1 2 3 4 5; do
+    timed "$work/results/latest-$run.ms" deploy/mesohub latest -q -s "$station" >/dev/null
+  done
+  sort -n "$work/results"/latest-[1-5].ms | sed -n 3p >"$work/results/latest.ms"
+}
+
+[ -f "$MESOHUB_JAR" ] || mvn -q -Pfast package -DskipTests
+MESOHUB_NODE=127.0.0.1:$(java bench/FreePort.java)
+export MESOHUB_NODE
 install_package @duckdb/node-api 2.0.0-r.1
 install_package chdb 3.4.0
-[ -f "$work/mesohub/files.ms" ] || load_files
-if [ "${CSV_LOAD:-$((scale == 1))}" = 1 ] && [ ! -f "$work/mesohub/load.ms" ]; then
-  load_csv
+if [ ! -d "$work/csv" ]; then
+  mkdir -p "$work/csv.tmp"
+  for ((part = 0; part < parts; part++)); do make_part "$part"; done
+  mv "$work/csv.tmp" "$work/csv"
 fi
+[ "${FILES:-$((scale == 1))}" = 0 ] || [ -f "$work/files.ms" ] || load_files
+[ -s "$work/mesohub/status.json" ] || load_csv
 
-rm -rf "$work/results" "$work/mesohub/data/tiles"
+rm -rf "$work/results" "$work/scratch"
 for system in $peers; do
-  [ -f "$work/$system/load.ms" ] || node bench/archive/measure.mjs load "$system" "$data" "$work" "$packages"
-  node bench/archive/measure.mjs query "$system" "$data" "$work" "$packages"
+  [ -f "$work/$system/load.ms" ] || measure load "$system"
+  measure query "$system"
 done
-started=$(now)
-start_node "$work/mesohub"
-echo $(($(now) - started)) >"$work/mesohub/start.ms"
-node bench/archive/measure.mjs query mesohub "$data" "$work" "$packages"
-idle_heap_kib >"$work/mesohub/heap.kib"
+mkdir -p "$work/results"
+cp -a "$work/mesohub" "$work/scratch" # the feed changes the store
+timed "$work/results/start.ms" start_node "$work/scratch"
+sleep "$IDLE_SECONDS"
+measure query mesohub
+time_latest
+[ "${LIVE:-1}" = 0 ] || measure live mesohub
 stop_node
-node bench/archive/report.mjs "$data" "$work" | tee "bench/out/archive-$data-x$scale.md"
+rm -r "$work/scratch"
+node bench/archive/report.mjs "$data" "$work" | tee "bench/out/archive-$name.md"

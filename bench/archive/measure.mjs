@@ -1,93 +1,136 @@
-// Loads one system of bench/archive.sh, or times its queries and keeps their answers in WORK/results.
-// node bench/archive/measure.mjs load|query SYSTEM DATA WORK PACKAGES
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+// One step of bench/archive.sh for one system. Times and responses go to WORK/results.
+// node bench/archive/measure.mjs facts|load|query|live SYSTEM DATA WORK PACKAGES
+import { mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
+import { dataSet, facts, schema } from "./data.mjs";
+import { feed } from "./feed.mjs";
 import { queries } from "./queries.mjs";
 import { SYSTEMS, Unavailable } from "./systems.mjs";
 
-/** @typedef {{cold: number, settled: number, early: number, warm: number} | {error: string}} Timing in milliseconds */
-/** @typedef {{version: string, bytes?: number, load: number, timings: (Timing | null)[]} | {unavailable: string}} Result */
+/** @typedef {{first: number, warm: number} | {error: string}} Timing in milliseconds */
+/** @typedef {{version: string, bytes?: number, load: number, timings: Timing[]} | {unavailable: string}} Result */
+/** @typedef {import("./systems.mjs").System} System */
+/** @typedef {import("./queries.mjs").Query} Query */
 
 const [action, name, data, work, packages] = process.argv.slice(2);
 const folder = join(work, name);
 const results = join(work, "results");
+const node = `http://${process.env.MESOHUB_NODE}`;
 
-/** Short queries are repeated for at least this long, during warm-up and again when they count. */
-const PHASE_MS = 1500;
+/** Short queries are repeated for at least this long: in the warm-up, and when they count. */
+const WARMUP_MS = 600;
+const TIMED_MS = 300;
 
-/** The JVM's JIT compiler takes most of a core for up to this long on a new query, so Mesohub is timed a second time afterwards. */
-const JIT_MS = 9000;
+const QUIET_SECONDS = 20;
+const LIVE_SECONDS = 60;
+
+const median = (/** @type {number[]} */ values) => values.sort((a, b) => a - b)[values.length >> 1];
+
+/** @param {() => Promise<unknown>} run */
+async function duration(run) {
+  const start = performance.now();
+  await run();
+  return performance.now() - start;
+}
 
 /**
- * The durations of at least some runs, ascending.
+ * The median duration of at least some runs and milliseconds.
  * @param {() => Promise<unknown>} run
  * @param {number} count
+ * @param {number} millis
  */
-async function repeat(run, count) {
+async function repeat(run, count, millis) {
   const durations = [];
-  for (const end = performance.now() + PHASE_MS; durations.length < count || performance.now() < end; ) {
-    const start = performance.now();
-    await run();
-    durations.push(performance.now() - start);
+  for (const end = performance.now() + millis; durations.length < count || performance.now() < end; ) {
+    durations.push(await duration(run));
   }
-  return durations.sort((a, b) => a - b);
+  return median(durations);
 }
 
 /**
- * @param {import("./systems.mjs").System} system
- * @param {import("./queries.mjs").Query} query
- * @param {string} answerFile
- * @returns {Promise<Timing>}
+ * Asks every question once; then warms up each, and then times each.
+ * @param {System} system
+ * @param {Query[]} list
  */
-async function time(system, query, answerFile) {
-  try {
-    const start = performance.now();
-    const answer = await system.run(query);
-    const cold = performance.now() - start;
-    const first = Buffer.from(answer());
-    writeFileSync(answerFile, first);
-    await system.settle?.();
-    const settled = performance.now() - start;
-    if (system.settle && !first.equals(Buffer.from((await system.run(query))()))) throw new Error("chunks and tiles give different answers");
-    await repeat(() => system.run(query), Number(process.env.WARMUP));
-    const median = async () => {
-      const durations = await repeat(() => system.run(query), Number(process.env.RUNS));
-      return durations[durations.length >> 1];
-    };
-    const early = await median();
-    const compiled = start + settled + JIT_MS;
-    if (name !== "mesohub" || performance.now() >= compiled) return { cold, settled, early, warm: early };
-    while (performance.now() < compiled) await system.run(query);
-    return { cold, settled, early, warm: await median() };
-  } catch (error) {
-    return { error: String(error instanceof Error ? error.message : error).split("\n")[0] };
+async function time(system, list) {
+  /** @type {Timing[]} */
+  const timings = [];
+  for (const [index, query] of list.entries()) {
+    try {
+      const start = performance.now();
+      const response = await system.run(query);
+      timings.push({ first: performance.now() - start, warm: NaN });
+      writeFileSync(join(results, `${name}-${index}.csv`), response());
+    } catch (error) {
+      timings.push({ error: String(error instanceof Error ? error.message : error).split("\n")[0] });
+    }
   }
+  for (const [count, millis] of [
+    [Number(process.env.WARMUP), WARMUP_MS],
+    [Number(process.env.RUNS), TIMED_MS],
+  ]) {
+    for (const [index, timing] of timings.entries()) {
+      if ("first" in timing) timing.warm = await repeat(() => system.run(list[index]), count, millis);
+    }
+  }
+  return timings;
 }
 
-/** @param {Result} result */
-function save(result) {
-  writeFileSync(join(results, `${name}.json`), JSON.stringify(result));
+/**
+ * The median duration of each question when they take turns for some time.
+ * @param {System} system
+ * @param {Query[]} list
+ * @param {number} seconds
+ */
+async function cycle(system, list, seconds) {
+  const durations = list.map(() => /** @type {number[]} */ ([]));
+  for (const end = performance.now() + 1000 * seconds; performance.now() < end; ) {
+    for (const [index, query] of list.entries()) durations[index].push(await duration(() => system.run(query)));
+  }
+  return durations.map(median);
 }
+
+/**
+ * @param {string} file
+ * @param {unknown} value
+ */
+const save = (file, value) => writeFileSync(file, JSON.stringify(value));
+
+/** @type {Record<string, (system: System) => Promise<void>>} */
+const ACTIONS = {
+  facts: async () => save(join(work, "facts.json"), await facts(node)),
+  async load(system) {
+    const millis = await duration(async () => system.load?.(join(work, "csv", "*"), schema(data)));
+    writeFileSync(join(folder, "load.ms"), String(Math.round(millis)));
+    if (system.writeParquet) {
+      const file = join(work, "rows.parquet");
+      await system.writeParquet(file);
+      writeFileSync(join(work, "parquet.bytes"), String(statSync(file).size));
+      rmSync(file);
+    }
+  },
+  async query(system) {
+    const timings = await time(system, queries(dataSet(data, work)));
+    save(join(results, `${name}.json`), { version: system.version, bytes: system.bytes?.(), load: loadavg()[0], timings });
+  },
+  async live(system) {
+    const set = dataSet(data, work);
+    const list = queries(set).filter((query) => !query.generated);
+    const quiet = await cycle(system, list, QUIET_SECONDS);
+    const [live] = await Promise.all([cycle(system, list, LIVE_SECONDS), feed(node, set, LIVE_SECONDS)]);
+    save(join(results, "live.json"), live.map((millis, index) => millis / quiet[index]));
+  },
+};
 
 if (action === "load") rmSync(folder, { recursive: true, force: true });
 mkdirSync(folder, { recursive: true });
 mkdirSync(results, { recursive: true });
 try {
   const system = await SYSTEMS[name](folder, packages);
-  if (action === "load") {
-    const start = performance.now();
-    await system.load?.(join(work, "csv", "*"));
-    writeFileSync(join(folder, "load.ms"), String(Math.round(performance.now() - start)));
-  } else {
-    const timings = [];
-    for (const [index, query] of (await queries(data, work)).entries()) {
-      timings.push(query.sql || name === "mesohub" ? await time(system, query, join(results, `${name}-${index}.csv`)) : null);
-    }
-    save({ version: system.version, bytes: system.bytes, load: loadavg()[0], timings });
-  }
+  await ACTIONS[action](system);
   system.close();
 } catch (error) {
   if (!(error instanceof Unavailable)) throw error;
-  save({ unavailable: error.message });
+  save(join(results, `${name}.json`), { unavailable: error.message });
 }

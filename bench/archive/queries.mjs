@@ -1,121 +1,97 @@
-// The queries of bench/archive.sh. All systems return the columns in the same order: the keys, then the values.
-import { createReadStream, readdirSync } from "node:fs";
-import { join } from "node:path";
-import { createInterface } from "node:readline";
-import { createGunzip } from "node:zlib";
+// The questions of bench/archive.sh: a fixed list, and as many random ones as QUESTIONS says, from SEED.
+import { DAY_MS } from "./data.mjs";
+import { KINDS } from "./kinds.mjs";
+
+/** @typedef {import("./kinds.mjs").Request & {name: string, single: boolean, generated: boolean}} Query */
+/** @typedef {import("./kinds.mjs").Subject} Subject */
+
+/** Kinds whose results have a row for each stored one, and which are therefore asked of few rows. */
+const ROW_KINDS = ["rows", "all variables", "/v2 time series"];
+
+/** Most days of all stations, or days times stations, that such a question covers. */
+const ROW_DAYS_MAX = 12_000;
 
 /**
- * @typedef {object} Query
- * @property {string} name
- * @property {string} url Mesohub's path and query
- * @property {(bucket: (unit: string) => string) => string} [sql] the other systems' query, given their expression for a truncated time;
- *   a unit with a slash is a zone, and gives the local date
- * @property {number} keys number of leading columns that identify a row
- * @property {((stored: number) => number)[]} values conversion of each further column from the stored unit to Mesohub's
- * @property {number} target highest ratio to the faster peer; without `sql`, milliseconds or the ratio to `baseline`
- * @property {number} [baseline] index of another of Mesohub's queries
- * @property {string[]} [columns] the keys and values among Mesohub's columns, if its answer has a heading
+ * @param {string} name
+ * @param {string} kind
+ * @param {Subject} subject
+ * @param {boolean} generated
+ * @returns {Query}
  */
+const query = (name, kind, subject, generated) => ({ name, single: subject.stations.length === 1, generated, ...KINDS[kind](subject) });
 
-const celsius = (/** @type {number} */ fahrenheit) => (fahrenheit - 32) / 1.8;
-const metresPerSecond = (/** @type {number} */ knots) => (knots * 1852) / 3600;
-const table = (/** @type {string} */ query) => `/erddap/tabledap/observations.csv0?${encodeURI(query)}`;
-
-/**
- * The station of the first row.
- * @param {string} work
- */
-async function firstStation(work) {
-  const name = readdirSync(join(work, "csv")).sort()[0];
-  const file = createReadStream(join(work, "csv", name));
-  for await (const line of createInterface({ input: name.endsWith(".gz") ? file.pipe(createGunzip()) : file })) {
-    if (!line.startsWith("station,")) {
-      file.destroy();
-      return line.split(",")[0];
-    }
-  }
-  throw new Error(`${name} has no rows`);
-}
-
-/**
- * @param {string} data decade or month
- * @param {string} work
- * @returns {Promise<Query[]>}
- */
-export async function queries(data, work) {
-  const station = await firstStation(work);
-  const period = data === "decade" ? "month" : "day";
-  const day = data === "decade" ? "2015-06-15" : "2010-01-15";
-  // 30 days at five-minute intervals have as many rows as 360 hourly ones.
-  const end = data === "decade" && process.env.SCALE === "1" ? "2010-12-27" : "2010-01-31";
-  return [
-    {
-      name: "one station, two variables, all time",
-      url: table(`time,air_temperature,wind_speed&station="${station}"`),
-      sql: () => `SELECT time, TMPF, SKNT FROM obs WHERE station = '${station}' ORDER BY time`,
-      keys: 1,
-      values: [celsius, metresPerSecond],
-      target: 1.5,
-    },
-    {
-      name: "daily means of one station",
-      url: table(`time,air_temperature&station="${station}"&orderByMean("time/1day")`),
-      sql: (bucket) => `SELECT ${bucket("day")} AS t, avg(TMPF) FROM obs WHERE station = '${station}' GROUP BY t ORDER BY t`,
-      keys: 1,
-      values: [celsius],
-      target: 1.5,
-    },
-    {
-      name: `means of all stations by ${period}`,
-      url: table(`station,time,air_temperature&orderByMean("station,time/1${period}")`),
-      sql: (bucket) => `SELECT station, ${bucket(period)} AS t, avg(TMPF) FROM obs GROUP BY station, t ORDER BY station, t`,
-      keys: 2,
-      values: [celsius],
-      target: 1,
-    },
-    {
-      name: "highest temperature of each station",
-      url: table(`station,air_temperature&orderByMax("station,air_temperature")`),
-      sql: () => "SELECT station, max(TMPF) FROM obs WHERE TMPF IS NOT NULL GROUP BY station ORDER BY station",
-      keys: 1,
-      values: [celsius],
-      target: 1,
-    },
-    {
-      name: "TMPF > 95",
-      url: table("station,time,air_temperature&air_temperature>35"),
-      sql: () => "SELECT station, time, TMPF FROM obs WHERE TMPF > 95",
-      keys: 2,
-      values: [celsius],
-      target: 2,
-    },
-    {
-      name: "one hour of all stations",
-      url: table(`station,time,air_temperature,wind_speed&time>=${day}T12:00:00Z&time<${day}T13:00:00Z`),
-      sql: () => `SELECT station, time, TMPF, SKNT FROM obs WHERE time >= '${day} 12:00:00' AND time < '${day} 13:00:00'`,
-      keys: 2,
-      values: [celsius, metresPerSecond],
-      target: 0.5,
-    },
-    {
-      name: "one station, the same rows at both scales",
-      url: table(`time,air_temperature,wind_speed&station="${station}"&time<${end}T00:00:00Z`),
-      sql: () => `SELECT time, TMPF, SKNT FROM obs WHERE station = '${station}' AND time < '${end} 00:00:00' ORDER BY time`,
-      keys: 1,
-      values: [celsius, metresPerSecond],
-      target: 1.5,
-    },
-    { name: "`/v2/stations/latest`, one station", url: `/v2/stations/latest?stid=${station}`, keys: 0, values: [], target: 5 },
-    {
-      name: "daily extremes of one station in local time",
-      url: `/stats.csv?station=${station}&var=TMPF&stat=min,max&zone=America/Denver&units=metric`,
-      sql: (bucket) => `SELECT ${bucket("America/Denver")} AS t, min(TMPF), max(TMPF) FROM obs
-        WHERE station = '${station}' AND TMPF BETWEEN -139 AND 140 GROUP BY t ORDER BY t`,
-      columns: ["period", "min", "max"],
-      keys: 1,
-      values: [celsius, celsius],
-      target: 1.5,
-    },
-    { name: `precipitation of all stations by ${period}`, url: `/stats.csv?var=precipitation&every=${period}`, keys: 0, values: [], target: 2, baseline: 2 },
+/** @param {import("./data.mjs").Data} data */
+function listed(data) {
+  const [temperature, wind] = data.variables;
+  const days = (data.to - data.from) / DAY_MS;
+  const every = days > 366 ? "month" : "day";
+  const last = (/** @type {number} */ count) => (count < days ? { from: data.to - count * DAY_MS, to: data.to } : {});
+  const one = (/** @type {number} */ index) => ({ stations: [data.lasting[index % data.lasting.length]] });
+  const noon = data.from + Math.floor(days / 2) * DAY_MS + DAY_MS / 2;
+  /** @type {[string, string, Partial<Subject>][]} */
+  const list = [
+    ["one station, two variables", "rows", one(0)],
+    ["one station, all variables", "all variables", one(1)],
+    ["a year of one station, all variables", "all variables", { ...one(2), ...last(365) }],
+    ["ten stations by a regular expression, three years", "rows", { stations: data.lasting.slice(-10), byPattern: true, ...last(1095) }],
+    ["daily means of one station", "means", { ...one(3), every: "day" }],
+    ["monthly percentiles of one station", "percentiles", { ...one(4), every: "month" }],
+    ["daily extremes of one station in local time", "daily extremes in local time", one(5)],
+    ["`/v2` time series of one station, a year", "/v2 time series", { ...one(6), ...last(365) }],
+    ["`/v2` latest value of one station", "/v2 latest", one(7)],
+    [`means of all stations by ${every}`, "means", {}],
+    ["monthly normals of all stations", "monthly normals", {}],
+    ["days above a threshold, by station and year", "days above a threshold", { every: "year" }],
+    ["wind roses of all stations", "wind roses", {}],
+    ["daily mean over all stations", "mean over stations", { every: "day" }],
+    ["the ten highest wind speeds", "ten highest", { a: wind }],
+    ["highest temperature of each station", "maximum of each station", {}],
+    ["rows above a threshold", "rows above a threshold", {}],
+    ["one hour of all stations", "rows", { from: noon, to: noon + DAY_MS / 24 }],
+    [`rain of all stations by ${every}`, "rain", {}],
   ];
+  return list.map(([name, kind, subject]) => query(name, kind, { data, stations: [], a: temperature, b: wind, every, ...subject }, false));
 }
+
+/**
+ * A generator of integers below a bound (Lehmer's).
+ * @param {number} seed
+ */
+export function random(seed) {
+  let state = (Math.abs(seed) % 2_147_483_646) + 1;
+  const next = (/** @type {number} */ bound) => {
+    state = (state * 48_271) % 2_147_483_647;
+    return Math.floor((state / 2_147_483_647) * bound);
+  };
+  next(1);
+  return next;
+}
+
+/**
+ * The kinds take turns; stations, range, variables and period are random.
+ * @param {import("./data.mjs").Data} data
+ * @param {number} count
+ * @param {number} seed
+ */
+function generated(data, count, seed) {
+  const below = random(seed);
+  const pick = /** @type {<T>(list: T[]) => T} */ ((list) => list[below(list.length)]);
+  const kinds = Object.keys(KINDS);
+  const total = (data.to - data.from) / DAY_MS;
+  return Array.from({ length: count }, (_, index) => {
+    const kind = kinds[index % kinds.length];
+    const stations = [...new Set(Array.from({ length: pick([0, 0, 1, 1, 5, 20]) }, () => pick(data.lasting)))];
+    const rowDays = ROW_KINDS.includes(kind) ? Math.ceil(ROW_DAYS_MAX / (stations.length || data.all.length)) : total;
+    const days = Math.min(pick([7, 31, 92, 365, 1095, total, total]), total, rowDays);
+    const from = data.from + below(total - days + 1) * DAY_MS;
+    const range = days === total ? {} : { from, to: from + days * DAY_MS };
+    const a = pick(data.variables);
+    const b = pick(data.variables.filter((other) => other !== a));
+    const every = pick(stations.length === 0 && days > 366 ? ["month", "year"] : ["day", "month", "year"]);
+    const name = `${kind}: ${a.name}, ${stations.length || "all"} station${stations.length === 1 ? "" : "s"}, ${days} days`;
+    return query(name, kind, { data, stations, ...range, a, b, every }, true);
+  });
+}
+
+/** @param {import("./data.mjs").Data} data */
+export const queries = (data) => [...listed(data), ...generated(data, Number(process.env.QUESTIONS), Number(process.env.SEED))];

@@ -3,19 +3,32 @@ import { readFileSync } from "node:fs";
 import { get } from "node:http";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { setTimeout } from "node:timers/promises";
 
 /**
  * @typedef {object} System
  * @property {string} version
- * @property {number} [bytes] size of the table, where the folder also holds files that await removal
- * @property {(files: string) => Promise<void>} [load] stores the CSV files that match a pattern
+ * @property {() => number} [bytes] size of the table, where the folder also holds files that await removal
+ * @property {(files: string, schema: import("./data.mjs").Schema) => Promise<void>} [load] stores the CSV files that match a pattern
  * @property {(query: import("./queries.mjs").Query) => Promise<() => Buffer | string>} run computes all CSV; the result fetches it
- * @property {() => Promise<void>} [settle] waits for the background work that a query has started
+ * @property {(file: string) => Promise<void>} [writeParquet] copies the table, with zstd
  * @property {() => void} close
  */
 
-const VALUES = ["SLAT", "SLON", "SELV", "TMPF", "SKNT", "DRCT", "GUST", "PMSL", "ALTI", "DWPF", "RELH", "WTHR", "P24I"];
+/** @type {import("./kinds.mjs").Dialect} */
+const DUCKDB = {
+  bucket: (unit, time = "time") => `date_trunc('${unit}', ${time})`,
+  localDate: (zone) => `timezone('${zone}', timezone('UTC', time))::DATE`,
+  quantile: (column, fraction) => `quantile_cont(${column}::DOUBLE, ${fraction})`,
+  matches: (pattern) => `regexp_full_match(station, '${pattern}')`,
+};
+
+/** @type {import("./kinds.mjs").Dialect} */
+const CLICKHOUSE = {
+  bucket: (unit, time = "time") => `toDateTime(date_trunc('${unit}', ${time}), 'UTC')`,
+  localDate: (zone) => `toDate(time, '${zone}')`,
+  quantile: (column, fraction) => `quantileExactInclusive(${fraction})(toFloat64(${column}))`,
+  matches: (pattern) => `match(station, '^(${pattern})$')`,
+};
 
 /** A package that is missing, or does not load on this machine. */
 export class Unavailable extends Error {}
@@ -51,10 +64,6 @@ export const SYSTEMS = {
             });
           }).on("error", reject);
         }),
-      async settle() {
-        const metrics = async () => (await fetch(`http://${process.env.MESOHUB_NODE}/metrics`)).text();
-        while (/^mesohub_tiles_pending\S* [1-9]/m.test(await metrics())) await setTimeout(100);
-      },
       close() {},
     };
   },
@@ -67,15 +76,17 @@ export const SYSTEMS = {
     const answer = join(folder, "..", "results", "duckdb.csv");
     return {
       version: api.version().replace(/^v/, ""),
-      async load(files) {
-        const columns = VALUES.map((name) => `${name}: 'DECIMAL(9,2)'`).join(", ");
+      async load(files, { labels, values, scale }) {
+        const columns = [...labels.map((name) => `${name}: 'VARCHAR'`), ...values.map((name) => `${name}: 'DECIMAL(9,${scale})'`)];
         await connection.run(`CREATE TABLE obs AS SELECT * FROM read_csv('${files}', header = true, auto_detect = false,
-          columns = {station: 'VARCHAR', time: 'TIMESTAMP', network: 'VARCHAR', ${columns}}) ORDER BY station, time`);
+          columns = {station: 'VARCHAR', time: 'TIMESTAMP', ${columns}}) ORDER BY station, time`);
         await connection.run("CHECKPOINT");
       },
+      async writeParquet(file) {
+        await connection.run(`COPY obs TO '${file}' (FORMAT parquet, COMPRESSION zstd)`);
+      },
       async run(query) {
-        const sql = query.sql?.((unit) => (unit.includes("/") ? `timezone('${unit}', timezone('UTC', time))::DATE` : `date_trunc('${unit}', time)`));
-        await connection.run(`COPY (${sql}) TO '${answer}' (HEADER false)`);
+        await connection.run(`COPY (${query.sql(DUCKDB)}) TO '${answer}' (HEADER false)`);
         return () => readFileSync(answer);
       },
       close() {
@@ -91,18 +102,22 @@ export const SYSTEMS = {
     session.query("USE bench");
     return {
       version: session.query("SELECT version()", "TSV").trim(),
-      bytes: Number(session.query("SELECT sum(bytes_on_disk) FROM system.parts WHERE active AND table = 'obs'", "TSV")),
-      async load(files) {
-        const columns = `station LowCardinality(String), time DateTime('UTC') CODEC(DoubleDelta, ZSTD), network LowCardinality(String),
-          ${VALUES.map((name) => `${name} Nullable(Decimal(9, 2)) CODEC(ZSTD)`).join(", ")}`;
-        session.query(`CREATE TABLE obs (${columns}) ENGINE = MergeTree ORDER BY (station, time)`);
-        session.query(`INSERT INTO obs SELECT * FROM file('${files}', CSVWithNames) SETTINGS date_time_input_format = 'best_effort'`);
+      bytes: () => Number(session.query("SELECT sum(bytes_on_disk) FROM system.parts WHERE active AND table = 'obs'", "TSV")),
+      async load(files, { labels, values, scale }) {
+        const columns = [
+          ["station LowCardinality(String)"],
+          ["time DateTime('UTC')", "CODEC(DoubleDelta, ZSTD)"],
+          ...labels.map((name) => [`${name} LowCardinality(String)`]),
+          ...values.map((name) => [`${name} Nullable(Decimal(9, ${scale}))`, "CODEC(ZSTD)"]),
+        ];
+        session.query(`CREATE TABLE obs (${columns.map((parts) => parts.join(" "))}) ENGINE = MergeTree ORDER BY (station, time)`);
+        session.query(`INSERT INTO obs SELECT * FROM file('${files}', CSV, $$${columns.map(([column]) => column)}$$)
+          SETTINGS date_time_input_format = 'best_effort', input_format_csv_skip_first_lines = 1`);
         session.query("OPTIMIZE TABLE obs FINAL");
       },
       async run(query) {
         // The condition cache would remember which granules matched in the run before.
-        const sql = query.sql?.((unit) => (unit.includes("/") ? `toDate(time, '${unit}')` : `toDateTime(date_trunc('${unit}', time), 'UTC')`));
-        const text = session.query(`${sql} SETTINGS use_query_condition_cache = 0`, "CSV");
+        const text = session.query(`${query.sql(CLICKHOUSE)} SETTINGS use_query_condition_cache = 0`, "CSV");
         return () => text;
       },
       close: () => session.close(),

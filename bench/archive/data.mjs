@@ -1,0 +1,99 @@
+// The data sets of bench/archive.sh: their columns, and the stations and days that were loaded.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+
+/**
+ * @typedef {object} Variable
+ * @property {string} name Mesohub's
+ * @property {string} column the peers'
+ * @property {string} synoptic the Mesonet API's
+ * @property {(stored: number) => number} metric converts a stored value to Mesohub's unit
+ * @property {[number, number]} high a value that few exceed, in Mesohub's unit and in the stored one
+ */
+
+/**
+ * @typedef {object} Facts
+ * @property {string} network
+ * @property {string[]} all the stations
+ * @property {string[]} lasting those that report from the first to the last tenth of the time
+ * @property {number} from the first day, in milliseconds since 1970
+ * @property {number} to the end of the last day
+ */
+
+/**
+ * @typedef {object} Schema
+ * @property {string[]} labels the text columns after station and time
+ * @property {string[]} values the numeric columns
+ * @property {number} scale their decimal places
+ * @property {Variable[]} variables temperature and wind speed first
+ * @property {string} direction the column of the wind's
+ * @property {string} [rain] the column of hourly amounts; totals of other kinds of reports have no simple SQL
+ * @property {string} heading of the temperature in a CSV file
+ */
+
+/** @typedef {Schema & Facts} Data */
+
+const same = (/** @type {number} */ value) => value;
+const celsius = (/** @type {number} */ fahrenheit) => (fahrenheit - 32) / 1.8;
+const metresPerSecond = (/** @type {number} */ knots) => (knots * 1852) / 3600;
+
+/** @type {Schema} */
+const GENERATED = {
+  labels: ["network"],
+  values: ["SLAT", "SLON", "SELV", "TMPF", "SKNT", "DRCT", "GUST", "PMSL", "ALTI", "DWPF", "RELH", "WTHR", "P24I"],
+  scale: 2,
+  variables: [
+    { name: "air_temperature", column: "TMPF", synoptic: "air_temp", metric: celsius, high: [35, 95] },
+    { name: "wind_speed", column: "SKNT", synoptic: "wind_speed", metric: metresPerSecond, high: [9.26, 18] },
+    { name: "dew_point_temperature", column: "DWPF", synoptic: "dew_point_temperature", metric: celsius, high: [25, 77] },
+    { name: "relative_humidity", column: "RELH", synoptic: "relative_humidity", metric: same, high: [99, 99] },
+    { name: "wind_speed_of_gust", column: "GUST", synoptic: "wind_gust", metric: metresPerSecond, high: [13.89, 27] },
+  ],
+  direction: "DRCT",
+  heading: "TMPF",
+};
+
+/** @type {Schema} */
+const INMET = {
+  labels: [],
+  values: "rain p p_max p_min radiation t td t_max t_min td_max td_min rh_max rh_min rh direction gust speed".split(" "),
+  scale: 1,
+  variables: [
+    { name: "air_temperature", column: "t", synoptic: "air_temp", metric: same, high: [36, 36] },
+    { name: "wind_speed", column: "speed", synoptic: "wind_speed", metric: same, high: [9, 9] },
+    { name: "dew_point_temperature", column: "td", synoptic: "dew_point_temperature", metric: same, high: [26, 26] },
+    { name: "relative_humidity", column: "rh", synoptic: "relative_humidity", metric: same, high: [99, 99] },
+    { name: "wind_speed_of_gust", column: "gust", synoptic: "wind_gust", metric: same, high: [16, 16] },
+  ],
+  direction: "direction",
+  rain: "rain",
+  heading: "air_temperature[Cel]",
+};
+
+/** @param {string} name inmet, decade or month */
+export const schema = (name) => (name === "inmet" ? INMET : GENERATED);
+
+/**
+ * @param {string} name
+ * @param {string} work
+ * @returns {Data}
+ */
+export const dataSet = (name, work) => ({ ...schema(name), ...JSON.parse(readFileSync(join(work, "facts.json"), "utf8")) });
+
+export const DAY_MS = 86_400_000;
+
+/**
+ * Asks the loaded node.
+ * @param {string} node its base URL
+ * @returns {Promise<Facts>}
+ */
+export async function facts(node) {
+  /** @type {{STATION: {STID: string, MNET_SHORTNAME: string, PERIOD_OF_RECORD: {start: string, end: string}}[]}} */
+  const { STATION } = await (await fetch(`${node}/v2/stations/metadata`)).json();
+  const stations = STATION.map(({ STID, PERIOD_OF_RECORD: { start, end } }) => ({ id: STID, from: Date.parse(start), to: Date.parse(end) }));
+  const from = Math.floor(stations.reduce((first, one) => Math.min(first, one.from), Infinity) / DAY_MS) * DAY_MS;
+  const to = (Math.floor(stations.reduce((last, one) => Math.max(last, one.to), 0) / DAY_MS) + 1) * DAY_MS;
+  const tenth = (to - from) / 10;
+  const lasting = stations.filter((one) => one.from < from + tenth && one.to > to - tenth).map(({ id }) => id);
+  return { network: STATION[0].MNET_SHORTNAME, all: stations.map(({ id }) => id).sort(), lasting: lasting.sort(), from, to };
+}
