@@ -1,5 +1,7 @@
 package org.mesohub.cli;
 
+import org.mesohub.cli.client.ClientPreload;
+import java.util.Set;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -60,6 +62,9 @@ public final class Cli {
 
   static final Map<String, Function<Console, Object>> COMMANDS = commands();
 
+  /** Commands whose time is mostly start-up, and which connect through {@code connect} alone. */
+  private static final Set<String> SHORT_READS = Set.of("get", "latest", "stats", "status", "days", "stations");
+
   private Cli() {}
 
   private static Map<String, Function<Console, Object>> commands() {
@@ -105,6 +110,9 @@ public final class Cli {
     List<String> ordered = Arguments.commandFirst(args, COMMANDS.keySet());
     if (!ordered.get(0).equals("serve")) {
       QuietLogging.install();
+    }
+    if (SHORT_READS.contains(ordered.get(0))) {
+      ClientPreload.start();
     }
     return commandLine(ordered.get(0), console).execute(ordered.toArray(String[]::new));
   }

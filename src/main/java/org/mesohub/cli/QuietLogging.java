@@ -16,6 +16,8 @@ final class QuietLogging {
         "vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.JULLogDelegateFactory");
     // One node, one name: the resolver of the JDK does, and Netty's takes a while to load.
     System.setProperty("vertx.disableDnsResolver", "true");
+    // Netty would load the flight recorder to ask whether it is running.
+    System.setProperty("io.netty.jfr.enabled", "false");
     LogManager.getLogManager().reset();
     InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
   }

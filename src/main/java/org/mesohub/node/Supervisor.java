@@ -11,12 +11,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cluster.LogStop;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.host.BallastFile;
 import org.mesohub.host.SystemClock;
 import org.mesohub.node.warmup.JvmWarmup;
+import org.mesohub.node.warmup.ReadWarmup;
 import org.mesohub.placement.Room;
 import org.mesohub.store.DiskSpace;
 import org.slf4j.Logger;
@@ -62,9 +64,9 @@ public final class Supervisor {
     if (config.cluster().members() == null) {
       return Node.start(config).map(this::supervise);
     }
-    return start(
-        environment ->
-            Node.start(config, environment.withWarmUp(() -> JvmWarmup.begin(config.data()))));
+    Supplier<Future<?>> warmUp =
+        config.tuning().warmUp() ? () -> JvmWarmup.begin(config.data()) : Future::succeededFuture;
+    return start(environment -> Node.start(config, environment.withWarmUp(warmUp)));
   }
 
   /**
@@ -185,6 +187,9 @@ public final class Supervisor {
     }
     if (ballast == null) {
       ballast = BallastFile.in(config.data());
+      if (config.tuning().warmUp()) {
+        var unused = started.warmUpReads(ReadWarmup.Settings.DEFAULT);
+      }
     }
     watch(started);
     if (deferredReload != null) {

@@ -316,6 +316,10 @@ public final class NodeFixture implements AutoCloseable {
     start();
   }
 
+  Node node() {
+    return node;
+  }
+
   public int port() {
     return port;
   }

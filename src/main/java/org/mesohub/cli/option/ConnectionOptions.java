@@ -1,5 +1,6 @@
 package org.mesohub.cli.option;
 
+import org.mesohub.cli.client.ClientPreload;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,6 +58,7 @@ public final class ConnectionOptions {
    * @param connections to each node
    */
   public NodeClient connect(Console console, int connections) {
+    ClientPreload.await();
     String named = node != null ? node : variable(console, "MESOHUB_NODE");
     String address = named != null ? named : "127.0.0.1:8080";
     List<HostPort> nodes =

@@ -40,10 +40,11 @@ public final class ReadWarmup implements AutoCloseable {
    * @param rowsMin a smaller store is not warmed up
    * @param quiet the time without loads and clients' reads that precedes each request
    * @param budget the time of all requests after the first round
+   * @param timeout after which a request is cancelled, and not repeated
    */
-  public record Settings(int roundsMax, long rowsMin, Duration quiet, Duration budget) {
+  public record Settings(int roundsMax, long rowsMin, Duration quiet, Duration budget, Duration timeout) {
     public static final Settings DEFAULT =
-        new Settings(40, 100_000, Duration.ofSeconds(3), Duration.ofSeconds(11));
+        new Settings(40, 100_000, Duration.ofSeconds(3), Duration.ofSeconds(11), Duration.ofSeconds(4));
   }
 
   /** A loopback port that admits only the warm-up, and that the node's metrics do not count. */
@@ -93,7 +94,7 @@ public final class ReadWarmup implements AutoCloseable {
       awaitIdle(() -> rowsSeen >= settings.rowsMin);
       String token = UUID.randomUUID().toString();
       Port port = await(host.open.apply(token));
-      var client = new WarmupClient(host.vertx, port.number, token, host.alone);
+      var client = new WarmupClient(host.vertx, port.number, token, host.alone, settings.timeout);
       List<String> failed;
       try {
         failed = exercise(client);

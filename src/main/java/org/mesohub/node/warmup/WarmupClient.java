@@ -1,5 +1,6 @@
 package org.mesohub.node.warmup;
 
+import java.time.Duration;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -23,9 +24,6 @@ import org.mesohub.proto.v1.StatsRequest;
 
 /** Sends the requests of the read warm-up to a loopback port, and discards the responses. */
 final class WarmupClient {
-  /** A request that takes longer is cancelled. */
-  private static final long TIMEOUT_MS = 4_000;
-
   /** One round in this many uses the result cache. */
   private static final int CACHED_ROUNDS = 3;
 
@@ -34,11 +32,13 @@ final class WarmupClient {
   private final SocketAddress node;
   private final String token;
   private final BooleanSupplier alone;
+  private final long timeoutMillis;
 
   /**
    * @param alone whether the cluster has no peers; otherwise requests are limited to its own rows
    */
-  WarmupClient(Vertx vertx, int port, String token, BooleanSupplier alone) {
+  WarmupClient(Vertx vertx, int port, String token, BooleanSupplier alone, Duration timeout) {
+    this.timeoutMillis = timeout.toMillis();
     this.http = vertx.createHttpClient();
     this.grpc = GrpcClient.client(vertx);
     this.node = SocketAddress.inetSocketAddress(port, "127.0.0.1");
@@ -96,7 +96,7 @@ final class WarmupClient {
                           response.statusCode() == 200 || response.statusCode() == 404
                               ? body.apply(response)
                               : Future.<T>failedFuture("HTTP status " + response.statusCode()))
-                  .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                  .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
                   .onFailure(failure -> request.reset());
             });
   }
@@ -109,7 +109,7 @@ final class WarmupClient {
               return request
                   .send(message)
                   .compose(response -> response.handler(part -> {}).end())
-                  .timeout(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                  .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
                   .onFailure(failure -> request.cancel());
             });
   }
