@@ -1,7 +1,5 @@
 package org.mesohub.cli;
 
-import org.mesohub.cli.client.ClientPreload;
-import java.util.Set;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -10,6 +8,7 @@ import java.nio.file.InvalidPathException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.mesohub.cli.admin.AlertsCommand;
 import org.mesohub.cli.admin.CertCommand;
@@ -25,6 +24,7 @@ import org.mesohub.cli.backup.RepairCommand;
 import org.mesohub.cli.backup.RestoreCommand;
 import org.mesohub.cli.bench.BenchCommand;
 import org.mesohub.cli.client.CallException;
+import org.mesohub.cli.client.ClientPreload;
 import org.mesohub.cli.export.ExportCommand;
 import org.mesohub.cli.object.ObjectsCommand;
 import org.mesohub.cli.option.RefusesOptions;
@@ -63,7 +63,8 @@ public final class Cli {
   static final Map<String, Function<Console, Object>> COMMANDS = commands();
 
   /** Commands whose time is mostly start-up, and which connect through {@code connect} alone. */
-  private static final Set<String> SHORT_READS = Set.of("get", "latest", "stats", "status", "days", "stations");
+  private static final Set<String> SHORT_READS =
+      Set.of("get", "latest", "stats", "status", "days", "stations");
 
   private Cli() {}
 

@@ -3,23 +3,23 @@ package org.mesohub.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.mesohub.cli.Console;
-import org.mesohub.cli.Cli;
-import java.util.Map;
-import java.io.PrintStream;
-import java.io.OutputStream;
-import java.io.InputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.cli.Cli;
+import org.mesohub.cli.Console;
 import org.mesohub.node.warmup.ReadWarmup;
 
 /** The read warm-up, and what a node reports of its reads. */
@@ -59,7 +59,10 @@ class ReadWarmupIT {
     Thread.sleep(1_100); // a scrape is cached for a second
     return node.page("/metrics")
         .lines()
-        .filter(line -> line.matches("mesohub_(query_|cache_(hits|misses)|grpc_calls|http_requests_seconds_count).*"))
+        .filter(
+            line ->
+                line.matches(
+                    "mesohub_(query_|cache_(hits|misses)|grpc_calls|http_requests_seconds_count).*"))
         .filter(line -> !line.contains("\"other\""))
         .toList();
   }
@@ -87,11 +90,15 @@ class ReadWarmupIT {
     String station = TABLE + "&station=%22S1%22";
     NodeFixture.eventually(
         "a read of tiles",
-        () -> assertThat(timing(station, "cache-control", "no-cache")).endsWith("tiles;desc=\"100 days\""));
-    assertThat(readMetrics()).anyMatch(line -> line.matches("mesohub_query_tile_days_total\\S* [1-9].*"));
+        () ->
+            assertThat(timing(station, "cache-control", "no-cache"))
+                .endsWith("tiles;desc=\"100 days\""));
+    assertThat(readMetrics())
+        .anyMatch(line -> line.matches("mesohub_query_tile_days_total\\S* [1-9].*"));
     assertThat(messages("get", "-s", "S2", "--explain", "--no-cache"))
         .containsPattern("mesohub: total [0-9.]+ ms; plan [0-9.]+ ms; tiles: 100 days\n");
-    assertThat(messages("stats", "-s", "S2", "-v", "TMPF", "--explain")).contains("tiles: 100 days");
+    assertThat(messages("stats", "-s", "S2", "-v", "TMPF", "--explain"))
+        .contains("tiles: 100 days");
     assertThat(messages("latest", "-s", "S2", "--explain")).contains("chunks: 1 day in 1 chunk");
     assertThat(messages("latest", "-s", "S2")).doesNotContain("total");
   }

@@ -42,9 +42,11 @@ public final class ReadWarmup implements AutoCloseable {
    * @param budget the time of all requests after the first round
    * @param timeout after which a request is cancelled, and not repeated
    */
-  public record Settings(int roundsMax, long rowsMin, Duration quiet, Duration budget, Duration timeout) {
+  public record Settings(
+      int roundsMax, long rowsMin, Duration quiet, Duration budget, Duration timeout) {
     public static final Settings DEFAULT =
-        new Settings(40, 100_000, Duration.ofSeconds(3), Duration.ofSeconds(11), Duration.ofSeconds(4));
+        new Settings(
+            40, 100_000, Duration.ofSeconds(3), Duration.ofSeconds(11), Duration.ofSeconds(4));
   }
 
   /** A loopback port that admits only the warm-up, and that the node's metrics do not count. */
