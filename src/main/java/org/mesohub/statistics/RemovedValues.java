@@ -13,6 +13,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Quality;
 import org.mesohub.query.ValueMark;
+import org.mesohub.query.aggregate.RunBounds;
 
 /** Counts the removed values of the requested variables, from {@link Quality#FAILED_CHECKS}. */
 final class RemovedValues {
@@ -57,7 +58,9 @@ final class RemovedValues {
   void add(int from, int to, TimeRange range) {
     ColumnVector.Texts cells = marks;
     for (int row = from; cells != null && row < to; row++) {
-      if (cells.isPresent(row) && range.contains(times[row])) {
+      if (!cells.isPresent(row)) {
+        row = RunBounds.end(cells.states(), row, to) - 1;
+      } else if (range.contains(times[row])) {
         int code = cells.codes()[row];
         counts[code] = counts[code] < 0 ? removed(cells.dictionary()[code]) : counts[code];
         count += counts[code];

@@ -14,6 +14,12 @@ public final class RunBounds {
     return change < 0 ? to : from + change + 1;
   }
 
+  /** The row after the equal states that begin at {@code from}, at most {@code to}. */
+  public static int end(byte[] states, int from, int to) {
+    int change = Arrays.mismatch(states, from, to - 1, states, from + 1, to);
+    return change < 0 ? to : from + change + 1;
+  }
+
   /**
    * The first row from {@code from} on whose time is after {@code last}, or {@code to}. Takes
    * constant time where the step is regular.

@@ -24,19 +24,28 @@ import org.mesohub.observation.Trace;
 public final class Sums {
   private static final int GROUP_BYTES = 2 * Long.BYTES + 1;
   private static final int CARRY_BYTES = 160;
-  private static final int SCALE_BITS = (2 << CellState.SCALE_MAX) - 1;
   private static final long DIGITS_MAX = Decimal.pow10(CellState.SCALE_MAX) - 1;
 
   /** Two numbers of so many bits add up without overflow. */
   private static final int SMALL_BITS = 62;
 
-  /** By scale and the low six bits of a state: what takes a cell to that scale; 0 for no value. */
-  private static final long[][] FACTORS = new long[CellState.SCALE_MAX + 1][Long.SIZE];
+  /** The low bits of a state distinguish this many. */
+  private static final int STATES = 64;
+
+  /** What a cell counts that has more decimals than the sum. */
+  private static final long TOO_FINE = 1L << Integer.SIZE;
+
+  /**
+   * By the scale of a sum: for each state what its digits are multiplied by, then what it counts.
+   */
+  private static final long[][] BY_STATE = new long[CellState.SCALE_MAX + 1][2 * STATES];
 
   static {
-    for (int scale = 0; scale < FACTORS.length; scale++) {
-      for (int own = 0; own <= scale; own++) {
-        FACTORS[scale][own] = Decimal.pow10(scale - own);
+    for (int scale = 0; scale < BY_STATE.length; scale++) {
+      for (int state = 0; state < CellState.END; state++) {
+        int own = CellState.scale(state);
+        BY_STATE[scale][state] = own > scale ? 0 : Decimal.pow10(scale - own);
+        BY_STATE[scale][STATES + state] = own > scale ? TOO_FINE : 1;
       }
     }
   }
@@ -84,7 +93,7 @@ public final class Sums {
   public void add(int group, byte[] states, long[] unscaled, int from, int to) {
     reserve(group);
     Trace trace = traceOfGroup.apply(group);
-    if (addSmall(group, trace, states, unscaled, from, to)) {
+    if (from == to || addSmall(group, trace, states, unscaled, from, to)) {
       return;
     }
     for (int row = from; row < to; row++) {
@@ -104,38 +113,32 @@ public final class Sums {
    */
   private boolean addSmall(
       int group, @Nullable Trace trace, byte[] states, long[] unscaled, int from, int to) {
-    long seen = 0;
-    for (int row = from; row < to; row++) {
-      seen |= 1L << states[row];
-    }
-    // A negative zero has its scale 32 bits higher; states without a value are in the top bits.
-    int ownScales = (int) (seen | seen >>> CellState.NEGATIVE_ZERO) & SCALE_BITS;
-    if (ownScales == 0) {
-      return true;
-    }
-    int scale = Math.max(scales[group], bits(ownScales) - 1);
-    if (trace != null && scale >= Trace.CODE.scale()) {
-      return false;
-    }
+    int scale = Math.max(scales[group], states[from] < 0 ? 0 : CellState.scale(states[from]));
     long sum = 0;
     long magnitudes = 0;
-    int count = to - from;
-    if (seen == 1L << scale) {
+    long count = to - from;
+    if (states[from] == scale && RunBounds.end(states, from, to) == to) {
       for (int row = from; row < to; row++) {
         sum += unscaled[row];
         magnitudes |= Math.abs(unscaled[row]);
       }
     } else {
-      long[] factors = FACTORS[scale];
-      for (int row = from; row < to; row++) {
-        sum += unscaled[row] * factors[states[row] & (Long.SIZE - 1)];
-        magnitudes |= Math.abs(unscaled[row]);
-        count += states[row] >> Byte.SIZE;
-      }
+      do {
+        scale = count < TOO_FINE ? scale : finestScale(states, from, to);
+        long[] table = BY_STATE[scale];
+        sum = 0;
+        count = 0;
+        for (int row = from; row < to; row++) {
+          int at = states[row] & (STATES - 1);
+          sum += unscaled[row] * table[at];
+          count += table[STATES + at];
+          magnitudes |= Math.abs(unscaled[row]);
+        }
+      } while (count >= TOO_FINE);
     }
-    long widest = Decimal.pow10(scale - Integer.numberOfTrailingZeros(ownScales));
     long rescale = Decimal.pow10(scale - scales[group]);
-    if (bits(magnitudes) + bits(widest) + bits(count) > SMALL_BITS
+    if ((trace != null && scale >= Trace.CODE.scale())
+        || bits(magnitudes) + bits(Decimal.pow10(scale)) + bits(count) > SMALL_BITS
         || bits(Math.abs(sums[group])) + bits(rescale) > SMALL_BITS) {
       return false;
     }
@@ -143,6 +146,14 @@ public final class Sums {
     scales[group] = (byte) scale;
     counts[group] += count;
     return true;
+  }
+
+  private static int finestScale(byte[] states, int from, int to) {
+    int scale = 0;
+    for (int row = from; row < to; row++) {
+      scale = Math.max(scale, states[row] < 0 ? 0 : CellState.scale(states[row]));
+    }
+    return scale;
   }
 
   private static int bits(long magnitude) {

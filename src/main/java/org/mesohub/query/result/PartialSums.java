@@ -9,7 +9,6 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Channels;
-import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RowSources;
 import org.mesohub.query.ScanHint;
@@ -60,7 +59,7 @@ public final class PartialSums {
       }
       stored.add(column);
     }
-    return projection.review().quality() == Quality.KEEP ? stored : null;
+    return stored;
   }
 
   /** Projects and sums hits, except those that a scan has summed itself. */

@@ -45,13 +45,7 @@ final class HourlyCycles implements ReportDecoder {
   /** Emits the cycles that a report at {@code next} cannot belong to. */
   private void emit(long next) {
     routine.learn(reports);
-    while (reports.size() > 0) {
-      if (isAlone(next)) {
-        out.add(lastTime, reports.time(0), reports.value(0));
-        lastTime = reports.time(0);
-        reports.remove(1);
-        continue;
-      }
+    for (emitAlone(next); reports.size() > 0; emitAlone(next)) {
       long due = routine.due(reports.time(0));
       if (isLate(0, due - Micros.HOUR)) {
         due -= Micros.HOUR;
@@ -68,12 +62,24 @@ final class HourlyCycles implements ReportDecoder {
     }
   }
 
-  /** Whether the oldest report is the only one of its hour, whatever its minute. */
-  private boolean isAlone(long next) {
-    long time = reports.time(0);
-    return lastTime >= time - Micros.HOUR - DRIFT
-        && lastTime <= time - Micros.HOUR + DRIFT
-        && (reports.size() > 1 ? reports.time(1) : next) >= time + Micros.HOUR - DRIFT;
+  /** Emits the oldest reports while each is the only one of its hour, whatever its minute. */
+  private void emitAlone(long next) {
+    int size = reports.size();
+    int count = 0;
+    long before = lastTime;
+    for (long time = size == 0 ? next : reports.time(0); count < size; count++) {
+      long after = count + 1 < size ? reports.time(count + 1) : next;
+      if (before < time - Micros.HOUR - DRIFT
+          || before > time - Micros.HOUR + DRIFT
+          || after < time + Micros.HOUR - DRIFT) {
+        break;
+      }
+      out.add(before, time, reports.value(count));
+      before = time;
+      time = after;
+    }
+    lastTime = before;
+    reports.remove(count);
   }
 
   /** Whether a report stands in for the missing routine report just before it. */

@@ -161,11 +161,17 @@ public final class Reports {
     ColumnVector cells = vectors.get(column.position);
     byte[] states = cells.states();
     double[] out = millimetres[column.kind];
+    long[] digits = cells instanceof ColumnVector.Decimals decimals ? decimals.unscaled() : null;
+    double dry = column.conversion.apply(0);
     for (int row = from; row < to; row++) {
       if (states[row] >= 0 && Double.isNaN(out[row]) && !hasUnknownPeriod(column, row)) {
+        if (digits != null && digits[row] == 0) {
+          out[row] = dry;
+          continue;
+        }
         double value =
-            cells instanceof ColumnVector.Decimals decimals
-                ? Decimal.toDouble(decimals.unscaled()[row], states[row])
+            digits != null
+                ? Decimal.toDouble(digits[row], states[row])
                 : Double.parseDouble(Float.toString(((ColumnVector.Floats) cells).values()[row]));
         out[row] = Trace.is(cells.column(), value) ? Amounts.TRACE : column.conversion.apply(value);
       }

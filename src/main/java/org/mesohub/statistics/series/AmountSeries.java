@@ -62,9 +62,8 @@ final class AmountSeries implements Series {
           input.needsReportMaxima() ? new ReportMaxima(interval, periods, store.new Log()) : null;
     }
 
-    void report(int row, long time, double millimetres) {
-      if (time > lastTime
-          && gauge.add(input.reports.times()[row], time, millimetres, input.rules(row))) {
+    void report(long rowTime, long time, double millimetres, String rules) {
+      if (time > lastTime && gauge.add(rowTime, time, millimetres, rules)) {
         repeats += time - lastTime < interval / 6 ? 1 : -1;
         lastTime = time;
         if (maxima != null) {
@@ -75,12 +74,13 @@ final class AmountSeries implements Series {
 
     @Override
     public void add(long start, long end, double millimetres) {
-      if (!gauge.isGood(end)
+      if (millimetres > 0
+          && !gauge.isGood(end)
           && input.removes(kinds.get(kind), start, end, millimetres, periods.range())) {
         return;
       }
       if (direct != null) {
-        direct.add(new Amount(start, end, millimetres, kind, null));
+        direct.add(start, end, millimetres, kind);
         return;
       }
       int lengthClass = Reconciliation.lengthClass(end - start);
@@ -111,10 +111,13 @@ final class AmountSeries implements Series {
       long[] time = input.times(kinds.get(kind));
       double[] values = input.reports.millimetres(kind);
       boolean moves = input.dates.moves(kinds.get(kind), periods);
+      long[] rowTime = input.reports.times();
+      Channel channel = null;
       for (int row = from; row < to; row++) {
         if (!Double.isNaN(values[row])) {
           long end = moves ? input.dates.summaryTime(row, time[row], periods) : time[row];
-          channel(kind).report(row, end, values[row]);
+          channel = channel == null ? channel(kind) : channel;
+          channel.report(rowTime[row], end, values[row], input.rules(row));
         }
       }
     }

@@ -26,6 +26,10 @@ final class PeriodTotals {
   private long first;
   private long last;
   private long lastLength;
+
+  /** Up to this time, further amounts as long as the last belong to the open period. */
+  private long repeatsUntil = Long.MIN_VALUE;
+
   private long covered;
   private double millimetres;
   private boolean trace;
@@ -89,10 +93,26 @@ final class PeriodTotals {
     this.timeByKind = new long[kinds];
   }
 
+  /** Adds a measured amount. Most are dry and like the one before, which takes no other test. */
+  void add(long start, long end, double amount, int kind) {
+    if (amount == 0 && start == last && end - start == lastLength && end <= repeatsUntil) {
+      count++;
+      covered += lastLength;
+      timeByKind[kind] += lastLength;
+      last = end;
+    } else {
+      addWhole(new Amount(start, end, amount, kind, null));
+    }
+  }
+
   /** Only a spread amount is divided between periods. */
   void add(Amount amount) {
+    if (amount.spread() == null) {
+      add(amount.start(), amount.end(), amount.millimetres(), amount.kind());
+      return;
+    }
     long start = amount.start();
-    while (amount.spread() != null && start + EDGE < periods.range().toMicros()) {
+    while (start + EDGE < periods.range().toMicros()) {
       long bound = periods.boundAfter(start + EDGE);
       if (bound >= amount.end() - EDGE) {
         break;
@@ -123,6 +143,10 @@ final class PeriodTotals {
     first = count++ == 0 ? amount.start() : first;
     last = amount.end();
     lastLength = amount.length();
+    repeatsUntil =
+        lastLength > 0 && lastLength <= span
+            ? Math.min(period.toMicros(), periods.range().toMicros())
+            : Long.MIN_VALUE;
     timeByKind[amount.kind()] += lastLength;
     trace |= amount.millimetres() == Amounts.TRACE;
     if (amount.millimetres() != 0 && amount.millimetres() != Amounts.TRACE) {
@@ -178,6 +202,7 @@ final class PeriodTotals {
     Arrays.fill(wetByKind, 0);
     Arrays.fill(timeByKind, 0);
     count = 0;
+    repeatsUntil = Long.MIN_VALUE;
     covered = 0;
     millimetres = 0;
     trace = false;

@@ -9,7 +9,6 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
@@ -122,7 +121,6 @@ final class QuantityCells {
 
   /** NaN for a cell without a value. */
   static double value(ColumnVector.Decimals cells, int row) {
-    byte state = cells.states()[row];
-    return state < 0 ? Double.NaN : Decimal.toDouble(cells.unscaled()[row], state);
+    return Samples.toDouble(cells.unscaled()[row], cells.states()[row]);
   }
 }

@@ -44,10 +44,10 @@ final class ReportTimes {
   /** Takes each run of equal gaps at once. */
   void add(Samples samples) {
     long[] times = samples.times;
-    for (int i = 0, size = samples.size; i < size; ) {
+    for (int i = samples.from, end = samples.to; i < end; ) {
       add(times[i++]);
       int start = i;
-      for (long step = count > 1 ? gap : -1; i < size && times[i] - times[i - 1] == step; ) {
+      for (long step = count > 1 ? gap : -1; i < end && times[i] - times[i - 1] == step; ) {
         i++;
       }
       count += i - start;

@@ -1,10 +1,10 @@
 package org.mesohub.statistics.series;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Compass;
 import org.mesohub.statistics.WindRose;
@@ -46,13 +46,39 @@ final class RoseCounts {
     }
   }
 
-  /** By number of sectors: the {@link #slots} of the whole degrees from 0 to 360. */
-  private static final Map<Integer, int[][]> WHOLE_DEGREES = new ConcurrentHashMap<>();
+  private static final Map<Integer, WholeDegrees> BY_SECTORS = new ConcurrentHashMap<>();
+
+  /**
+   * The whole degrees from 0 to 360, grouped by their {@link #slots}.
+   *
+   * @param group by degree
+   * @param slots by group
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record WholeDegrees(int[] group, int[][] slots) {
+    static WholeDegrees of(int sectors) {
+      var groups = new ArrayList<int[]>();
+      var group = new int[361];
+      for (int degrees = 0; degrees < group.length; degrees++) {
+        int[] own = RoseCounts.slots(degrees, sectors);
+        while (group[degrees] < groups.size() && !Arrays.equals(groups.get(group[degrees]), own)) {
+          group[degrees]++;
+        }
+        if (group[degrees] == groups.size()) {
+          groups.add(own);
+        }
+      }
+      return new WholeDegrees(group, groups.toArray(int[][]::new));
+    }
+  }
 
   private final WindRose rose;
   private final int classes;
   private final double[] speeds;
-  private final int[][] wholeDegrees;
+  private final WholeDegrees whole;
+
+  /** By group of whole degrees and speed class: the reports that are not in {@link #counts} yet. */
+  private final int[] grouped;
 
   /** By slot and speed class. */
   private final int[] counts;
@@ -64,13 +90,8 @@ final class RoseCounts {
     this.rose = rose;
     this.classes = rose.cells() / rose.sectors();
     this.speeds = rose.speeds().stream().mapToDouble(Double::doubleValue).toArray();
-    this.wholeDegrees =
-        WHOLE_DEGREES.computeIfAbsent(
-            rose.sectors(),
-            sectors ->
-                IntStream.rangeClosed(0, 360)
-                    .mapToObj(degrees -> slots(degrees, sectors))
-                    .toArray(int[][]::new));
+    this.whole = BY_SECTORS.computeIfAbsent(rose.sectors(), WholeDegrees::of);
+    this.grouped = new int[whole.slots.length * classes];
     this.counts = new int[sectorSlots(STEPS.size() + 1, rose.sectors()) * classes];
   }
 
@@ -101,23 +122,36 @@ final class RoseCounts {
   /** A speed on a border belongs to the faster class, and NaN to the first. */
   void add(double degrees, double speed) {
     int speedClass = 0;
-    if (classes > 1) {
+    if (classes > 1 && !Double.isNaN(speed)) {
       double shown = Digits.round(speed);
       for (double limit : speeds) {
-        speedClass += shown >= limit ? 1 : 0;
+        // The sign bit spares a branch that no processor could predict.
+        speedClass += (int) (~Double.doubleToRawLongBits(shown - limit) >>> (Long.SIZE - 1));
       }
     }
-    int whole = (int) degrees;
-    boolean isListed = whole == degrees && whole >= 0 && whole < wholeDegrees.length;
-    for (int slot : isListed ? wholeDegrees[whole] : slots(degrees, rose.sectors())) {
-      counts[slot * classes + speedClass]++;
+    int degree = (int) degrees;
+    if (degree == degrees && degree >= 0 && degree < whole.group.length) {
+      grouped[whole.group[degree] * classes + speedClass]++;
+    } else {
+      add(slots(degrees, rose.sectors()), speedClass, 1);
     }
     reports++;
+  }
+
+  private void add(int[] slots, int speedClass, int count) {
+    for (int slot : slots) {
+      counts[slot * classes + speedClass] += count;
+    }
   }
 
   /** The reports in a {@link WindRose#cell}, which may be a fraction. After the last report. */
   double count(int cell) {
     if (cells == null) {
+      for (int at = 0; at < grouped.length; at++) {
+        if (grouped[at] > 0) {
+          add(whole.slots[at / classes], at % classes, grouped[at]);
+        }
+      }
       int step = step();
       int first = sectorSlots(step, rose.sectors()) * classes;
       cells = new double[rose.cells()];
@@ -168,12 +202,13 @@ final class RoseCounts {
   }
 
   void clear() {
+    Arrays.fill(grouped, 0);
     Arrays.fill(counts, 0);
     reports = 0;
     cells = null;
   }
 
   long bytes() {
-    return Integer.BYTES * (counts.length + 2L * rose.cells());
+    return Integer.BYTES * (grouped.length + counts.length + 2L * rose.cells());
   }
 }

@@ -4,114 +4,191 @@ import java.util.Arrays;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.query.aggregate.RunBounds;
 
 /**
  * The values of one series in a run of rows, without the rows that have none, so that each
- * statistic is one plain loop. The series of an input share these arrays.
+ * statistic is one plain loop over the positions {@link #from} to {@link #to} - 1. The series of an
+ * input share these arrays.
  */
 final class Samples {
-  /** By the low six bits of a cell's state: what its digits are divided by; NaN for no value. */
+  /** Values of several scales are compared at this one. */
+  private static final int COMMON_SCALE = 6;
+
+  /** By {@link #index}: what takes digits to the common scale. */
+  private static final long[] FACTORS = new long[Long.SIZE];
+
+  /** By {@link #index}: what digits are divided by; NaN for no value. */
   private static final double[] DIVISORS = new double[Long.SIZE];
+
+  /** A bit for the {@link #index} of each state that has a factor. */
+  private static final long SCALABLE = ((2L << COMMON_SCALE) - 1) * (1 + (1L << Integer.SIZE));
+
+  /** Doubles near this one are consecutive integers. */
+  private static final double INTEGERS = 0x1.8p52;
 
   static {
     Arrays.fill(DIVISORS, Double.NaN);
-    for (int scale = 0; scale <= CellState.SCALE_MAX; scale++) {
-      DIVISORS[scale] = (double) Decimal.pow10(scale);
-      DIVISORS[scale + CellState.NEGATIVE_ZERO] = DIVISORS[scale];
+    for (int state = 0; state < CellState.END; state++) {
+      int scale = CellState.scale(state);
+      DIVISORS[state] = scale > CellState.SCALE_MAX ? Double.NaN : (double) Decimal.pow10(scale);
+      FACTORS[state] = scale > COMMON_SCALE ? 0 : Decimal.pow10(COMMON_SCALE - scale);
     }
   }
 
-  int size;
-  long[] times = {};
+  /** The positions of the current period. */
+  int from;
 
-  /** As stored. */
+  int to;
+
+  long[] times = {};
+  byte[] states = {};
+  long[] digits = {};
+
+  /** After {@link #readValues}. */
   double[] values = {};
 
-  /** With a trace as zero; the same array as {@link #values} if the variable has no traces. */
-  double[] amounts = {};
-
-  /** NaN where the companion has no value. */
+  /** After {@link #readCompanions}; NaN where the companion has no value. */
   double[] companions = {};
 
-  /** The first positions of the extremes that {@link #findExtremes} found. */
-  int lowest;
+  /** After {@link #findExtremes}. */
+  double min;
 
-  int highest;
+  double max;
 
-  private double[] withoutTraces = {};
-  private byte[] states = {};
-  private int firstRow;
-  private int endRow;
+  private int size;
+  private long[] rescaled = {};
 
-  /** Reads the times of the values in rows {@code from} to {@code to - 1}. */
-  void select(long[] rowTimes, ColumnVector.Decimals cells, int from, int to) {
-    if (times.length < to - from) {
-      times = new long[Math.max(to - from, 2 * times.length)];
+  /** The values as integers of {@link #keyScale}. */
+  private long[] keys = {};
+
+  private byte keyScale;
+  private long minKey;
+  private long maxKey;
+
+  /** Reads the rows {@code first} to {@code end - 1}; the current period is empty. */
+  void read(long[] rowTimes, ColumnVector.Decimals cells, int first, int end) {
+    if (times.length < end - first) {
+      times = new long[Math.max(end - first, 2 * times.length)];
+      states = new byte[times.length];
+      digits = new long[times.length];
     }
-    byte[] own = cells.states();
-    long[] into = times;
+    byte[] rowStates = cells.states();
+    long[] rowDigits = cells.unscaled();
+    long[] ownTimes = times;
+    byte[] ownStates = states;
+    long[] ownDigits = digits;
     int count = 0;
-    for (int row = from; row < to; row++) {
-      into[count] = rowTimes[row];
-      count += isPresent(own[row]);
+    for (int row = first; row < end; row++) {
+      byte state = rowStates[row];
+      ownTimes[count] = rowTimes[row];
+      ownDigits[count] = rowDigits[row];
+      ownStates[count] = state;
+      count += oneIfPresent(state);
     }
     size = count;
-    states = own;
-    firstRow = from;
-    endRow = to;
+    from = 0;
+    to = 0;
   }
 
-  /** Reads the selected values. */
-  void readValues(ColumnVector.Decimals cells, Scalars scalars) {
-    values = gather(cells, values);
-    amounts = values;
-    if (scalars.hasTraces()) {
-      withoutTraces = withoutTraces.length < size ? new double[times.length] : withoutTraces;
-      amounts = withoutTraces;
-      for (int i = 0; i < size; i++) {
-        amounts[i] = scalars.measured(values[i]);
-      }
+  /** Makes the next values, up to a time, the current period. */
+  void advance(long lastTime) {
+    from = to;
+    to = RunBounds.after(times, from, size, lastTime);
+  }
+
+  void readValues() {
+    values = values.length < size ? new double[times.length] : values;
+    for (int i = 0; i < size; i++) {
+      values[i] = toDouble(digits[i], states[i]);
     }
   }
 
-  /** Reads another column in the rows of the selected values. */
-  void readCompanions(ColumnVector.Decimals cells) {
-    companions = gather(cells, companions);
-  }
-
-  private double[] gather(ColumnVector.Decimals cells, double[] reusable) {
-    double[] into = reusable.length < times.length ? new double[times.length] : reusable;
-    byte[] selected = states;
-    byte[] own = cells.states();
-    long[] digits = cells.unscaled();
-    for (int row = firstRow, end = endRow, count = 0; row < end; row++) {
-      into[count] = (double) digits[row] / DIVISORS[own[row] & (Long.SIZE - 1)];
-      count += isPresent(selected[row]);
+  /** Reads another column in the rows that were read. */
+  void readCompanions(ColumnVector.Decimals own, ColumnVector.Decimals other, int first, int end) {
+    companions = companions.length < times.length ? new double[times.length] : companions;
+    byte[] ownStates = own.states();
+    byte[] otherStates = other.states();
+    long[] otherDigits = other.unscaled();
+    double[] into = companions;
+    for (int row = first, count = 0; row < end; row++) {
+      into[count] = toDouble(otherDigits[row], otherStates[row]);
+      count += oneIfPresent(ownStates[row]);
     }
-    return into;
   }
 
-  /** 1 or 0, without a branch. */
-  private static int isPresent(byte state) {
+  /**
+   * As {@link Decimal#toDouble}, and NaN for no value. It takes half the time in a loop, where the
+   * x86 conversion from a long would wait for the division before it.
+   */
+  static double toDouble(long unscaled, byte state) {
+    double whole =
+        unscaled == (int) unscaled
+            ? Double.longBitsToDouble(Double.doubleToRawLongBits(INTEGERS) + unscaled) - INTEGERS
+            : (double) unscaled;
+    return whole / DIVISORS[index(state)];
+  }
+
+  private static int index(byte state) {
+    return state & (Long.SIZE - 1);
+  }
+
+  private static int oneIfPresent(byte state) {
     return ~state >>> (Integer.SIZE - 1);
   }
 
-  /** Sets {@link #lowest} and {@link #highest} for at least one of the values or amounts. */
-  void findExtremes(double[] of, int from, int to) {
-    double min = of[from];
-    double max = min;
-    int low = from;
-    int high = from;
-    for (int i = from + 1; i < to; i++) {
-      if (of[i] < min) {
-        min = of[i];
-        low = i;
-      } else if (of[i] > max) {
-        max = of[i];
-        high = i;
-      }
+  /** Prepares {@link #findExtremes}; false if the values have no common scale. */
+  boolean readKeys() {
+    if (size == 0 || RunBounds.end(states, 0, size) == size) {
+      keys = digits;
+      keyScale = size == 0 ? 0 : states[0];
+      return true;
     }
-    lowest = low;
-    highest = high;
+    rescaled = rescaled.length < size ? new long[times.length] : rescaled;
+    long seen = 0;
+    long magnitudes = 0;
+    for (int i = 0; i < size; i++) {
+      rescaled[i] = digits[i] * FACTORS[index(states[i])];
+      seen |= 1L << states[i];
+      magnitudes |= Math.abs(digits[i]);
+    }
+    keys = rescaled;
+    keyScale = COMMON_SCALE;
+    // Such keys are exact as doubles.
+    return (seen & ~SCALABLE) == 0 && magnitudes >>> Integer.SIZE == 0;
+  }
+
+  /** Finds the extremes of at least one position, without a branch, which each day would miss. */
+  void findExtremes(int first, int end) {
+    long[] all = keys;
+    long low = all[first];
+    long high = low;
+    for (int i = first + 1; i < end; i++) {
+      long above = all[i] - low;
+      long below = high - all[i];
+      low += above & (above >> (Long.SIZE - 1));
+      high -= below & (below >> (Long.SIZE - 1));
+    }
+    minKey = low;
+    maxKey = high;
+    min = toDouble(low, keyScale);
+    max = toDouble(high, keyScale);
+  }
+
+  /** The first time of the minimum, from the first position of {@link #findExtremes}. */
+  long minTime(int first) {
+    return timeOf(minKey, first);
+  }
+
+  long maxTime(int first) {
+    return timeOf(maxKey, first);
+  }
+
+  private long timeOf(long key, int first) {
+    int at = first;
+    while (keys[at] != key) {
+      at++;
+    }
+    return times[at];
   }
 }

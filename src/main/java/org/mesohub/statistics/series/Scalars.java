@@ -22,6 +22,7 @@ final class Scalars {
   private final @Nullable Percentiles percentiles;
   private final boolean needsSum;
   private final boolean needsMoments;
+  private final boolean needsTimes;
   private long count;
   private double min = Double.NaN;
   private double max = Double.NaN;
@@ -42,6 +43,7 @@ final class Scalars {
     this.percentiles = request.has(one -> one == Measure.PERCENTILE) ? new Percentiles() : null;
     this.needsSum = request.computes(one -> one == Measure.MEAN || one == Measure.SUM);
     this.needsMoments = request.has(one -> one == Measure.STD);
+    this.needsTimes = request.computes(one -> one == Measure.MIN_TIME || one == Measure.MAX_TIME);
   }
 
   /** Makes sum and mean exact; to be called for all values or for none. */
@@ -51,28 +53,31 @@ final class Scalars {
     }
   }
 
-  /** Whether {@link #add(Samples)} reads the values, and not only their number. */
+  /** Whether {@link #add(Samples)} needs {@link Samples#values}. */
   boolean needsValues() {
     return needsMoments || percentiles != null;
   }
 
-  /** Adds values that are also {@link #addToSum added to the sum}, but not to the extremes. */
+  /** Adds at least one value to all statistics but the extremes. */
   void add(Samples samples) {
-    if (needsMoments) {
-      addMoments(samples.amounts, samples.size);
+    if (needsSum) {
+      exact.add(0, samples.states, samples.digits, samples.from, samples.to);
     }
-    for (int i = 0; percentiles != null && i < samples.size; i++) {
+    if (needsMoments) {
+      addMoments(samples.values, samples.from, samples.to);
+    }
+    for (int i = samples.from; percentiles != null && i < samples.to; i++) {
       percentiles.add(samples.values[i]);
     }
-    count += samples.size;
+    count += samples.to - samples.from;
   }
 
-  private void addMoments(double[] amounts, int size) {
-    double first = count == 0 ? amounts[0] : origin;
+  private void addMoments(double[] values, int from, int to) {
+    double first = count == 0 ? measured(values[from]) : origin;
     double sum = deviations;
     double sumOfSquares = squares;
-    for (int i = 0; i < size; i++) {
-      double deviation = amounts[i] - first;
+    for (int i = from; i < to; i++) {
+      double deviation = measured(values[i]) - first;
       sum += deviation;
       sumOfSquares += deviation * deviation;
     }
@@ -81,12 +86,24 @@ final class Scalars {
     squares = sumOfSquares;
   }
 
+  /** Adds the extremes that were found from a position on. */
+  void addExtremes(Samples samples, int first) {
+    if (samples.min < min || Double.isNaN(min)) {
+      min = samples.min;
+      minTime = needsTimes ? samples.minTime(first) : 0;
+    }
+    if (samples.max > max || Double.isNaN(max)) {
+      max = samples.max;
+      maxTime = needsTimes ? samples.maxTime(first) : 0;
+    }
+  }
+
   void add(long time, double value) {
     double amount = measured(value);
     if (count++ == 0) {
       origin = amount;
     }
-    addExtremes(time, value, time, value);
+    addExtremes(time, value, value);
     deviations += amount - origin;
     squares += (amount - origin) * (amount - origin);
     if (percentiles != null) {
@@ -114,14 +131,14 @@ final class Scalars {
   }
 
   /** Candidates for the extremes alone; either may be NaN. */
-  void addExtremes(long lowTime, double low, long highTime, double high) {
+  void addExtremes(long time, double low, double high) {
     if (low < min || Double.isNaN(min)) {
       min = low;
-      minTime = lowTime;
+      minTime = time;
     }
     if (high > max || Double.isNaN(max)) {
       max = high;
-      maxTime = highTime;
+      maxTime = time;
     }
   }
 

@@ -48,6 +48,10 @@ final class ValueSeries implements Series {
   private final boolean exceedsPeriods;
 
   private final boolean needsExtremes;
+
+  /** Whether the extremes of the current samples can be found from their keys. */
+  private boolean hasKeys;
+
   private boolean hasMeans;
   private @Nullable String speedUnit;
   private TimeRange period = new TimeRange(0, Long.MIN_VALUE);
@@ -125,6 +129,11 @@ final class ValueSeries implements Series {
     int end = firstAt(time, from, to, periods.range().toMicros());
     int start = firstAt(time, from, end, periods.range().fromMicros());
     addMargin(time, cells, from, start);
+    if (kind != Subject.Kind.DIRECTION
+        && kind != Subject.Kind.DAILY_EXTREMES
+        && summaries == null) {
+      readSamples(time, cells, start, end);
+    }
     for (int row = start, next; row < end; row = next) {
       if (time[row] - shift >= period.toMicros()) {
         close();
@@ -136,7 +145,7 @@ final class ValueSeries implements Series {
         case DAILY_EXTREMES -> addExtremes(time, cells, row, next);
         default -> {
           if (summaries == null) {
-            addNumbers(time, cells, row, next);
+            addSamples(input.samples);
           } else {
             addSummaries(summaries, time, cells, row, next);
           }
@@ -159,56 +168,66 @@ final class ValueSeries implements Series {
     return RunBounds.after(time, from, to, instant + shift - 1);
   }
 
-  /** Adds rows of one period. A statistic that is not requested costs nothing. */
-  private void addNumbers(long[] time, ColumnVector.Decimals cells, int from, int to) {
+  /** Reads only what the requested statistics need. */
+  private void readSamples(long[] time, ColumnVector.Decimals cells, int from, int to) {
     Samples samples = input.samples;
-    samples.select(time, cells, from, to);
-    if (samples.size == 0) {
-      return;
-    }
-    if (needsExtremes || scalars.needsValues() || weights != null || wind != null) {
-      samples.readValues(cells, scalars);
-    }
-    times.add(samples);
-    scalars.addToSum(cells, from, to);
-    scalars.add(samples);
-    if (days != null) {
-      addDays(days, samples);
-    } else if (needsExtremes) {
-      addToExtremes(samples, 0, samples.size);
-    }
-    for (int i = 0; weights != null && i < samples.size; i++) {
-      weights.add(samples.times[i], samples.amounts[i]);
+    samples.read(time, cells, from, to);
+    // A trace keeps its code in the extremes of a period, and is zero in those of a day.
+    hasKeys = needsExtremes && (days == null || !scalars.hasTraces()) && samples.readKeys();
+    if ((needsExtremes && !hasKeys) || scalars.needsValues() || weights != null || wind != null) {
+      samples.readValues();
     }
     if (wind != null) {
-      samples.readCompanions(input.companion("deg"));
+      samples.readCompanions(cells, input.companion("deg"), from, to);
+    }
+  }
+
+  /** Adds those of the open period. */
+  private void addSamples(Samples samples) {
+    samples.advance(period.toMicros() + shift - 1);
+    if (samples.from == samples.to) {
+      return;
+    }
+    times.add(samples);
+    scalars.add(samples);
+    if (needsExtremes && !hasKeys) {
+      addExtremesSingly(samples);
+    } else if (days != null) {
+      addDays(days, samples);
+    } else if (needsExtremes) {
+      samples.findExtremes(samples.from, samples.to);
+      scalars.addExtremes(samples, samples.from);
+    }
+    for (int i = samples.from; weights != null && i < samples.to; i++) {
+      weights.add(samples.times[i], scalars.measured(samples.values[i]));
+    }
+    if (wind != null) {
       wind.add(samples, conversion);
     }
   }
 
   private void addDays(DailyExtremes daily, Samples samples) {
-    for (int from = 0, to; from < samples.size; from = to) {
+    for (int from = samples.from, to; from < samples.to; from = to) {
       long time = samples.times[from] - shift;
-      to = firstAt(samples.times, from + 1, samples.size, daily.open(time));
-      if (!needsExtremes) {
+      to = firstAt(samples.times, from + 1, samples.to, daily.open(time));
+      if (needsExtremes) {
+        samples.findExtremes(from, to);
+        scalars.addExtremes(samples, from);
+        daily.add(time, samples.min, samples.max, to - from);
+      } else {
         daily.add(time, Double.NaN, Double.NaN, to - from);
-        continue;
       }
-      addToExtremes(samples, from, to);
-      if (scalars.hasTraces()) {
-        samples.findExtremes(samples.amounts, from, to);
-      }
-      daily.add(time, samples.amounts[samples.lowest], samples.amounts[samples.highest], to - from);
     }
   }
 
-  private void addToExtremes(Samples samples, int from, int to) {
-    samples.findExtremes(samples.values, from, to);
-    scalars.addExtremes(
-        samples.times[samples.lowest],
-        samples.values[samples.lowest],
-        samples.times[samples.highest],
-        samples.values[samples.highest]);
+  private void addExtremesSingly(Samples samples) {
+    for (int i = samples.from; i < samples.to; i++) {
+      double value = samples.values[i];
+      scalars.addExtremes(samples.times[i], value, value);
+      if (days != null) {
+        days.add(samples.times[i] - shift, scalars.measured(value), scalars.measured(value), 1);
+      }
+    }
   }
 
   private void addSummaries(
@@ -265,7 +284,7 @@ final class ValueSeries implements Series {
       times.add(time[row]);
       if (Double.isNaN(minimum + maximum)) {
         halves++;
-        scalars.addExtremes(time[row], minimum, time[row], maximum);
+        scalars.addExtremes(time[row], minimum, maximum);
       } else {
         scalars.add(time[row], minimum);
         scalars.add(time[row], maximum);

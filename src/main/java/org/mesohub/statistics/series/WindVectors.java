@@ -34,7 +34,7 @@ final class WindVectors {
 
   /** Speeds, whose companions are directions. */
   void add(Samples speeds, Units.Conversion conversion) {
-    for (int i = 0; i < speeds.size; i++) {
+    for (int i = speeds.from; i < speeds.to; i++) {
       add(speeds.companions[i], conversion.apply(speeds.values[i]));
     }
   }

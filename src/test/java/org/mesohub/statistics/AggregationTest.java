@@ -1,0 +1,97 @@
+package org.mesohub.statistics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.observation.StationKey;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.statistics.time.Micros;
+
+/** Long runs on several threads, against single rows on one. */
+class AggregationTest {
+  private static final String RAIN = "lwe_thickness_of_precipitation_amount[mm]/3600s";
+
+  /** Regular series with outages, special reports, several scales, traces and a few huge values. */
+  private static Observations observations(Random random) {
+    var data = new Observations();
+    for (int number = 0; number < 5; number++) {
+      var station = new StationKey("n" + number % 2, "S" + number);
+      long time = Observations.micros("2020-02-25") + number % 2 * 53 * Micros.MINUTE;
+      for (int row = 0; row < 400; row++) {
+        int scale = number == 0 ? 1 : random.nextInt(random.nextInt(99) == 0 ? 12 : 3);
+        long bound = number == 4 && random.nextInt(99) == 0 ? 1L << 58 : 400;
+        if (random.nextInt(20) > 0) {
+          data.add(station, time, "TMPF", decimal(random.nextLong(-bound, bound), scale));
+        }
+        data.add(station, time, "SKNT", "" + random.nextInt(9));
+        if (random.nextInt(9) > 0) {
+          data.add(station, time, "DRCT", decimal(random.nextInt(361), random.nextInt(9) / 8));
+        }
+        int rain = random.nextInt(30);
+        data.add(station, time, RAIN, rain == 0 ? "0.0001" : rain < 4 ? decimal(rain, 1) : "0");
+        time += (random.nextInt(30) == 0 ? 1 + random.nextInt(999) : 60) * Micros.MINUTE;
+      }
+    }
+    return data;
+  }
+
+  private static String decimal(long digits, int scale) {
+    return BigDecimal.valueOf(digits, scale).toPlainString();
+  }
+
+  private static List<String> lines(Observations data, String query) {
+    var lines = new ArrayList<String>();
+    for (StatisticsRow row : data.run(query)) {
+      lines.add(
+          List.of(row.station(), row.variable(), row.range(), row.coverage(), row.basis())
+              + Arrays.toString(row.values()));
+    }
+    return lines;
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "var=TMPF&every=week&stat=min,max,min_time,max_time,mean,std,p25,time_weighted_mean",
+        "var=TMPF&every=month&stat=mean_min,mean_max,hdd,days&zone=America/Denver&units=metric",
+        "var=TMPF,SKNT&every=6h&stat=count,first_time,last_time&from=2020-03-01&to=2020-03-05",
+        "var=TMPF&normals=1&min-coverage=0.1",
+        "var=wind&every=5d&from=2020-02-27&stat=mean,vector_speed,calms,rose&speeds=2,5",
+        "var=precipitation&stat=sum,trace,count,max,days&zone=America/Denver&day-starts=07:00",
+        "var=P01I&every=week&stat=min,mean,mean_min,mean_max,std"
+      })
+  void theResultDependsOnNeitherBatchesNorThreadsNorTheOrderOfStations(String query) {
+    var random = new Random(query.hashCode());
+    Observations data = observations(random);
+    data.batchRows = 1;
+    List<String> expected = lines(data, query);
+    assertThat(expected).hasSizeGreaterThan(9);
+
+    for (int threads = 1; threads <= 4; threads++) {
+      data.threads = threads;
+      data.batchRows = 2 + random.nextInt(600);
+      data.byStation = threads % 2 == 0;
+      data.bufferBytes = List.of(300, 1 << 20, 300, 20_000).get(threads - 1);
+
+      assertThat(lines(data, query)).as("%d threads", threads).isEqualTo(expected);
+    }
+  }
+
+  @Test
+  void aFailureOnAWorkerFailsTheRequest() {
+    Observations data = observations(new Random(1));
+    data.threads = 3;
+
+    assertThatThrownBy(() -> data.run("var=TMPF&stat=hdd&base=18"))
+        .isInstanceOf(InvalidQueryException.class)
+        .hasMessageContaining("implausible");
+  }
+}
