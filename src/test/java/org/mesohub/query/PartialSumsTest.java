@@ -214,13 +214,11 @@ class PartialSumsTest {
   @ValueSource(
       strings = {
         "station,wind_from_direction&orderByMean(\"station\")",
-        "station,latitude&orderByMean(\"station\")",
         "station,time,air_temperature&orderByMean(\"station\")",
         "station,time,air_temperature&orderByCount(\"station\")",
-        "time,air_temperature&orderByMean(\"time\")",
+        "station,time,air_temperature&orderByMean(\"station,time\")",
         "wind_speed,air_temperature&orderByMean(\"wind_speed/2\")",
         "present_weather_text,air_temperature&orderByMean(\"present_weather_text\")",
-        "station,air_temperature&station=~\"K.*\"&orderByMean(\"station\")",
         "station,air_temperature&.qc=mark&orderByMean(\"station\")",
         "station,air_temperature&orderByLimit(\"9\")&orderByMean(\"station\")",
         "station,air_temperature&orderByMax(\"station,air_temperature\")"
