@@ -37,6 +37,18 @@ public final class ValueChecks {
   private static final List<String> WORDS =
       List.of(ValueMark.RANGE, ValueMark.SOURCE, ValueMark.BAD, ValueMark.SUSPECT);
 
+  /** By the low six bits of a state: the value of the last digit; NaN for no value. */
+  private static final double[] STEPS = new double[Long.SIZE];
+
+  static {
+    Arrays.setAll(
+        STEPS,
+        state ->
+            CellState.scale(state) <= CellState.SCALE_MAX
+                ? Decimal.toDouble(1, state)
+                : Double.NaN);
+  }
+
   private ValueChecks() {}
 
   /** Per row what a value failed, as bits; null when none did. */
@@ -46,15 +58,12 @@ public final class ValueChecks {
       ColumnVector cells,
       int rows) {
     Column column = cells.column();
-    var failures = new byte[rows];
-    boolean any = false;
     ValueRange range = VariableDictionary.range(column).orElse(null);
-    if (range != null) {
-      for (int row = 0; row < rows; row++) {
-        if (cells.isPresent(row) && !range.contains(value(cells, row))) {
-          failures[row] = OUT_OF_RANGE;
-          any = true;
-        }
+    byte[] failures = null;
+    for (int row = 0; range != null && (row = nextDoubtful(cells, range, row, rows)) < rows; row++) {
+      if (cells.isPresent(row) && !range.contains(value(cells, row))) {
+        failures = failures == null ? new byte[rows] : failures;
+        failures[row] = OUT_OF_RANGE;
       }
     }
     if (others.apply(VariableDictionary.flags(column)) instanceof ColumnVector.Texts flags) {
@@ -74,12 +83,33 @@ public final class ValueChecks {
                 ? atSynoptic[code]
                 : verdicts[code];
         if (verdict == Verdict.FAILED) {
+          failures = failures == null ? new byte[rows] : failures;
           failures[row] |= REFUSED_BY_SOURCE;
-          any = true;
         }
       }
     }
-    return any ? failures : null;
+    return failures;
+  }
+
+  /**
+   * The first row from one on that may be out of range. It needs no division, since the slack of a
+   * range exceeds the error of the product.
+   */
+  private static int nextDoubtful(ColumnVector cells, ValueRange range, int from, int rows) {
+    if (!(cells instanceof ColumnVector.Decimals decimals)) {
+      return from;
+    }
+    byte[] states = decimals.states();
+    long[] digits = decimals.unscaled();
+    double min = range.min();
+    double max = range.max();
+    for (int row = from; row < rows; row++) {
+      double value = (double) digits[row] * STEPS[states[row] & (Long.SIZE - 1)];
+      if (value < min || value > max) {
+        return row;
+      }
+    }
+    return rows;
   }
 
   private static double value(ColumnVector cells, int row) {
