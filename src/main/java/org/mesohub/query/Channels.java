@@ -133,7 +133,11 @@ public final class Channels {
    */
   @Internal
   public int onlySource(int target) {
-    return sources[target].length == 1 && !isMixed(target) ? sources[target][0] : -1;
+    PlainChannel mixed = plain.get(target);
+    if (mixed != null) {
+      return mixed.onlySubstitute();
+    }
+    return sources[target].length == 1 ? sources[target][0] : -1;
   }
 
   /** Whether a target takes values of substitutes. */

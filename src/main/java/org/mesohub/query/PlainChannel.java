@@ -36,6 +36,13 @@ final class PlainChannel {
     this.shown = shown;
   }
 
+  /** The position of the substitute if no other column can supply a value; else {@link #NONE}. */
+  int onlySubstitute() {
+    return candidates.length == 1 && Integer.valueOf(candidates[0]).equals(shown.get(candidates[0]))
+        ? candidates[0]
+        : NONE;
+  }
+
   /** The position of the column that supplies the value of a row, or {@link #NONE}. */
   int source(ObservationBatch rows, int row) {
     int missing = NONE;
@@ -63,6 +70,9 @@ final class PlainChannel {
    */
   ColumnVector apply(
       ColumnVector plain, ObservationBatch rows, IntFunction<ColumnVector> converted) {
+    if (onlySubstitute() != NONE) {
+      return converted.apply(onlySubstitute());
+    }
     var parts = new HashMap<Integer, ColumnVector>();
     var from = new ColumnVector[rows.rows()];
     int last = NONE;

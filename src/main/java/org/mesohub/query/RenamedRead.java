@@ -131,7 +131,7 @@ record RenamedRead(QueryEngine engine, CatalogueState at, RenamedIds ids, ScanCo
    * @param keys scans keys alone
    */
   Cursor<AnswerBatch> series(Query query, Projection projection, Tiles tiles, Tiles keys) {
-    boolean ordered = query.hint().equals(ScanHint.NONE);
+    boolean ordered = query.hint().isOrdered();
     var others = new ArrayList<ScanTask>();
     for (RenamedIds.Part part : ordered ? ids.others() : ids.unrelated()) {
       others.addAll(tiles.tasks(part, TimeRange.ALL, query.hint()));

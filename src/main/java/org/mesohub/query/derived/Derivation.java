@@ -162,8 +162,19 @@ public final class Derivation {
         .limit(later.isEmpty() ? query.limit() : 0)
         .quality(query.quality())
         .rules(query.rules())
-        .hint(query.hint() instanceof ScanHint.Order ? query.hint() : ScanHint.BY_STATION)
+        .hint(inputHint(query.hint()))
         .build();
+  }
+
+  /** Keeps what a hint says of stations and order: derived values change the rest. */
+  private static ScanHint inputHint(ScanHint hint) {
+    if (hint instanceof ScanHint.Filtered filtered) {
+      ScanHint rows = inputHint(filtered.rows());
+      return filtered.tests().values().isEmpty()
+          ? new ScanHint.Filtered(filtered.tests(), rows)
+          : rows;
+    }
+    return hint.isOrdered() ? ScanHint.NONE : ScanHint.BY_STATION;
   }
 
   /**

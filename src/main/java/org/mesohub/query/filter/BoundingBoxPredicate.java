@@ -48,8 +48,9 @@ public record BoundingBoxPredicate(
   }
 
   boolean mayMatch(ZoneMap stats) {
+    StationKey station = stats.onlyStation();
     boolean placed =
-        (inside.isEmpty() && !keepsUnplaced)
+        (!keepsUnplaced && (station == null ? inside.isEmpty() : !inside.contains(station)))
             || (latitudes.stream().anyMatch(stats::isFull)
                 && longitudes.stream().anyMatch(stats::isFull));
     return !placed || mayBeInside(stats);
@@ -70,7 +71,29 @@ public record BoundingBoxPredicate(
     return latitude && longitude;
   }
 
+  /** Whether every row of one station is surely inside. */
+  private boolean allMatch(ZoneMap stats) {
+    StationKey station = stats.onlyStation();
+    if (station == null) {
+      return false;
+    }
+    for (int i = 0; i < latitudes.size() + longitudes.size(); i++) {
+      boolean isLatitude = i < latitudes.size();
+      Column column = isLatitude ? latitudes.get(i) : longitudes.get(i - latitudes.size());
+      if (stats.min(column) < (isLatitude ? box.south() : box.west())
+          || stats.max(column) > (isLatitude ? box.north() : box.east())) {
+        return false;
+      }
+    }
+    return (inside.always().contains(station) && !inside.moved().containsKey(station))
+        || (latitudes.stream().anyMatch(stats::isFull)
+            && longitudes.stream().anyMatch(stats::isFull));
+  }
+
   void narrow(ColumnarRows cells, int rows, boolean[] keep) {
+    if (cells instanceof ZoneMap stats && allMatch(stats)) {
+      return;
+    }
     double[] latitude = values(latitudes, cells, rows);
     double[] longitude = values(longitudes, cells, rows);
     for (int row = 0; row < rows; row++) {

@@ -1,22 +1,30 @@
 package org.mesohub.query.filter;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.quality.Bounds;
 import org.mesohub.quality.Coverage;
 import org.mesohub.query.Quality;
+import org.mesohub.query.Query;
+import org.mesohub.query.RowTests;
+import org.mesohub.query.ScanHint;
 import org.mesohub.query.VersionRead;
 import org.mesohub.query.result.ColumnarRows;
+import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.Review;
 import org.mesohub.query.result.ValueChecks;
+import org.mesohub.station.Renames;
 
 /**
  * The predicate of a query, compiled for the columns of its plan. A row matches when it is inside
@@ -28,17 +36,21 @@ import org.mesohub.query.result.ValueChecks;
  * @param exempt names rows that match whatever their values; null for none
  * @param review what is done to values before they are tested
  * @param flags the stored quality flags of the tested columns, where the review needs them
+ * @param stations tests the stored id of a row's station; null for no test
+ * @param intervals further tests, all of which must hold
  */
 public record RowPredicate(
     List<List<ColumnPredicate>> clauses,
     @Nullable BoundingBoxPredicate box,
     @Nullable VersionRead exempt,
     Review review,
-    List<Column> flags) {
+    List<Column> flags,
+    @Nullable Predicate<StationKey> stations,
+    List<IntervalPredicate> intervals) {
   public static final RowPredicate TRUE = new RowPredicate(List.of(), null);
 
   RowPredicate(List<List<ColumnPredicate>> clauses, @Nullable BoundingBoxPredicate box) {
-    this(clauses, box, null, Review.NONE, List.of());
+    this(clauses, box, null, Review.NONE, List.of(), null, List.of());
   }
 
   /** Tests values after the review of a query over some stored columns. */
@@ -54,7 +66,35 @@ public record RowPredicate(
         all.covering(tested),
         all.quality() == Quality.REMOVE
             ? tested.stream().map(VariableDictionary::flags).filter(stored::contains).toList()
-            : List.of());
+            : List.of(),
+        stations,
+        intervals);
+  }
+
+  /**
+   * Adds the tests of a query's {@link ScanHint.Filtered} hint, if it has one.
+   *
+   * @param planned the stored columns of the query
+   */
+  public RowPredicate withHint(Query query, Review all, Renames renames, List<Column> planned) {
+    if (!(query.hint() instanceof ScanHint.Filtered filtered)) {
+      return this;
+    }
+    Set<Column> returned = Projection.named(query.variables(), planned);
+    var tests = new ArrayList<IntervalPredicate>();
+    for (RowTests.Interval test : filtered.tests().values()) {
+      var column = new ShownColumn(test.quantity(), returned, planned, all);
+      tests.add(new IntervalPredicate(test, column, renames));
+    }
+    Predicate<StationKey> ids = filtered.tests().stations();
+    return new RowPredicate(
+        tests.isEmpty() ? clauses : List.of(),
+        box,
+        exempt,
+        review,
+        flags,
+        ids == null ? null : station -> ids.test(renames.current(station)),
+        tests);
   }
 
   /** The same for a version read. */
@@ -62,11 +102,17 @@ public record RowPredicate(
     return read.unfiltered().containsAll(VersionRead.UNFILTERED.unfiltered())
         ? TRUE
         : new RowPredicate(
-            clauses, box == null ? null : box.keepingUnplaced(), read, review, flags);
+            clauses,
+            box == null ? null : box.keepingUnplaced(),
+            read,
+            review,
+            flags,
+            stations,
+            intervals);
   }
 
   public boolean isTrue() {
-    return clauses.isEmpty() && box == null;
+    return clauses.isEmpty() && box == null && stations == null && intervals.isEmpty();
   }
 
   /** Columns that must be decoded. */
@@ -78,6 +124,7 @@ public record RowPredicate(
       columns.addAll(box.longitudes());
     }
     columns.addAll(flags);
+    intervals.forEach(test -> columns.addAll(test.column().columns()));
     return columns;
   }
 
@@ -91,6 +138,15 @@ public record RowPredicate(
 
   /** The same without the exemptions of a version read. */
   public boolean valuesMayMatch(ZoneMap stats) {
+    StationKey station = stats.onlyStation();
+    if (stations != null && station != null && !stations.test(station)) {
+      return false;
+    }
+    for (IntervalPredicate test : intervals) {
+      if (!test.mayMatch(stats)) {
+        return false;
+      }
+    }
     for (List<ColumnPredicate> tests : clauses) {
       boolean may = false;
       for (ColumnPredicate test : tests) {
@@ -125,8 +181,14 @@ public record RowPredicate(
   }
 
   private void test(ColumnarRows cells, int rows, boolean[] keep) {
+    if (stations != null) {
+      testStations(stations, cells, rows, keep);
+    }
     if (box != null) {
       box.narrow(cells, rows, keep);
+    }
+    for (IntervalPredicate test : intervals) {
+      test.narrow(cells, rows, keep);
     }
     if (clauses.isEmpty()) {
       return;
@@ -148,6 +210,18 @@ public record RowPredicate(
       }
       for (int row = 0; row < rows; row++) {
         keep[row] &= hit[row];
+      }
+    }
+  }
+
+  private static void testStations(
+      Predicate<StationKey> test, ColumnarRows cells, int rows, boolean[] keep) {
+    int[] codes = cells.station();
+    for (int from = 0, to; from < rows; from = to) {
+      int change = Arrays.mismatch(codes, from, rows - 1, codes, from + 1, rows);
+      to = change < 0 ? rows : from + change + 1;
+      if (!test.test(cells.stationAt(from))) {
+        Arrays.fill(keep, from, to, false);
       }
     }
   }

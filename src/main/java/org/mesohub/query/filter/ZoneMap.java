@@ -1,11 +1,18 @@
 package org.mesohub.query.filter;
 
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
 import org.mesohub.quality.Bounds;
 import org.mesohub.quality.Rules;
 
 /** Bounds on the cells of some rows, known without decoding them. */
 public interface ZoneMap {
+  /** The station of all rows; null if they may have several. */
+  default @Nullable StationKey onlyStation() {
+    return null;
+  }
+
   /** Whether every cell of a column is absent. */
   boolean isAbsent(Column column);
 

@@ -60,7 +60,9 @@ public final class ValueChecks {
     Column column = cells.column();
     ValueRange range = VariableDictionary.range(column).orElse(null);
     byte[] failures = null;
-    for (int row = 0; range != null && (row = nextDoubtful(cells, range, row, rows)) < rows; row++) {
+    for (int row = 0;
+        range != null && (row = nextDoubtful(cells, range, row, rows)) < rows;
+        row++) {
       if (cells.isPresent(row) && !range.contains(value(cells, row))) {
         failures = failures == null ? new byte[rows] : failures;
         failures[row] = OUT_OF_RANGE;

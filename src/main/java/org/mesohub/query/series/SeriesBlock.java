@@ -8,9 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Bounds;
 import org.mesohub.quality.Coverage;
 import org.mesohub.quality.Rules;
+import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.filter.ZoneMap;
 import org.mesohub.query.result.ColumnarRows;
 import org.mesohub.query.result.Review;
@@ -31,8 +33,29 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
     this.decoded = new TileBlock[tile.cells.length];
   }
 
+  /**
+   * @param earlier the same block with fewer columns, whose decoded ones are reused; null for none
+   */
+  SeriesBlock(OpenTile tile, int number, @Nullable SeriesBlock earlier) {
+    this(tile, number);
+    if (earlier != null) {
+      keys = earlier.keys;
+      for (int i = 0; i < earlier.decoded.length; i++) {
+        decoded[tile.columns.indexOf(earlier.tile.columns.get(i))] = earlier.decoded[i];
+      }
+    }
+  }
+
   StationKey key() {
     return tile.keys.station(number);
+  }
+
+  long firstMicros() {
+    return tile.keys.firstMicros(number);
+  }
+
+  long lastMicros() {
+    return tile.keys.lastMicros(number);
   }
 
   TileBlock keys() {
@@ -71,6 +94,14 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
     return new int[timeMicros().length];
   }
 
+  /** Per row whether it lies in a range and satisfies a predicate. */
+  boolean[] matches(TimeRange range, RowPredicate predicate) {
+    var keep = new boolean[timeMicros().length];
+    Arrays.fill(keep, rowAt(range.fromMicros()), rowAt(range.toMicros()), true);
+    predicate.narrow(this, keep.length, keep);
+    return keep;
+  }
+
   /** The rules of its rows. */
   Coverage cover(Review review) {
     return review.rules().cover(key(), timeMicros());
@@ -87,13 +118,7 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
 
   @Override
   public Bounds reviewed(Bounds stored, Column column, Rules rules) {
-    return reviewed(stored, column, rules, tile.keys, number);
-  }
-
-  static Bounds reviewed(Bounds stored, Column column, Rules rules, Tile keys, int block) {
-    StationKey station = keys.station(block);
-    return rules.bounds(
-        stored, column, station, station, keys.firstMicros(block), keys.lastMicros(block));
+    return rules.bounds(stored, column, key(), key(), firstMicros(), lastMicros());
   }
 
   @Override
@@ -135,13 +160,18 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
   }
 
   @Override
+  public StationKey onlyStation() {
+    return key();
+  }
+
+  @Override
   public boolean isAbsent(Column column) {
     return tileOf(column).isAbsent(number);
   }
 
   @Override
   public boolean isFull(Column column) {
-    return false;
+    return tileOf(column).isFull(number);
   }
 
   @Override

@@ -1,17 +1,21 @@
 package org.mesohub.query.series;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.TileSettings;
+import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.plan.KeyScope;
+import org.mesohub.query.plan.StationMatcher;
 import org.mesohub.query.result.HitCursor;
 import org.mesohub.query.result.PartialSums;
 import org.mesohub.query.result.Projection;
@@ -23,13 +27,16 @@ public final class SeriesPlanner {
   /** Each column is a file per period. */
   private static final int COLUMNS_MAX = 64;
 
-  /** Most named stations whose rows are worth restoring to key order without a condition. */
+  /** Most named stations that are worth reading from tiles for a few days of a period. */
   private static final int STATIONS_MAX = 256;
 
   /** A scan of all stations reads every tile, and so needs this share of a period to gain. */
   private static final int PERIOD_SHARE = 8;
 
-  /** Tiles per task for sums and extremes: one tile takes little more than a thread handoff. */
+  /**
+   * Tiles per task for sums, best and distinct rows: one tile takes little more than a thread
+   * handoff.
+   */
   private static final int REDUCED_TILES = 8;
 
   private final PeriodFiles files;
@@ -48,14 +55,18 @@ public final class SeriesPlanner {
   public boolean suits(CatalogueState at, Query query, KeyScope scope) {
     boolean current =
         !query.history() && query.asOfCommit() == 0 && !query.stamped() && query.versions() == null;
+    boolean isSelective =
+        query.selection().hasFilter()
+            || !scope.networks().isEmpty()
+            || scope.stations() != StationMatcher.EVERY;
+    // A limit is reached in the first chunks unless few of their rows match.
     boolean gains =
-        isNarrow(scope)
-            || !query.hint().equals(ScanHint.NONE)
-            || !query.selection().where().isEmpty();
-    if (!current
-        || !gains
-        || query.limit() != 0
-        || Period.days(scope.range()) < settings.queryDaysMin()) {
+        query.limit() == 0
+            ? isSelective || !query.hint().equals(ScanHint.NONE)
+            : (isNarrow(scope) || query.selection().hasFilter())
+                && query.hint().equals(ScanHint.NONE)
+                && query.selection().renamed(at.edits().ledger().renames()).isEmpty();
+    if (!current || !gains || Period.days(scope.range()) < settings.queryDaysMin()) {
       return false;
     }
     return periods(at, scope).stream().mapToInt(period -> days(period, scope)).sum()
@@ -87,29 +98,35 @@ public final class SeriesPlanner {
       ScanContext scan,
       Projection projection,
       Function<KeyScope, List<ScanTask>> fromChunks) {
-    List<List<PeriodRead>> parts = new ArrayList<>();
-    List<PeriodRead> reads = new ArrayList<>();
-    boolean byStation = !query.hint().equals(ScanHint.NONE);
-    if (scan.columns().size() <= COLUMNS_MAX) {
-      for (PeriodRead read : files.reads(at, periods(at, scan.scope()), scan, query.selection())) {
-        reads.add(read);
-        parts.add(byStation || read.tiles().isEmpty() ? read.byTile() : List.of(read));
-      }
-    }
+    List<PeriodRead> reads =
+        scan.columns().size() > COLUMNS_MAX
+            ? List.of()
+            : files.reads(at, periods(at, scan.scope()), scan, query.selection());
     var shared =
         new SeriesScan.Shared(
             positions(projection.stored(), scan),
-            byStation,
-            ExtremeFilter.of(query, projection.review(), scan, reads),
+            !query.hint().isOrdered(),
+            BestRows.of(query, projection, scan),
             SumScan.Plan.of(PartialSums.of(query, projection), projection.review()),
             settings,
             fromChunks);
+    Supplier<@Nullable DistinctRows> distinct =
+        () ->
+            query.hint() instanceof ScanHint.Distinct hint
+                ? new DistinctRows(hint, projection.review(), shared.returned())
+                : null;
+    int step = shared.byStation() && !(query.hint() instanceof ScanHint.Order) ? REDUCED_TILES : 1;
     var tasks = new ArrayList<ScanTask>();
     long done = TimeRange.TIME_MIN_MICROS;
-    for (int i = 0; i < reads.size(); i++) {
-      TimeRange range = reads.get(i).range();
+    for (PeriodRead read : reads) {
+      TimeRange range = read.range();
       tasks.addAll(fromChunks.apply(scan.scope().within(new TimeRange(done, range.fromMicros()))));
-      tasks.addAll(tasks(parts.get(i), shared));
+      List<PeriodRead> parts = shared.byStation() ? read.byTile() : List.of(read);
+      for (int from = 0; from < parts.size(); from += step) {
+        List<PeriodRead> some = parts.subList(from, Math.min(parts.size(), from + step));
+        Supplier<HitCursor> cursor = () -> cursor(some, shared, distinct.get());
+        tasks.add(new ScanTask(cursor, true, List.of(), shared.rowsMax()));
+      }
       done = range.toMicros();
     }
     tasks.addAll(
@@ -117,23 +134,50 @@ public final class SeriesPlanner {
     return tasks;
   }
 
-  private static List<ScanTask> tasks(List<PeriodRead> parts, SeriesScan.Shared shared) {
-    SumScan.Plan sums = shared.sums();
-    int step = sums != null || shared.extremes() != null ? REDUCED_TILES : 1;
+  private static HitCursor cursor(
+      List<PeriodRead> parts, SeriesScan.Shared shared, @Nullable DistinctRows distinct) {
+    var matching = new ArrayList<PeriodRead>();
     var tasks = new ArrayList<ScanTask>();
-    for (int from = 0; from < parts.size(); from += step) {
-      List<PeriodRead> some = parts.subList(from, Math.min(parts.size(), from + step));
-      Supplier<HitCursor> cursor =
-          sums == null
-              ? () -> ScanTask.chain(some.stream().map(part -> task(part, shared)).toList())
-              : () -> new SumScan(some, sums, shared);
-      tasks.add(new ScanTask(cursor, true, List.of(), shared.rowsMax()));
+    for (PeriodRead part : parts) {
+      PeriodRead read = withoutFailingTiles(part);
+      if (!read.tiles().isEmpty()) {
+        matching.add(read);
+        tasks.add(new ScanTask(() -> new SeriesScan(read, shared, distinct), true, List.of()));
+      }
     }
-    return tasks;
+    SumScan.Plan sums = shared.sums();
+    return sums == null ? ScanTask.chain(tasks) : new SumScan(matching, sums, shared);
   }
 
-  private static ScanTask task(PeriodRead part, SeriesScan.Shared shared) {
-    return new ScanTask(() -> new SeriesScan(part, shared), true, List.of());
+  /** Drops the tiles in which no block can match, and reads only the tested columns for that. */
+  private static PeriodRead withoutFailingTiles(PeriodRead read) {
+    RowPredicate predicate = read.scan().predicate();
+    if (predicate.isTrue() && read.scan().scope().networks().isEmpty()) {
+      return read;
+    }
+    List<Column> tested = List.copyOf(predicate.columns());
+    var tiles = new ArrayList<Integer>();
+    for (int number : read.tiles()) {
+      try {
+        if (mayMatch(read, read.open(number, tested))) {
+          tiles.add(number);
+        }
+      } catch (IOException discarded) {
+        return read; // its scan continues from chunks
+      }
+    }
+    return new PeriodRead(
+        read.reader(), read.scan(), read.keyFile(), read.index(), read.files(), tiles);
+  }
+
+  private static boolean mayMatch(PeriodRead read, OpenTile tile) {
+    for (int block = 0; block < tile.keys.blocks(); block++) {
+      if (read.selects(tile.keys, block, read.range())
+          && read.scan().predicate().valuesMayMatch(new SeriesBlock(tile, block))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static int[] positions(Collection<Column> columns, ScanContext scan) {

@@ -64,6 +64,7 @@ final class SeriesRows {
       TileBlock cells = block.cells(returned[i]);
       if (cells == null) {
         Arrays.fill(states[i], rows, end, CellState.ABSENT);
+        Arrays.fill(numbers[i], rows, end, 0);
       } else {
         cells.states(from, to, states[i], rows);
         System.arraycopy(cells.values(), from, numbers[i], rows, to - from);
@@ -71,6 +72,56 @@ final class SeriesRows {
     }
     sources.copy(block, from, to, source, rows);
     rows = end;
+  }
+
+  /** Adds the rows of a block for which {@code keep} holds. */
+  void add(SeriesBlock block, boolean[] keep) {
+    int from = 0;
+    int to = keep.length;
+    while (from < to && !keep[from]) {
+      from++;
+    }
+    while (from < to && !keep[to - 1]) {
+      to--;
+    }
+    if (from == to) {
+      return;
+    }
+    int start = rows;
+    add(block, from, to);
+    var picks = new int[to - from];
+    int count = 0;
+    for (int row = from; row < to; row++) {
+      picks[count] = start + row - from;
+      count += keep[row] ? 1 : 0;
+    }
+    if (count < picks.length) {
+      retain(start, picks, count);
+      stations.add(block.key(), start, rows);
+    }
+  }
+
+  /** Keeps only some of the rows from {@code start} on. */
+  private void retain(int start, int[] picks, int count) {
+    for (int i = 0; i < count; i++) {
+      times[start + i] = times[picks[i]];
+      source[start + i] = source[picks[i]];
+    }
+    for (int i = 0; flags != null && i < count; i++) {
+      flags[start + i] = flags[picks[i]];
+    }
+    for (int column = 0; column < returned.length; column++) {
+      byte[] ownStates = states[column];
+      long[] ownNumbers = numbers[column];
+      for (int i = 0; i < count; i++) {
+        ownStates[start + i] = ownStates[picks[i]];
+        ownNumbers[start + i] = ownNumbers[picks[i]];
+      }
+    }
+    if (flags != null) {
+      Arrays.fill(flags, start + count, rows, (byte) 0);
+    }
+    rows = start + count;
   }
 
   private void resize(int capacity) {

@@ -2,7 +2,6 @@ package org.mesohub.query.series;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +24,11 @@ import org.mesohub.query.tile.Tile;
  */
 final class SeriesScan implements HitCursor {
   /** Each window decodes the blocks that overlap it, so many windows are slower than chunks. */
-  private static final int WINDOWS_MAX = 16;
+  private static final int WINDOWS_MAX = 32;
 
-  private static final int WINDOW_SHRINK = 4;
+  /** The part of the memory that a shortened window is expected to fill. */
+  private static final double WINDOW_FILL = 0.85;
+
   private static final int KEY_CELLS = 2;
 
   /**
@@ -41,7 +42,7 @@ final class SeriesScan implements HitCursor {
   record Shared(
       int[] returned,
       boolean byStation,
-      @Nullable ExtremeFilter extremes,
+      @Nullable BestRows best,
       SumScan.@Nullable Plan sums,
       TileSettings settings,
       Function<KeyScope, List<ScanTask>> fromChunks) {
@@ -54,7 +55,7 @@ final class SeriesScan implements HitCursor {
   private final PeriodRead read;
   private final Shared shared;
   private final RowPredicate predicate;
-  private final boolean filtered;
+  private final @Nullable DistinctRows distinct;
   private final int batchRows;
   private HitCursor current = () -> null;
 
@@ -64,11 +65,15 @@ final class SeriesScan implements HitCursor {
   private int windowDays;
   private int nextBlock;
 
-  SeriesScan(PeriodRead read, Shared shared) {
+  /**
+   * @param read with at least one tile
+   * @param distinct drops repeated rows; null for none
+   */
+  SeriesScan(PeriodRead read, Shared shared, @Nullable DistinctRows distinct) {
     this.read = read;
     this.shared = shared;
     this.predicate = read.scan().predicate();
-    this.filtered = !predicate.isTrue() || shared.extremes != null;
+    this.distinct = distinct;
     this.batchRows = ResultBatches.rowsMax(shared.returned.length);
     this.rest = read.range();
     this.windowDays = Period.days(rest);
@@ -89,17 +94,25 @@ final class SeriesScan implements HitCursor {
 
   private HitCursor fromTiles() throws IOException {
     OpenTile first = read.open(read.tiles().get(0));
-    if (read.tiles().size() == 1 && isInOrder(first.keys)) {
+    boolean inOrder = read.tiles().size() == 1 && isInOrder(first.keys);
+    if (inOrder && shared.best == null) {
       TimeRange range = take(rest.toMicros());
       return () -> nextAsStored(first, range);
     }
-    int daysMin = Math.max(1, Period.days(read.range()) / WINDOWS_MAX);
-    for (; windowDays >= daysMin; windowDays /= WINDOW_SHRINK) {
+    while (windowDays >= Math.max(1, Period.days(read.range()) / WINDOWS_MAX)) {
       long end = Math.min(rest.toMicros(), rest.firstDay().startMicros() + windowDays * Day.MICROS);
+      var window = new TimeRange(rest.fromMicros(), end);
       var rows = new SeriesRows(first, shared.returned, 0);
-      if (collect(new TimeRange(rest.fromMicros(), end), rows)) {
-        return new ArrayDeque<>(rows.inKeyOrder(take(end), batchRows))::poll;
+      double share = collect(window, rows);
+      if (share == 1) {
+        take(end);
+        return new ArrayDeque<>(
+                inOrder && rows.rows() > 0
+                    ? List.of(rows.asAdded())
+                    : rows.inKeyOrder(window, batchRows))
+            ::poll;
       }
+      windowDays = (int) (Period.days(window) * share * WINDOW_FILL);
     }
     return fromChunks();
   }
@@ -134,65 +147,53 @@ final class SeriesScan implements HitCursor {
     SeriesRows rows = null;
     for (; nextBlock < tile.keys.blocks() && (rows == null || rows.rows() <= full); nextBlock++) {
       if (read.selects(tile.keys, nextBlock, range)) {
+        boolean takesAll = predicate.isTrue() && distinct == null;
         rows =
-            rows == null ? new SeriesRows(tile, shared.returned, filtered ? 0 : batchRows) : rows;
-        addMatches(new SeriesBlock(tile, nextBlock), range, rows);
+            rows == null ? new SeriesRows(tile, shared.returned, takesAll ? batchRows : 0) : rows;
+        addMatches(new SeriesBlock(tile, nextBlock), range, distinct, rows);
       }
     }
     return rows == null || rows.rows() == 0 ? null : rows.asAdded();
   }
 
-  /** Returns false if the window has too many matches. */
-  private boolean collect(TimeRange window, SeriesRows rows) throws IOException {
+  /** Returns 1 if all matches of a window fit, or else an estimate of the share that does. */
+  private double collect(TimeRange window, SeriesRows rows) throws IOException {
     int rowsMax = shared.rowsMax();
-    for (int number : read.tiles()) {
-      OpenTile tile = read.open(number);
+    if (shared.best != null) {
+      return shared.best.collect(read, window, rows, rowsMax) ? 1 : 1.0 / 3;
+    }
+    int tiles = read.tiles().size();
+    for (int i = 0; i < tiles; i++) {
+      OpenTile tile = read.open(read.tiles().get(i));
       for (int block = 0; block < tile.keys.blocks(); block++) {
         if (read.selects(tile.keys, block, window)) {
-          addMatches(new SeriesBlock(tile, block), window, rows);
+          addMatches(new SeriesBlock(tile, block), window, null, rows);
           if (rows.rows() > rowsMax) {
-            return false;
+            return (i + (double) block / tile.keys.blocks()) / tiles;
           }
         }
       }
     }
-    return true;
+    return 1;
   }
 
-  private void addMatches(SeriesBlock block, TimeRange range, SeriesRows into) {
-    ExtremeFilter extremes = shared.extremes;
-    if (!predicate.valuesMayMatch(block) || (extremes != null && !extremes.mayMatch(block))) {
+  private void addMatches(
+      SeriesBlock block, TimeRange range, @Nullable DistinctRows repeats, SeriesRows into) {
+    if (!predicate.valuesMayMatch(block)) {
       return;
     }
-    int from = block.rowAt(range.fromMicros());
-    int to = block.rowAt(range.toMicros());
-    if (from == to) {
+    if (predicate.isTrue() && repeats == null) {
+      int from = block.rowAt(range.fromMicros());
+      int to = block.rowAt(range.toMicros());
+      if (from < to) {
+        into.add(block, from, to);
+      }
       return;
     }
-    if (!filtered) {
-      into.add(block, from, to);
-      return;
+    boolean[] keep = block.matches(range, predicate);
+    if (repeats != null) {
+      repeats.narrow(block, keep);
     }
-    var keep = new boolean[block.timeMicros().length];
-    if (extremes == null) {
-      Arrays.fill(keep, true);
-    } else {
-      extremes.mark(block, keep);
-    }
-    predicate.narrow(block, keep.length, keep);
-    for (int row = next(keep, true, from, to); row < to; ) {
-      int end = next(keep, false, row, to);
-      into.add(block, row, end);
-      row = next(keep, true, end, to);
-    }
-  }
-
-  /** The first row whose flag equals {@code value}, or {@code to}; the search is vectorised. */
-  private static int next(boolean[] keep, boolean value, int from, int to) {
-    if (from == to || keep[from] == value) {
-      return from;
-    }
-    int change = Arrays.mismatch(keep, from, to - 1, keep, from + 1, to);
-    return change < 0 ? to : from + change + 1;
+    into.add(block, keep);
   }
 }

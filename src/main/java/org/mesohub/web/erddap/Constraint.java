@@ -140,7 +140,9 @@ record Constraint(
    */
   Filter filter(MatchBudget budget) {
     if (pattern == null) {
-      return cells -> row -> compares(cells, row);
+      return column.type() == TableColumn.Type.TEXT
+          ? cells -> row -> accepts(cells.text(row))
+          : cells -> row -> accepts(cells.number(row));
     }
     Predicate<String> matcher = pattern.matcher(budget);
     return cells -> {
@@ -156,19 +158,35 @@ record Constraint(
     };
   }
 
-  private boolean compares(Cells cells, int row) {
-    if (column.type() == TableColumn.Type.TEXT) {
-      int order = cells.text(row).compareTo(text);
-      return switch (op) {
-        case EQ -> order == 0;
-        case NE -> order != 0;
-        case LT -> order < 0;
-        case LE -> order <= 0;
-        case GT -> order > 0;
-        default -> order >= 0;
-      };
+  /** Tests single texts; for one thread at a time. */
+  Predicate<String> textTest(MatchBudget budget) {
+    if (pattern == null) {
+      return this::accepts;
     }
-    double value = cells.number(row);
+    Predicate<String> matcher = pattern.matcher(budget);
+    return value -> {
+      try {
+        return matcher.test(value);
+      } catch (PatternLimitException e) {
+        throw overLimit(column, text, e);
+      }
+    };
+  }
+
+  private boolean accepts(String value) {
+    int order = value.compareTo(text);
+    return switch (op) {
+      case EQ -> order == 0;
+      case NE -> order != 0;
+      case LT -> order < 0;
+      case LE -> order <= 0;
+      case GT -> order > 0;
+      default -> order >= 0;
+    };
+  }
+
+  /** Compares a number, or NaN for a missing one. */
+  boolean accepts(double value) {
     return switch (op) {
       case EQ -> value == number || (Double.isNaN(value) && Double.isNaN(number));
       case NE -> !(value == number || (Double.isNaN(value) && Double.isNaN(number)));

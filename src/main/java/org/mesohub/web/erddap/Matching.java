@@ -84,8 +84,9 @@ final class Matching {
     if (from == null) {
       throw new IllegalStateException("no response has begun");
     }
-    if (summed) {
-      return new Rows(batch.rows(), RowReader.partialSums(needed, batch).cells(), credits);
+    if (summed) { // of rows that the scan has tested
+      Rows partial = RowReader.partialSums(needed.subList(0, wanted), batch);
+      return new Rows(batch.rows(), partial.cells(), credits);
     }
     Rows rows =
         new Rows(

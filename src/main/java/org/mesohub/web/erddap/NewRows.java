@@ -7,6 +7,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
+import org.mesohub.query.ScanHint;
 import org.mesohub.web.table.JsonLinesWriter;
 import org.mesohub.web.table.Rows;
 
@@ -33,7 +34,7 @@ public final class NewRows {
 
   /** Which rows may be among them. */
   public Query query() {
-    return request.query();
+    return request.query().hinting(ScanHint.NONE);
   }
 
   /** Whether rows take coordinates from station records. */

@@ -9,12 +9,15 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.DoublePredicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Located;
 import org.mesohub.station.Period;
 import org.mesohub.web.Site;
@@ -77,6 +80,44 @@ public final class Places {
     return COLUMNS.contains(column.name());
   }
 
+  /** Whether rows without a value in a column may get one. */
+  boolean fills(TableColumn column) {
+    return !known.isEmpty() && has(column);
+  }
+
+  /** Whether the value that a row gets also depends on its other columns. */
+  static boolean dependsOnRow(TableColumn column) {
+    return column.name().equals(COLUMNS.get(ALTITUDE));
+  }
+
+  /** When the listed latitude or longitude of a station, or else NaN, passes a test. */
+  List<TimeRange> passing(TableColumn column, DoublePredicate test, StationKey station) {
+    var ranges = new ArrayList<TimeRange>();
+    boolean always = true;
+    long from = TimeRange.TIME_MIN_MICROS;
+    List<Stay> stays = known.getOrDefault(station, List.of());
+    for (int i = 0; i <= stays.size() && from < TimeRange.TIME_END_MICROS; i++) {
+      long end = i < stays.size() ? stays.get(i).toMicros : Long.MAX_VALUE;
+      long to = Math.max(from, Math.min(end, TimeRange.TIME_END_MICROS));
+      Decimal value =
+          i < stays.size() ? stays.get(i).position.get(COLUMNS.indexOf(column.name())) : null;
+      if (test.test(value == null ? Double.NaN : value.toDouble())) {
+        ranges.add(new TimeRange(from, to));
+      } else {
+        always = false;
+      }
+      from = to;
+    }
+    return always ? List.of(TimeRange.ALL) : ranges;
+  }
+
+  /** The times at which some station's position changes, ascending. */
+  List<Long> movesMicros() {
+    var moves = new TreeSet<Long>();
+    known.values().forEach(stays -> stays.forEach(stay -> moves.add(stay.toMicros)));
+    return List.copyOf(moves.headSet(TimeRange.TIME_END_MICROS));
+  }
+
   /**
    * The rows with what they do not say themselves.
    *
@@ -124,8 +165,19 @@ public final class Places {
     }
     byte[] states = said.states().clone();
     long[] unscaled = said.unscaled().clone();
+    int[] station = batch.station();
+    long[] times = batch.timeMicros();
+    Decimal place = null;
+    long until = 0;
     for (int row = 0; row < batch.rows(); row++) {
-      Decimal place = at(stays.get(batch.station()[row]), batch.timeMicros()[row], part);
+      if (row == 0
+          || station[row] != station[row - 1]
+          || times[row] >= until
+          || times[row] < times[row - 1]) {
+        Stay stay = at(stays.get(station[row]), times[row]);
+        place = stay == null ? null : stay.position.get(part);
+        until = stay == null ? Long.MAX_VALUE : stay.toMicros;
+      }
       if (states[row] < 0 && place != null && (elsewhere == null || !elsewhere.has(row))) {
         states[row] = (byte) place.state();
         unscaled[row] = place.unscaled();
@@ -134,10 +186,10 @@ public final class Places {
     return new Cells.Numbers(states, unscaled);
   }
 
-  private static @Nullable Decimal at(List<Stay> stays, long timeMicros, int part) {
+  private static @Nullable Stay at(List<Stay> stays, long timeMicros) {
     for (int i = 0; i < stays.size(); i++) {
       if (timeMicros < stays.get(i).toMicros) {
-        return stays.get(i).position.get(part);
+        return stays.get(i);
       }
     }
     return null;

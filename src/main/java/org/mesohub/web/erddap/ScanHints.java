@@ -1,29 +1,27 @@
 package org.mesohub.web.erddap;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.Column;
+import org.mesohub.observation.Compass;
+import org.mesohub.query.Ranking;
 import org.mesohub.query.ScanHint;
+import org.mesohub.web.table.Rankings;
 import org.mesohub.web.table.RowFunctions;
 import org.mesohub.web.table.TableColumn;
+import org.mesohub.web.table.TableColumn.Source;
 
-/** Derives from a request's first function how much freedom the scan has. */
+/** Derives from a request's constraints and first functions how much freedom the scan has. */
 final class ScanHints {
-  /** Their result depends only on the order of rows within each group. */
   private static final Set<String> AGGREGATES = Set.of("orderByMean", "orderBySum", "orderByCount");
-
-  private static final Set<String> EXTREMES = Set.of("orderByMax", "orderByMin", "orderByMinMax");
 
   private ScanHints() {}
 
   /** Null if the table must see single rows: to filter, fill in or derive their values. */
   static ScanHint.@Nullable Sums partialSums(TableRequest request) {
-    if (request.calls().isEmpty()
-        || request.derives()
-        || request.needsPlaces()
-        || !request.rest().isEmpty()
-        || !CalmFilter.of(request).isEmpty()) {
+    if (!takesScannedRows(request)
+        || request.columns().stream().anyMatch(request.places()::fills)) {
       return null;
     }
     Functions.Call call = request.calls().get(0);
@@ -32,29 +30,69 @@ final class ScanHints {
         : null;
   }
 
+  /** Whether a first function gets exactly the rows that a scan finds, with their values. */
+  private static boolean takesScannedRows(TableRequest request) {
+    return !request.calls().isEmpty()
+        && !request.derives()
+        && ScanTests.areComplete(request)
+        && CalmFilter.of(request).isEmpty();
+  }
+
+  /** For a result of rows. */
   static ScanHint of(TableRequest request) {
-    if (request.calls().isEmpty() || request.isLatest()) {
+    if (request.isLatest()) {
+      return ScanHint.NONE;
+    }
+    ScanHint reduced = takesScannedRows(request) ? reduced(request) : null;
+    return ScanTests.filtering(request, reduced == null ? order(request) : reduced);
+  }
+
+  private static ScanHint order(TableRequest request) {
+    if (request.calls().isEmpty()) {
       return ScanHint.NONE;
     }
     Functions.Call call = request.calls().get(0);
-    List<String> arguments = call.arguments();
-    boolean extreme = EXTREMES.contains(call.name());
-    if (!arguments.contains("station") || !(extreme || AGGREGATES.contains(call.name()))) {
-      return ScanHint.NONE;
+    // Only the sums of directions depend on the order of their terms.
+    boolean anyOrder =
+        call.name().equals("distinct")
+            || (AGGREGATES.contains(call.name())
+                && request.columns().stream()
+                    .map(TableColumn::quantity)
+                    .noneMatch(quantity -> quantity != null && Compass.isDirection(quantity)));
+    return anyOrder || call.arguments().contains("station") ? ScanHint.BY_STATION : ScanHint.NONE;
+  }
+
+  /** Null if the first function needs all rows. */
+  private static @Nullable ScanHint reduced(TableRequest request) {
+    List<TableColumn> columns = request.columns();
+    Functions.Call call = request.calls().get(0);
+    if (call.name().equals("distinct")) {
+      boolean placed = request.needed().stream().anyMatch(request.places()::fills);
+      return columns.stream().anyMatch(column -> column.source() == Source.TIME)
+          ? null
+          : new ScanHint.Distinct(
+              placed || request.names().contains("station"),
+              placed ? request.places().movesMicros() : List.of());
     }
-    int last = arguments.size() - 1;
-    if (extreme
-        && request.rest().isEmpty()
-        && TableRequest.STATION.containsAll(arguments.subList(0, last))) {
-      for (TableColumn column : request.columns()) {
-        Column quantity = column.quantity();
-        // Station lists supply positions that no stored column has.
-        if (column.name().equals(arguments.get(last)) && quantity != null && !Places.has(column)) {
-          return new ScanHint.Extreme(
-              quantity, !call.name().equals("orderByMax"), !call.name().equals("orderByMin"));
-        }
-      }
-    }
-    return ScanHint.BY_STATION;
+    Ranking ranking =
+        Rankings.of(
+            call.name(),
+            columns,
+            call.arguments(),
+            request.limitAfter(0),
+            column -> measure(request, column, call.name().equals("orderByDescending")));
+    return ranking == null ? null : new ScanHint.Best(ranking);
+  }
+
+  /** Null for a column whose values come from station lists too. */
+  private static Ranking.@Nullable Value measure(
+      TableRequest request, TableColumn column, boolean missingIsBest) {
+    boolean mayLack =
+        request.rest().stream()
+            .filter(one -> one.column().name().equals(column.name()))
+            .allMatch(one -> one.accepts(Double.NaN));
+    return request.places().fills(column)
+        ? null
+        : new Ranking.Value(Objects.requireNonNull(column.quantity()), missingIsBest && mayLack);
   }
 }

@@ -21,6 +21,7 @@ import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.web.erddap.Functions.Call;
+import org.mesohub.web.table.Rankings;
 import org.mesohub.web.table.RowFunction;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumns;
@@ -219,10 +220,23 @@ public record TableRequest(
     var functions = new ArrayList<RowFunction>();
     List<TableColumn> given = columns;
     for (Call call : calls) {
-      functions.add(call.over(given));
+      List<String> limit = limitAfter(functions.size());
+      functions.add(
+          limit == null
+              ? call.over(given)
+              : Rankings.sortedWithin(call.name(), given, call.arguments(), limit));
       given = call.after(given);
     }
     return functions;
+  }
+
+  /** The arguments of an {@code orderByLimit} that follows a sort; null after other calls. */
+  @Nullable List<String> limitAfter(int call) {
+    return call + 1 < calls.size()
+            && Set.of("orderBy", "orderByDescending").contains(calls.get(call).name())
+            && calls.get(call + 1).name().equals("orderByLimit")
+        ? calls.get(call + 1).arguments()
+        : null;
   }
 
   /** Columns as functions leave them: those that are written. */
@@ -283,7 +297,7 @@ public record TableRequest(
   /** As {@link #query}, for a {@link TableAnswer}: the result may consist of partial sums. */
   public Query tableQuery() {
     ScanHint.Sums sums = ScanHints.partialSums(this);
-    return sums == null ? query() : query().hinting(sums.withoutGrid());
+    return sums == null ? query() : query().hinting(ScanTests.filtering(this, sums.withoutGrid()));
   }
 
   /**
@@ -294,7 +308,7 @@ public record TableRequest(
     ScanHint.Sums sums = ScanHints.partialSums(this);
     return sums == null || writer.dropsRows() || calls.stream().anyMatch(Functions.Call::dropsRows)
         ? tableQuery()
-        : query().hinting(sums);
+        : query().hinting(ScanTests.filtering(this, sums));
   }
 
   /** The variables to derive. */
@@ -306,7 +320,11 @@ public record TableRequest(
 
   /** The same rows with whatever variables they have. */
   public Query queryOfAllVariables() {
-    return Query.builder(new Restriction(this).selection()).quality(quality).rules(rules()).build();
+    return Query.builder(new Restriction(this).selection())
+        .quality(quality)
+        .rules(rules())
+        .hint(ScanHints.of(this))
+        .build();
   }
 
   private RuleMode rules() {

@@ -39,12 +39,21 @@ public final class Aggregate implements Spillable {
   private final List<Directed> directed = new ArrayList<>();
   private final List<Integer> texts = new ArrayList<>();
 
+  /** The columns of numbers that are keys without rounding. */
+  private final int[] exactKeys;
+
   Aggregate(String name, Kind kind, List<TableColumn> columns, List<Grouping.Key> keys) {
     this.kind = kind;
     this.columns = columns;
     this.keys = keys;
     this.held = new Held(columns, name);
     this.grouping = new Grouping(columns, keys);
+    this.exactKeys =
+        keys.stream()
+            .filter(key -> key.rounding() == null)
+            .mapToInt(Grouping.Key::index)
+            .filter(column -> columns.get(column).type() == TableColumn.Type.NUMBER)
+            .toArray();
     List<Integer> keyColumns = keys.stream().map(Grouping.Key::index).toList();
     for (int i = 0; i < columns.size(); i++) {
       if (keyColumns.contains(i)) {
@@ -86,6 +95,9 @@ public final class Aggregate implements Spillable {
       if (group == held.rows()) {
         held.add(rows, from);
       }
+      for (int column : exactKeys) {
+        held.mergeZeros(group, column, rows.cells().get(column), from, to);
+      }
       for (int i = 0; i < values.length; i++) {
         Sums sums = summed.get(i).sums;
         if (counts.isEmpty()) {
@@ -116,9 +128,7 @@ public final class Aggregate implements Spillable {
       }
     }
     if (!rows.credits().isEmpty()) {
-      for (int row = from; row < to; row++) {
-        held.mergeCredits(group, rows, row);
-      }
+      held.mergeCredits(group, rows, from, to);
     }
   }
 
@@ -224,6 +234,9 @@ public final class Aggregate implements Spillable {
     for (int row = 0; row < groups.length; row++) {
       if (groups[row] == held.rows()) {
         held.add(state, row);
+      }
+      for (int column : exactKeys) {
+        held.mergeZeros(groups[row], column, state.cells().get(column), row, row + 1);
       }
       held.mergeCredits(groups[row], state, row);
     }

@@ -104,6 +104,10 @@ final class Grouping {
     return rows.gather(groups.sorted(), rows.count());
   }
 
+  int groups() {
+    return groups.groups();
+  }
+
   List<Key> keys() {
     return keys;
   }

@@ -79,6 +79,46 @@ final class Held {
     return rows++;
   }
 
+  void addAll(Rows from) {
+    int start = rows;
+    int count = from.count();
+    while (states.length > 0 && start + count > states[0].length) {
+      rows = states[0].length;
+      grow();
+    }
+    for (int i = 0; i < states.length; i++) {
+      Cells cells = from.cells().get(i);
+      if (cells instanceof Cells.Numbers numbers) {
+        System.arraycopy(numbers.states(), 0, states[i], start, count);
+        System.arraycopy(numbers.unscaled(), 0, longs[i], start, count);
+      } else if (cells instanceof Cells.Times times) {
+        System.arraycopy(times.micros(), 0, longs[i], start, count);
+      } else {
+        addTexts((Cells.Texts) cells, count, texts.get(i), longs[i], start);
+      }
+    }
+    credits.addAll(from.credits());
+    rows = start + count;
+  }
+
+  private static void addTexts(Cells.Texts from, int count, HeldTexts texts, long[] to, int at) {
+    int[] codes = from.codes;
+    for (int row = 0; row < count; row++) {
+      if (row > 0 && codes[row] == codes[row - 1]) {
+        to[at + row] = to[at + row - 1];
+      } else {
+        to[at + row] = codes[row] < 0 ? -1 : texts.number(from.text(row), to, at + row);
+      }
+    }
+  }
+
+  /** Makes a held -0.0 positive if one of some rows with the same number is, in whatever order. */
+  void mergeZeros(int at, int column, Cells cells, int from, int to) {
+    for (int row = from; row < to && CellState.isNegativeZero(states[column][at]); row++) {
+      states[column][at] = ((Cells.Numbers) cells).states()[row];
+    }
+  }
+
   /** What groups and numbers of rows take beside their cells counts as well. */
   private int perRow() {
     return Math.max(ROW_CELLS_MIN, types.length);
@@ -93,6 +133,19 @@ final class Held {
     for (int i = 0; i < states.length; i++) {
       states[i] = Arrays.copyOf(states[i], 2 * rows);
       longs[i] = Arrays.copyOf(longs[i], 2 * rows);
+    }
+  }
+
+  /** Adds the credits of rows {@code first} to {@code end - 1}, which go into a held one. */
+  @SuppressWarnings("ReferenceEquality") // neighbouring rows share one set
+  void mergeCredits(int at, Rows from, int first, int end) {
+    Set<Credit> previous = credits.isEmpty() ? null : credits.get(at);
+    for (int row = first; row < end && previous != null; row++) {
+      Set<Credit> own = from.credits().get(row);
+      if (own != previous) {
+        mergeCredits(at, from, row);
+      }
+      previous = own;
     }
   }
 

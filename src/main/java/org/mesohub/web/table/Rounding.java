@@ -133,11 +133,24 @@ public record Rounding(DoubleUnaryOperator floor, double step) {
     return floor.applyAsDouble(floor.applyAsDouble(value) + 1.5 * step);
   }
 
-  /** The start of a group that is nearest to a value, which may be that of the next one. */
-  double nearest(double value) {
-    double before = floor.applyAsDouble(value);
-    double after = next(value);
-    return value - before < after - value ? before : after;
+  /**
+   * Gives the start of a group that is nearest to a value, which may be that of the next one. It
+   * remembers the last group, and is not thread-safe.
+   */
+  DoubleUnaryOperator nearest() {
+    return new DoubleUnaryOperator() {
+      private double before;
+      private double after;
+
+      @Override
+      public double applyAsDouble(double value) {
+        if (!(value >= before && value < after)) {
+          before = floor.applyAsDouble(value);
+          after = next(value);
+        }
+        return value - before < after - value ? before : after;
+      }
+    };
   }
 
   private static double parse(String text) {

@@ -5,12 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.mesohub.observation.CellState;
 import org.mesohub.query.aggregate.Extremes;
+import org.mesohub.query.aggregate.GroupBy;
 
 /**
  * Makes of all rows of a table others; keeps what it needs of them. Used by one thread at a time.
@@ -37,11 +39,7 @@ public interface RowFunction {
         descending,
         Spillable.Combining.NONE,
         held::cells,
-        rows -> {
-          for (int row = 0; row < rows.count(); row++) {
-            held.add(rows, row);
-          }
-        },
+        held::addAll,
         () -> RowOrder.sort(held.rowsHeld(), keys, descending));
   }
 
@@ -55,13 +53,17 @@ public interface RowFunction {
         all,
         () -> grouping.cells(held, 0),
         rows -> {
-          int[] groups = grouping.of(rows);
-          for (int row = 0; row < groups.length; row++) {
-            if (groups[row] == held.rows()) {
-              held.add(rows, row);
-            } else {
-              held.mergeCredits(groups[row], rows, row);
+          GroupBy groups = grouping.read(rows);
+          for (int from = 0, to; from < rows.count(); from = to) {
+            to = groups.runEnd(from, rows.count());
+            int group = groups.group(from);
+            if (group == held.rows()) {
+              held.add(rows, from);
             }
+            for (int i = 0; i < columns.size(); i++) {
+              held.mergeZeros(group, i, rows.cells().get(i), from, to);
+            }
+            held.mergeCredits(group, rows, from, to);
           }
         },
         () -> grouping.sorted(held.rowsHeld()));
@@ -77,11 +79,15 @@ public interface RowFunction {
         keys,
         () -> grouping.cells(held, 0),
         rows -> {
-          int[] groups = grouping.of(rows);
-          for (int row = 0; row < groups.length; row++) {
-            if (counts.merge(groups[row], 1, Integer::sum) <= limit) {
+          GroupBy groups = grouping.read(rows);
+          for (int from = 0, to; from < rows.count(); from = to) {
+            to = groups.runEnd(from, rows.count());
+            int group = groups.group(from);
+            int count = counts.getOrDefault(group, 0);
+            for (int row = from; row < to && count < limit; row++, count++) {
               held.add(rows, row);
             }
+            counts.put(group, count);
           }
         },
         () -> RowOrder.sort(held.rowsHeld(), keys, false));
@@ -120,10 +126,7 @@ public interface RowFunction {
         rows -> wanted.forEach(one -> one.add(rows)),
         () -> {
           for (RowFunction one : wanted) {
-            Rows rows = one.finish();
-            for (int row = 0; row < rows.count(); row++) {
-              both.add(rows, row);
-            }
+            both.addAll(one.finish());
           }
           return RowOrder.sort(both.rowsHeld(), sorted, false);
         });
@@ -136,7 +139,7 @@ public interface RowFunction {
       List<Grouping.Key> keys,
       int last,
       Rounding rounding) {
-    var nearest = new Rounding(rounding::nearest, rounding.step());
+    var nearest = new Rounding(rounding.nearest(), rounding.step());
     var all = new ArrayList<>(keys);
     all.add(new Grouping.Key(last, nearest));
     return new RunExtreme(
@@ -144,17 +147,17 @@ public interface RowFunction {
         columns,
         all,
         Extremes.minimum(),
-        rows -> distances(rows.cells().get(last), rows.count(), rounding));
+        rows -> distances(rows.cells().get(last), rows.count(), nearest.floor()));
   }
 
   /** Numbers that sort like the distance of each value from the nearest start of an interval. */
-  private static Cells.Numbers distances(Cells cells, int rows, Rounding rounding) {
+  private static Cells.Numbers distances(Cells cells, int rows, DoubleUnaryOperator nearest) {
     var states = new byte[rows];
     var distances = new long[rows];
     for (int row = 0; row < rows; row++) {
       if (cells.has(row)) {
         double value = cells.number(row);
-        distances[row] = Grouping.sortable(Math.abs(value - rounding.nearest(value)));
+        distances[row] = Grouping.sortable(Math.abs(value - nearest.applyAsDouble(value)));
       } else {
         states[row] = CellState.MISSING;
       }

@@ -120,13 +120,14 @@ public final class RowFunctions {
     for (int i = 0; i < arguments.size(); i++) {
       Key key = function.keys().get(i);
       if (columns.get(key.index()).type() == TableColumn.Type.TIME) {
-        return key.rounding() == null
+        // A station has one row of each time, so only sums over stations save any.
+        return key.rounding() == null && byStation
             ? null
             : new ScanHint.Sums(
                 quantities,
                 arguments.get(i),
                 () -> Grouping.timeKey(key.rounding()),
-                key.rounding().gridHours() * HOUR_MICROS,
+                key.rounding() == null ? 0 : key.rounding().gridHours() * HOUR_MICROS,
                 byStation);
       }
     }
@@ -169,7 +170,7 @@ public final class RowFunctions {
     }
   }
 
-  private static List<String> some(String name, List<String> arguments) {
+  static List<String> some(String name, List<String> arguments) {
     if (arguments.isEmpty()) {
       throw new InvalidQueryException(name + ": specify at least one column, as in station,time");
     }
@@ -182,7 +183,7 @@ public final class RowFunctions {
         && columns.stream().noneMatch(column -> column.name().equals(argument));
   }
 
-  private static int limit(String text) {
+  static int limit(String text) {
     if (text.matches("[0-9]{1,7}")) {
       int limit = Integer.parseInt(text);
       if (limit >= 1 && limit <= LIMIT_MAX) {
@@ -204,7 +205,7 @@ public final class RowFunctions {
     return index;
   }
 
-  private static List<Key> keys(String name, List<TableColumn> columns, List<String> arguments) {
+  static List<Key> keys(String name, List<TableColumn> columns, List<String> arguments) {
     var keys = new ArrayList<Key>();
     for (String argument : arguments) {
       int slash = argument.indexOf('/');

@@ -1,0 +1,42 @@
+package org.mesohub.query;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+
+/**
+ * The constraints of a table, in the form in which a scan applies them exactly. Thread-safe.
+ *
+ * @param name identifies the tests in cache keys
+ * @param stations tests the current id of a station; null accepts all
+ * @param values unless empty, they imply the conditions of their query and replace them
+ */
+@Internal(shared = true)
+public record RowTests(
+    String name, @Nullable Predicate<StationKey> stations, List<Interval> values) {
+
+  /**
+   * A test of the values that {@link Channels#withPlainNames} gives a quantity, as doubles.
+   *
+   * @param min inclusive
+   * @param max inclusive
+   * @param outside whether the values outside the interval pass instead
+   * @param missing by a station's current id, when its rows without a value pass; null for never
+   */
+  public record Interval(
+      Column quantity,
+      double min,
+      double max,
+      boolean outside,
+      @Nullable Function<StationKey, List<TimeRange>> missing) {}
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

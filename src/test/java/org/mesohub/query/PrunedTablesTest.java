@@ -1,0 +1,345 @@
+package org.mesohub.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.query.Tables.read;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ForkJoinPool;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.mesohub.Seeds;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Trace;
+import org.mesohub.query.Tables.Table;
+import org.mesohub.segment.Origin;
+import org.mesohub.segment.RowKey;
+import org.mesohub.segment.VersionRank;
+import org.mesohub.station.Description;
+import org.mesohub.station.History;
+import org.mesohub.station.Period;
+import org.mesohub.web.Site;
+import org.mesohub.web.erddap.Dataset;
+import org.mesohub.web.erddap.Places;
+import org.mesohub.web.erddap.TableRequest;
+import org.mesohub.web.table.TableColumn;
+import org.mesohub.web.table.TableColumns;
+
+/** Tables whose scans filter, rank or deduplicate rows, against the same tables of all rows. */
+class PrunedTablesTest {
+  private static final Column FAHRENHEIT = Column.decimal("air_temperature", 0, "[degF]");
+  private static final Column RAIN = Column.decimal(PlainNames.PRECIPITATION, 3_600, "[in_i]");
+
+  /** With the plain name of precipitation, for which {@link #RAIN} substitutes. */
+  private static final List<TableColumn> COLUMNS =
+      TableColumns.of(
+          TableColumns.union(World.COLUMNS, List.of(Column.decimal(RAIN.variable(), 3_600, "mm"))));
+
+  private static final List<String> VALUES =
+      List.of(
+          "air_temperature", "air_temperature", "air_temperature_2m", RAIN.variable(), "latitude");
+  private static final List<String> GROUPS =
+      List.of(
+          "",
+          "",
+          "station,",
+          "station,",
+          "network,",
+          "network,station,",
+          "time,",
+          "time/1day,",
+          "station,time/6hours,",
+          "time/1year,station,");
+  private static final List<String> CONSTRAINTS =
+      List.of(
+          "&station=\"KSLC\"",
+          "&station=~\"K.*|L|0\"",
+          "&station!=\"A\"",
+          "&station>\"B\"",
+          "&network!=\"8\"",
+          "&network=\"1\"",
+          "&$>20",
+          "&$>0",
+          "&$<=20.0",
+          "&$=20",
+          "&$!=20",
+          "&$!=NaN",
+          "&$=NaN",
+          "&$>NaN",
+          "&air_temperature>=19&air_temperature_2m<23",
+          "&latitude>=38&latitude<41&longitude>0",
+          "&latitude!=40",
+          "&altitude>40",
+          "&present_weather_text=\"RA\"",
+          "&time>=2020-02-29T05:30:00Z",
+          "&.qc=remove",
+          "&.units=english",
+          "&.raw=true");
+
+  private final MemoryTiles tiles = new MemoryTiles();
+
+  private static TableRequest request(String query) {
+    return TableRequest.parse(Dataset.ANY, COLUMNS, query, 0);
+  }
+
+  private static QueryEngine engine(World world) {
+    ListedStations listed = (at, box) -> Set.copyOf(World.STATIONS.subList(0, 14));
+    return new QueryEngine(world, new VersionRank(Set.of()), listed, ForkJoinPool.commonPool(), 2);
+  }
+
+  /** In its constraints and functions, $ stands for a column of values. */
+  private static String randomQuery(World world) {
+    String groups = world.pick(GROUPS);
+    String all = "network,station,time,$";
+    String sort = world.pick(List.of("orderBy", "orderByDescending"));
+    String limit = "&orderByLimit(\"%s%d\")".formatted(groups, world.pick(List.of(1, 3, 10)));
+    String extreme = world.pick(List.of("orderByMax", "orderByMin", "orderByMinMax"));
+    String query =
+        switch (world.random.nextInt(10)) {
+          case 0, 1, 2 ->
+              "%s#&%s(\"%s%s\")%s"
+                  .formatted(
+                      all,
+                      sort,
+                      world.pick(List.of("", groups)),
+                      world.pick(
+                          List.of(
+                              "$",
+                              "$",
+                              "$,time",
+                              "$,station,time",
+                              "$,network",
+                              "time",
+                              "station,$")),
+                      limit);
+          case 3, 4 ->
+              "%s#&%s(\"%s%s\")"
+                  .formatted(all, extreme, groups, world.pick(List.of("$", "$", "time")));
+          case 5 -> all + "#" + limit;
+          case 6 ->
+              world.pick(
+                      List.of(
+                          "$",
+                          "station",
+                          "station,$",
+                          "network,$",
+                          "station,latitude,altitude",
+                          "$,air_temperature_qc"))
+                  + "#&distinct()";
+          case 7, 8 ->
+              "%s$#&%s(\"%s\")"
+                  .formatted(
+                      groups.replaceAll("/\\w+", ""),
+                      world.pick(List.of("orderByMean", "orderBySum", "orderByCount")),
+                      groups);
+          default ->
+              all
+                  + world.pick(
+                      List.of(
+                          "#",
+                          "#&orderBy(\"station,time\")",
+                          "#&orderByCount(\"$\")",
+                          "#&orderByClosest(\"station,time/1day\")"));
+        };
+    var constraints = new StringBuilder();
+    for (int left = world.random.nextInt(3); left > 0; left--) {
+      constraints.append(world.pick(CONSTRAINTS));
+    }
+    return query.replace("#", constraints).replace("$", world.pick(VALUES));
+  }
+
+  /** Every second station is listed, and moves once. */
+  private static Places places(World world) {
+    var sites = new ArrayList<Site>();
+    for (int i = 0; i < World.STATIONS.size(); i += 2) {
+      long move = world.time();
+      var periods = new ArrayList<Period>();
+      for (TimeRange range :
+          List.of(
+              new TimeRange(TimeRange.TIME_MIN_MICROS, move),
+              new TimeRange(move, TimeRange.TIME_END_MICROS))) {
+        Description place =
+            Description.of(
+                world.pick(List.of("37", "40", "40.5")), "10", world.pick(List.of("", "50")));
+        periods.add(new Period(range, place, Map.of(), Map.of(), List.of()));
+      }
+      var timeline = new StationTimeline(new History(periods, List.of(), List.of()), periods);
+      sites.add(new Site(World.STATIONS.get(i), Description.NONE, 0, 0, 0, List.of(), timeline));
+    }
+    return new Places(sites);
+  }
+
+  /** One stored column for each variable, with many equal values and traces, and few gaps. */
+  private static World ties(long seed) {
+    var random = new World(seed, 0, 0, World.MINUTE);
+    var versions = new TreeMap<RowKey, Version>();
+    while (versions.size() < 1_500) {
+      var key = new RowKey(random.pick(World.STATIONS), random.time());
+      var cells = new HashMap<Column, Object>();
+      if (seed % 2 == 0 || random.random.nextInt(100) > 0) {
+        int scale = random.random.nextInt(2);
+        cells.put(
+            FAHRENHEIT, new Decimal(random.random.nextInt(66, 71) * Decimal.pow10(scale), scale));
+      }
+      cells.put(
+          RAIN,
+          random.pick(
+              List.of(new Decimal(0, 0), new Decimal(0, 2), Trace.CODE, new Decimal(1, 2))));
+      long file = key.timeMicros() / (20 * 60 * World.MINUTE);
+      versions.put(
+          key, new Version(key, cells, Origin.local("file " + file, "licence " + file % 2)));
+    }
+    World world = World.of(List.copyOf(versions.values()));
+    world.random.setSeed(seed);
+    return world;
+  }
+
+  @Test
+  void variablesInSeveralColumnsWithCorrectionsAndDeletions() throws IOException {
+    compare(seed -> new World(seed, 1 + (int) (seed % 6), 800, World.MINUTE));
+  }
+
+  @Test
+  void manyTiesAndTraces() throws IOException {
+    compare(PrunedTablesTest::ties);
+  }
+
+  @Test
+  void mixedScalesAndEnormousValues() throws IOException {
+    compare(PartialSumsTest::oneColumnEach);
+  }
+
+  @Test
+  void renamedFlaggedAndAdjustedStations() throws IOException {
+    compare(
+        seed ->
+            (seed % 2 == 0 ? ties(seed) : new World(seed, 3, 800, World.MINUTE))
+                .curated((int) (seed % 3), (int) (2 + seed % 4 * 15)));
+  }
+
+  private void compare(LongFunction<World> worlds) throws IOException {
+    int queries = 0;
+    int reduced = 0;
+    for (long seed = 0; seed < Seeds.count(3, 40); seed++) {
+      World world = worlds.apply(seed);
+      world.nowMicros = 20_000 * Day.MICROS;
+      tiles.files.clear();
+      var settings =
+          new TileSettings(
+              "",
+              1,
+              world.pick(List.of(2, 100)),
+              1,
+              world.pick(List.of(60, 10_000)),
+              world.pick(List.of(5, 70)),
+              world.pick(List.of(600, 1 << 18, 1 << 18)),
+              0);
+      QueryEngine engine = engine(world).withTiles(tiles, settings);
+      Places places = seed % 3 == 1 ? places(world) : Places.NONE;
+      for (int i = 0; i < 40; i++, queries++) {
+        String query = randomQuery(world);
+        TableRequest request = request(query).at(places);
+        // A limit that drops nothing separates a sort from the real limit.
+        TableRequest plain =
+            request(query.replace(")&orderByLimit", ")&orderByLimit(\"1000000\")&orderByLimit"))
+                .at(places);
+        Table expected =
+            read(plain, engine(world).open(world.state(), plain.query().hinting(ScanHint.NONE)));
+        Table ofChunks = read(request, engine.open(world.state(), request.tableQuery()));
+        tiles.build(world.state());
+        Table ofTiles = read(request, engine.open(world.state(), request.tableQuery()));
+
+        assertThat(ofChunks.response())
+            .as("seed %d: %s", seed, query)
+            .isEqualTo(expected.response());
+        assertThat(ofTiles.response())
+            .as("seed %d: %s", seed, query)
+            .isEqualTo(expected.response());
+        reduced += ofTiles.rowsRead() < expected.rowsRead() / 2 ? 1 : 0;
+      }
+    }
+    assertThat(reduced).as("scans that dropped most rows").isGreaterThan(queries / 5);
+  }
+
+  @Test
+  void aSortWithALimitReadsLittleMoreThanItsResult() throws IOException {
+    World world = ties(0);
+    world.nowMicros = 20_000 * Day.MICROS;
+    QueryEngine engine =
+        engine(world).withTiles(tiles, new TileSettings("", 1, 100, 1, 60, 70, 1 << 18, 0));
+    TableRequest request =
+        request("time,air_temperature&orderByDescending(\"air_temperature\")&orderByLimit(\"3\")");
+    engine.open(world.state(), request.tableQuery()).close();
+    tiles.build(world.state());
+
+    Table table = read(request, engine.open(world.state(), request.tableQuery()));
+
+    assertThat(table.csv().lines()).hasSize(3).allMatch(line -> line.matches(".*,21\\.111?"));
+    assertThat(table.rowsRead()).isBetween(3L, 12L);
+  }
+
+  @Test
+  void aLimitedQueryHasTheRowsAndColumnsOfChunks() throws IOException {
+    for (long seed = 0; seed < Seeds.count(5, 20); seed++) {
+      var world = new World(seed, 4, 150, 60 * World.MINUTE);
+      world.nowMicros = 20_000 * Day.MICROS;
+      tiles.files.clear();
+      QueryEngine engine =
+          engine(world).withTiles(tiles, new TileSettings("", 1, 4, 1, 60, 70, 1 << 18, 0));
+      for (int i = 0; i < 20; i++) {
+        var random = new RandomQueries(world);
+        Query query =
+            Query.builder(random.selection())
+                .variables(random.variables())
+                .limit(world.pick(List.of(1, 2, 7, 100_000)))
+                .build();
+        engine.open(world.state(), query).close();
+        tiles.build(world.state());
+        Answer expected = engine(world).open(world.state(), query);
+        Answer answer = engine.open(world.state(), query);
+
+        assertThat(answer.header()).as("seed %d: %s", seed, query).isEqualTo(expected.header());
+        assertThat(rows(answer)).as("seed %d: %s", seed, query).isEqualTo(rows(expected));
+      }
+    }
+    assertThat(tiles.reads).hasPositiveValue();
+  }
+
+  private static List<OracleRow> rows(Answer answer) {
+    var rows = new ArrayList<OracleRow>();
+    for (AnswerBatch batch; (batch = answer.next()) != null; ) {
+      rows.addAll(OracleRow.of(batch));
+    }
+    return rows;
+  }
+
+  @Test
+  void differentConstraintsAndRankingsHaveDifferentCacheKeys() {
+    World world = ties(0);
+    List<String> keys =
+        Stream.of(
+                "&station=~\"K.*\"",
+                "&station=~\"A.*\"",
+                "&station!=\"K.*\"",
+                "&air_temperature>20",
+                "&air_temperature>=20",
+                "&orderByLimit(\"1\")",
+                "&orderByLimit(\"2\")",
+                "&orderByLimit(\"time/1day,2\")",
+                "&orderByLimit(\"time/1hour,2\")")
+            .map(rest -> request("station,time,air_temperature" + rest).tableQuery())
+            .map(query -> engine(world).fingerprint(world.state(), query, false))
+            .toList();
+    assertThat(keys).doesNotHaveDuplicates();
+  }
+}
