@@ -80,8 +80,13 @@ final class Held {
   }
 
   void addAll(Rows from) {
+    addAll(from, 0, from.count());
+  }
+
+  /** Adds rows {@code first} to {@code end - 1}. */
+  void addAll(Rows from, int first, int end) {
     int start = rows;
-    int count = from.count();
+    int count = end - first;
     while (states.length > 0 && start + count > states[0].length) {
       rows = states[0].length;
       grow();
@@ -89,25 +94,27 @@ final class Held {
     for (int i = 0; i < states.length; i++) {
       Cells cells = from.cells().get(i);
       if (cells instanceof Cells.Numbers numbers) {
-        System.arraycopy(numbers.states(), 0, states[i], start, count);
-        System.arraycopy(numbers.unscaled(), 0, longs[i], start, count);
+        System.arraycopy(numbers.states(), first, states[i], start, count);
+        System.arraycopy(numbers.unscaled(), first, longs[i], start, count);
       } else if (cells instanceof Cells.Times times) {
-        System.arraycopy(times.micros(), 0, longs[i], start, count);
+        System.arraycopy(times.micros(), first, longs[i], start, count);
       } else {
-        addTexts((Cells.Texts) cells, count, texts.get(i), longs[i], start);
+        addTexts((Cells.Texts) cells, first, end, i, start);
       }
     }
-    credits.addAll(from.credits());
+    for (int row = first; row < end && !from.credits().isEmpty(); row++) {
+      credits.add(from.credits().get(row));
+    }
     rows = start + count;
   }
 
-  private static void addTexts(Cells.Texts from, int count, HeldTexts texts, long[] to, int at) {
-    int[] codes = from.codes;
-    for (int row = 0; row < count; row++) {
-      if (row > 0 && codes[row] == codes[row - 1]) {
-        to[at + row] = to[at + row - 1];
+  private void addTexts(Cells.Texts from, int first, int end, int column, int start) {
+    long[] to = longs[column];
+    for (int row = first, at = start; row < end; row++, at++) {
+      if (row > first && from.codes[row] == from.codes[row - 1]) {
+        to[at] = to[at - 1];
       } else {
-        to[at + row] = codes[row] < 0 ? -1 : texts.number(from.text(row), to, at + row);
+        to[at] = from.has(row) ? texts.get(column).number(from.text(row), to, at) : -1;
       }
     }
   }

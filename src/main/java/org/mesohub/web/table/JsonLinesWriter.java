@@ -1,6 +1,7 @@
 package org.mesohub.web.table;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -10,22 +11,19 @@ import org.mesohub.format.JsonText;
 /** A row a line: as an array, with or without a line of names before, or as an object. */
 public final class JsonLinesWriter implements TableWriter {
   private final List<TableColumn> columns;
-  private final boolean objects;
   private final boolean heading;
-
-  /** By column what comes before its value. */
-  private final byte[][] before;
+  private final JsonRows lines;
 
   public JsonLinesWriter(List<TableColumn> columns, boolean objects, boolean heading) {
     this.columns = columns;
-    this.objects = objects;
     this.heading = heading;
-    this.before = new byte[columns.size()][];
-    for (int i = 0; i < before.length; i++) {
+    var before = new ArrayList<String>();
+    for (int i = 0; i < columns.size(); i++) {
       String open = i > 0 ? ", " : objects ? "{" : "[";
       String name = objects ? JsonText.quote(columns.get(i).name()) + ":" : "";
-      before[i] = (open + name).getBytes(StandardCharsets.UTF_8);
+      before.add(open + name);
     }
+    this.lines = new JsonRows(before, objects ? "}\n" : "]\n");
   }
 
   @Override
@@ -45,14 +43,7 @@ public final class JsonLinesWriter implements TableWriter {
 
   @Override
   public void rows(Rows rows, ByteBuilder out) {
-    for (int row = 0; row < rows.count(); row++) {
-      for (int i = 0; i < before.length; i++) {
-        out.append(before[i]);
-        CellText.json(rows.cells().get(i), row, out);
-      }
-      out.append(objects ? '}' : ']');
-      out.append('\n');
-    }
+    lines.write(rows, out);
   }
 
   @Override

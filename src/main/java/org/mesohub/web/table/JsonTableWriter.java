@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
@@ -12,6 +13,7 @@ import org.mesohub.format.JsonText;
 public final class JsonTableWriter implements TableWriter {
   private final List<TableColumn> columns;
   private final boolean units;
+  private final JsonRows lines;
   private boolean first = true;
 
   /**
@@ -20,6 +22,10 @@ public final class JsonTableWriter implements TableWriter {
   public JsonTableWriter(List<TableColumn> columns, boolean units) {
     this.columns = columns;
     this.units = units;
+    this.lines =
+        new JsonRows(
+            IntStream.range(0, columns.size()).mapToObj(i -> i == 0 ? ",\n      [" : ", ").toList(),
+            "]");
   }
 
   @Override
@@ -59,17 +65,12 @@ public final class JsonTableWriter implements TableWriter {
 
   @Override
   public void rows(Rows rows, ByteBuilder out) {
-    for (int row = 0; row < rows.count(); row++) {
-      out.append(first ? "\n      [" : ",\n      [");
+    int start = out.size();
+    lines.write(rows, out);
+    if (first && rows.count() > 0) { // no comma precedes the first row
+      System.arraycopy(out.array(), start + 1, out.array(), start, out.size() - start - 1);
+      out.advance(out.size() - 1);
       first = false;
-      for (int i = 0; i < columns.size(); i++) {
-        if (i > 0) {
-          out.append(',');
-          out.append(' ');
-        }
-        CellText.json(rows.cells().get(i), row, out);
-      }
-      out.append(']');
     }
   }
 

@@ -10,6 +10,9 @@ import org.mesohub.format.DecimalText;
  * observations repeat, and copying eight bytes is quicker than making them. Not thread-safe.
  */
 final class NumberTexts {
+  /** From so many rows on it pays to remember numbers. */
+  static final int ROWS_MIN = 500;
+
   private static final int ENTRIES_LOG2 = 12;
   private static final long DIGITS_END = 1L << 56;
   private static final VarHandle LONGS =

@@ -69,13 +69,19 @@ final class RunMerge {
     Held input = null;
     boolean complete = false;
     Cursor next = queue.remove();
-    for (int rows = 1; next != null && rows <= 2 * rowsMin && !complete; rows++) {
+    for (int rows = 0; next != null && rows < 2 * rowsMin && !complete; ) {
       Cursor least = next;
-      int row = least.row++;
+      int first = least.row;
+      int end = Math.min(least.block.count(), first + Math.max(1, rowsMin - rows));
+      do {
+        least.row++;
+      } while (least.row < end && (queue.isEmpty() || compare(least, queue.element()) < 0));
+      int row = least.row - 1;
+      rows += least.row - first;
       if (least.run.isState()) {
-        states = append(states, least.block, row);
+        states = append(states, least.block, first, least.row);
       } else {
-        input = append(input, least.block, row);
+        input = append(input, least.block, first, least.row);
       }
       next = after(least);
       complete =
@@ -101,9 +107,9 @@ final class RunMerge {
     return queue.poll();
   }
 
-  private static Held append(@Nullable Held buffer, Rows rows, int row) {
+  private static Held append(@Nullable Held buffer, Rows rows, int from, int end) {
     Held to = buffer == null ? Held.like(rows) : buffer;
-    to.add(rows, row);
+    to.addAll(rows, from, end);
     return to;
   }
 

@@ -11,9 +11,6 @@ import org.mesohub.format.FormulaGuard;
 
 /** Values separated by commas or tabs, with units in a line of their own, in brackets, or not. */
 public final class SeparatedWriter implements TableWriter {
-  /** From so many rows on it pays to remember numbers. */
-  private static final int MANY_ROWS = 500;
-
   private final List<TableColumn> columns;
   private final char separator;
   private final Heading heading;
@@ -84,7 +81,7 @@ public final class SeparatedWriter implements TableWriter {
   public void rows(Rows rows, ByteBuilder out) {
     Cells[] cells = rows.cells().toArray(Cells[]::new);
     int roomForAll = cells.length * (CellText.BYTES_MAX + 1);
-    if (numbers == null && rows.count() >= MANY_ROWS) {
+    if (numbers == null && rows.count() >= NumberTexts.ROWS_MIN) {
       numbers = new NumberTexts();
     }
     NumberTexts remembered = numbers;

@@ -103,9 +103,12 @@ final class SpillCodec {
 
   private static void putTexts(Cells cells, int from, int to, ByteBuilder out) {
     var texts = new Numbering<String>();
-    for (int row = from; row < to; row++) {
+    int[] codes = ((Cells.Texts) cells).codes;
+    for (int row = from, code = -1; row < to; row++) {
       int known = texts.values.size();
-      int code = cells.has(row) ? texts.of(cells.text(row)) : -1;
+      if (row == from || codes[row] != codes[row - 1]) {
+        code = cells.has(row) ? texts.of(cells.text(row)) : -1;
+      }
       put(code, out);
       if (code == known) {
         byte[] bytes = cells.text(row).getBytes(StandardCharsets.UTF_8);

@@ -141,7 +141,9 @@ public final class SpillingFunction {
     int rowsMax = Math.min(PIECE_ROWS, pieceRows(ready));
     while (next < ready.count()) {
       piece = piece == null ? Held.like(ready) : piece;
-      piece.add(ready, next++);
+      int from = next;
+      next = Math.min(ready.count(), from + rowsMax - piece.rows());
+      piece.addAll(ready, from, next);
       if (piece.rows() == rowsMax) {
         return takePiece();
       }
