@@ -102,10 +102,14 @@ final class BestRows {
         : new BestRows(ranking, projection, scan);
   }
 
-  /** Adds the best rows of a window; returns false if they are more than {@code rowsMax}. */
-  boolean collect(PeriodRead read, TimeRange window, SeriesRows into, int rowsMax)
+  /**
+   * Adds the best rows of some tiles in a window; returns false if they are more than {@code
+   * rowsMax}.
+   */
+  boolean collect(
+      PeriodRead read, List<Integer> some, TimeRange window, SeriesRows into, int rowsMax)
       throws IOException {
-    for (Iterator<Integer> tiles = read.tiles().iterator(); tiles.hasNext(); ) {
+    for (Iterator<Integer> tiles = some.iterator(); tiles.hasNext(); ) {
       var search = new Search(read, tiles, window, rowsMax - into.rows());
       if ((ranking.minimum() && !search.run(-1)) || (ranking.maximum() && !search.run(1))) {
         return false;

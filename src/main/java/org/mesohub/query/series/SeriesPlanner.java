@@ -139,21 +139,22 @@ public final class SeriesPlanner {
     var matching = new ArrayList<PeriodRead>();
     var tasks = new ArrayList<ScanTask>();
     for (PeriodRead part : parts) {
-      PeriodRead read = withoutFailingTiles(part);
-      if (!read.tiles().isEmpty()) {
-        matching.add(read);
-        tasks.add(new ScanTask(() -> new SeriesScan(read, shared, distinct), true, List.of()));
+      List<Integer> tiles = matchingTiles(part);
+      if (!tiles.isEmpty()) {
+        matching.add(part);
+        tasks.add(
+            new ScanTask(() -> new SeriesScan(part, tiles, shared, distinct), true, List.of()));
       }
     }
     SumScan.Plan sums = shared.sums();
     return sums == null ? ScanTask.chain(tasks) : new SumScan(matching, sums, shared);
   }
 
-  /** Drops the tiles in which no block can match, and reads only the tested columns for that. */
-  private static PeriodRead withoutFailingTiles(PeriodRead read) {
+  /** The tiles in which a block may match; reads only the tested columns for that. */
+  private static List<Integer> matchingTiles(PeriodRead read) {
     RowPredicate predicate = read.scan().predicate();
     if (predicate.isTrue() && read.scan().scope().networks().isEmpty()) {
-      return read;
+      return read.tiles();
     }
     List<Column> tested = List.copyOf(predicate.columns());
     var tiles = new ArrayList<Integer>();
@@ -163,11 +164,10 @@ public final class SeriesPlanner {
           tiles.add(number);
         }
       } catch (IOException discarded) {
-        return read; // its scan continues from chunks
+        return read.tiles(); // its scan continues from chunks
       }
     }
-    return new PeriodRead(
-        read.reader(), read.scan(), read.keyFile(), read.index(), read.files(), tiles);
+    return tiles;
   }
 
   private static boolean mayMatch(PeriodRead read, OpenTile tile) {

@@ -53,6 +53,7 @@ final class SeriesScan implements HitCursor {
   }
 
   private final PeriodRead read;
+  private final List<Integer> tiles;
   private final Shared shared;
   private final RowPredicate predicate;
   private final @Nullable DistinctRows distinct;
@@ -66,11 +67,12 @@ final class SeriesScan implements HitCursor {
   private int nextBlock;
 
   /**
-   * @param read with at least one tile
+   * @param tiles those of the read that may have matches, at least one
    * @param distinct drops repeated rows; null for none
    */
-  SeriesScan(PeriodRead read, Shared shared, @Nullable DistinctRows distinct) {
+  SeriesScan(PeriodRead read, List<Integer> tiles, Shared shared, @Nullable DistinctRows distinct) {
     this.read = read;
+    this.tiles = tiles;
     this.shared = shared;
     this.predicate = read.scan().predicate();
     this.distinct = distinct;
@@ -93,8 +95,8 @@ final class SeriesScan implements HitCursor {
   }
 
   private HitCursor fromTiles() throws IOException {
-    OpenTile first = read.open(read.tiles().get(0));
-    boolean inOrder = read.tiles().size() == 1 && isInOrder(first.keys);
+    OpenTile first = read.open(tiles.get(0));
+    boolean inOrder = tiles.size() == 1 && isInOrder(first.keys);
     if (inOrder && shared.best == null) {
       TimeRange range = take(rest.toMicros());
       return () -> nextAsStored(first, range);
@@ -160,16 +162,15 @@ final class SeriesScan implements HitCursor {
   private double collect(TimeRange window, SeriesRows rows) throws IOException {
     int rowsMax = shared.rowsMax();
     if (shared.best != null) {
-      return shared.best.collect(read, window, rows, rowsMax) ? 1 : 1.0 / 3;
+      return shared.best.collect(read, tiles, window, rows, rowsMax) ? 1 : 1.0 / 3;
     }
-    int tiles = read.tiles().size();
-    for (int i = 0; i < tiles; i++) {
-      OpenTile tile = read.open(read.tiles().get(i));
+    for (int i = 0; i < tiles.size(); i++) {
+      OpenTile tile = read.open(tiles.get(i));
       for (int block = 0; block < tile.keys.blocks(); block++) {
         if (read.selects(tile.keys, block, window)) {
           addMatches(new SeriesBlock(tile, block), window, null, rows);
           if (rows.rows() > rowsMax) {
-            return (i + (double) block / tile.keys.blocks()) / tiles;
+            return (i + (double) block / tile.keys.blocks()) / tiles.size();
           }
         }
       }

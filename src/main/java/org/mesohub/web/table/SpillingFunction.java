@@ -141,9 +141,9 @@ public final class SpillingFunction {
     int rowsMax = Math.min(PIECE_ROWS, pieceRows(ready));
     while (next < ready.count()) {
       piece = piece == null ? Held.like(ready) : piece;
-      int from = next;
-      next = Math.min(ready.count(), from + rowsMax - piece.rows());
-      piece.addAll(ready, from, next);
+      int first = next;
+      next = Math.min(ready.count(), first + rowsMax - piece.rows());
+      piece.addAll(ready, first, next);
       if (piece.rows() == rowsMax) {
         return takePiece();
       }
