@@ -221,19 +221,21 @@ public final class QueryEngine {
     DeletedHistory deleted = asked.deletions() ? DeletedHistory.of(state, asked, commit) : null;
     CatalogueState at = deleted == null ? state : deleted.state();
     RenamedIds renamed = RenamedIds.of(at, asked);
-    Query query = asked.selecting(renamed.selection());
+    Query filtered = asked.selecting(renamed.selection());
+    Query query = filtered.hinting(filtered.hint().unfiltered());
     if (query.limit() < 0) {
       throw new InvalidQueryException("limit " + query.limit() + ": use 0 for no limit");
     }
     KeyScope scope = KeyScope.of(query.selection());
-    if (series != null && series.suits(at, query, scope)) {
+    if (series != null && series.suits(at, filtered, scope)) {
       List<Column> columns = planColumns.of(at, query.selection());
       if (columns.size() <= CellLimits.RESULT_COLUMNS_MAX) {
-        return openSeries(series, at, query, renamed, scope, new QueryPlan(List.of(), columns));
+        var plan = new QueryPlan(List.of(), columns);
+        return openSeries(series, at, query, renamed, scope, plan, predicate(at, filtered, plan));
       }
     }
     QueryPlan plan = counter.chunks(at, planner.plan(at, scope));
-    RowPredicate stated = predicate(at, query, plan);
+    RowPredicate stated = predicate(at, filtered, plan);
     Shape shape =
         shape(
             at,
@@ -293,8 +295,8 @@ public final class QueryEngine {
       Query query,
       RenamedIds renamed,
       KeyScope scope,
-      QueryPlan columns) {
-    RowPredicate predicate = predicate(at, query, columns);
+      QueryPlan columns,
+      RowPredicate predicate) {
     Shape shape =
         shape(
             at,
@@ -302,7 +304,7 @@ public final class QueryEngine {
             columns,
             scope,
             predicate,
-            some -> emptyInSeries(tiles, at, scope, query.selection(), columns, some));
+            some -> emptyInSeries(tiles, at, scope, query, columns, predicate, some));
     Projection projection = shape.projection;
     PartialSums sums = PartialSums.of(query, projection);
     AnswerHeader header = shape.header(at.commit());
@@ -346,8 +348,8 @@ public final class QueryEngine {
     Function<KeyScope, List<ScanTask>> fromChunks =
         part -> {
           QueryPlan plan = counter.chunks(at, planner.plan(at, part));
-          return JoinedTasks.of(
-              plan, scan.withScope(part).keeping(keeps(plan, part, returned.size())));
+          return tasks(
+              query, plan, scan.withScope(part).keeping(keeps(plan, part, returned.size())));
         };
     return counter.tiles(
         at, scope.range(), fromChunks, rest -> tiles.tasks(at, query, scan, projection, rest));
@@ -365,7 +367,7 @@ public final class QueryEngine {
       KeyScope scope,
       RowPredicate predicate,
       Set<Column> some) {
-    boolean isLimited = query.limit() > 1 && query.limit() <= PROBED_ROWS_MAX;
+    boolean isLimited = isProbed(query);
     if (query.versions() != null
         || some.size() > CellLimits.RESULT_COLUMNS_MAX
         || (!isLimited && (query.history() || scope.stations() == StationMatcher.EVERY))) {
@@ -383,18 +385,28 @@ public final class QueryEngine {
         : probe.empty(plan, scan);
   }
 
+  private static boolean isProbed(Query query) {
+    return query.limit() > 1 && query.limit() <= PROBED_ROWS_MAX;
+  }
+
   /** As {@link #emptyColumns} for a query of tiles, which plans no more days than it must. */
   private Set<Column> emptyInSeries(
       SeriesPlanner tiles,
       CatalogueState at,
       KeyScope scope,
-      Selection selection,
+      Query query,
       QueryPlan columns,
+      RowPredicate predicate,
       Set<Column> some) {
+    Projection stored = Projection.identity(List.copyOf(some));
+    var uncounted = new QueryEngine(this, ScanCounter.NONE);
+    if (isProbed(query)) {
+      return new ColumnProbe(some, query.limit())
+          .empty(uncounted.seriesTasks(tiles, at, query, scope, columns, predicate, stored));
+    }
     if (scope.stations() != StationMatcher.EVERY) {
-      Query keys = Query.of(selection.filteredBy(null, List.of())).hinting(ScanHint.BY_STATION);
-      Projection stored = Projection.identity(List.copyOf(some));
-      var uncounted = new QueryEngine(this, ScanCounter.NONE);
+      Query keys =
+          Query.of(query.selection().filteredBy(null, List.of())).hinting(ScanHint.BY_STATION);
       return new ColumnProbe(some, 0)
           .empty(uncounted.seriesTasks(tiles, at, keys, scope, columns, RowPredicate.TRUE, stored));
     }
@@ -857,8 +869,10 @@ public final class QueryEngine {
                 commit(at, query.asOfCommit()),
                 box,
                 selection.range().intersect(TimeRange.ALL));
+    Review review = Review.of(at, query);
     return PredicateCompiler.compile(selection, plan.columns(), inside)
-        .checking(Review.of(at, query), plan.columns());
+        .checking(review, plan.columns())
+        .withHint(query, review, at.edits().ledger().renames(), plan.columns());
   }
 
   private ScanContext scan(

@@ -20,6 +20,42 @@ public sealed interface ScanHint {
   /** All rows, and only those of one station id need to be in key order. */
   ScanHint BY_STATION = Order.STATIONS;
 
+  /** Whether the rows must come in key order. */
+  @Internal
+  default boolean isOrdered() {
+    return equals(NONE)
+        || (this instanceof Best best && best.ranking().groups() != Ranking.Groups.STATION);
+  }
+
+  /** This hint without its {@link Filtered#tests}. */
+  @Internal
+  default ScanHint unfiltered() {
+    return this instanceof Filtered filtered ? filtered.rows() : this;
+  }
+
+  /**
+   * Only the rows that pass some tests are needed, as another hint describes them. A scan that uses
+   * the other hint applies the tests first. Only for a query of current rows.
+   */
+  @Internal(shared = true)
+  record Filtered(RowTests tests, ScanHint rows) implements ScanHint {}
+
+  /**
+   * Only the best rows of each group are needed: in key order, or as {@link #BY_STATION} if groups
+   * are stations.
+   */
+  @Internal(shared = true)
+  record Best(Ranking ranking) implements ScanHint {}
+
+  /**
+   * As {@link #BY_STATION}, and a row is not needed if others have its cells and its sources.
+   *
+   * @param byStation whether those must be rows of its station
+   * @param cutsMicros ascending times; rows on different sides of one count as different
+   */
+  @Internal(shared = true)
+  record Distinct(boolean byStation, List<Long> cutsMicros) implements ScanHint {}
+
   /** The order of a result that has all rows. */
   enum Order implements ScanHint {
     KEYS,
