@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -59,6 +60,16 @@ public final class Merge implements VersionCursor {
               + ": merge some of them into a run first");
     }
     inputs.forEach(cursor -> this.inputs.add(new MergeInput(cursor)));
+  }
+
+  /**
+   * The limit of a merge on the versions of one key, for other producers that keep them together.
+   *
+   * @throws org.mesohub.observation.CellLimitException when they are too large to be held
+   */
+  @Internal(shared = true)
+  public static void checkKey(RowKey key, int versions, int columns, long textBytes) {
+    MergeStep.checkKey(MergeStep.cells(versions, columns) + textBytes / CellLimits.CELL_BYTES, key);
   }
 
   @Override

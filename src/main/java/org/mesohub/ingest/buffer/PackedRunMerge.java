@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.ColumnBuilder;
@@ -14,12 +15,12 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.segment.Merge;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
+import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
-import org.mesohub.segment.merge.MergeStep;
-import org.mesohub.segment.vector.StationUnion;
 
 /** Merges {@link PackedRuns} with a heap, and unpacks each row straight into its batch. */
 final class PackedRunMerge implements VersionCursor {
@@ -35,7 +36,13 @@ final class PackedRunMerge implements VersionCursor {
   private final PackedRuns spill;
   private final Origin origin;
   private final FileChannel file;
-  private final StationUnion.Ordered stations;
+
+  /** Ascending. */
+  private final List<StationKey> stations;
+
+  /** By a station's number in the file, its index in {@link #stations}. */
+  private final int[] rankOf;
+
   private final PriorityQueue<Head> waiting = new PriorityQueue<>();
 
   /** By rank of a station, its index in the batch plus one; all zero between batches. */
@@ -59,7 +66,7 @@ final class PackedRunMerge implements VersionCursor {
 
     /** Reads the rest of a key after its station. */
     void readKey() throws IOException {
-      rank = stations.rank()[(int) items.number];
+      rank = rankOf[(int) items.number];
       long unit = items.next() == PackedRuns.SECONDS ? PackedRuns.SECOND_MICROS : 1;
       micros += unit * items.number;
       day = Day.epochDayOf(micros);
@@ -84,8 +91,11 @@ final class PackedRunMerge implements VersionCursor {
     this.origin = origin;
     this.file = FileChannel.open(spill.file());
     try {
-      this.stations = readStations(new PackedRunReader(file, spill.stations(), BUFFER_BYTES_MAX));
-      this.indexInBatch = new int[stations.keys().size()];
+      ObservationBatch dictionary =
+          readStations(new PackedRunReader(file, spill.stations(), BUFFER_BYTES_MAX));
+      this.stations = dictionary.stations();
+      this.rankOf = dictionary.station();
+      this.indexInBatch = new int[stations.size()];
       int share = BUFFERS_BYTES / spill.runs().size();
       int bufferBytes = Math.max(BUFFER_BYTES_MIN, Math.min(BUFFER_BYTES_MAX, share));
       for (PackedRuns.Run run : spill.runs()) {
@@ -101,7 +111,8 @@ final class PackedRunMerge implements VersionCursor {
     }
   }
 
-  private static StationUnion.Ordered readStations(PackedRunReader items) throws IOException {
+  /** A row for each station of the file, in its order, over an ascending dictionary. */
+  private static ObservationBatch readStations(PackedRunReader items) throws IOException {
     var keys = new ArrayList<StationKey>();
     String network = "";
     while (items.next() != PackedRuns.END) {
@@ -110,7 +121,10 @@ final class PackedRunMerge implements VersionCursor {
       items.next();
       keys.add(new StationKey(network, items.text()));
     }
-    return StationUnion.order(keys);
+    int count = keys.size();
+    int[] station = IntStream.range(0, count).toArray();
+    return Sorter.concat(
+        List.of(new ObservationBatch(count, keys, station, new long[count], List.of())));
   }
 
   @Override
@@ -168,9 +182,8 @@ final class PackedRunMerge implements VersionCursor {
         keyRow = rows;
         return rows < rowsMax && textBytes < TEXT_BYTES_MAX;
       }
-      MergeStep.checkKey(
-          MergeStep.cells(rows - keyRow, columns.size()) + textBytes / CellLimits.CELL_BYTES,
-          new RowKey(stations.keys().get(head.rank), head.micros));
+      var key = new RowKey(stations.get(head.rank), head.micros);
+      Merge.checkKey(key, rows - keyRow, columns.size(), textBytes);
       if (rows == rank.length) {
         int capacity = rows + rows / 4 + 1;
         rank = Arrays.copyOf(rank, capacity);
@@ -248,7 +261,7 @@ final class PackedRunMerge implements VersionCursor {
       }
       return new ObservationBatch(
           rows,
-          Arrays.stream(ranks).mapToObj(stations.keys()::get).toList(),
+          Arrays.stream(ranks).mapToObj(stations::get).toList(),
           station,
           timeMicros,
           columns.stream().map(cells -> cells.vector(rows)).toList());
