@@ -2,6 +2,7 @@ package org.mesohub.segment;
 
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.CellLimitException;
 import org.mesohub.segment.chunk.ChunkWriter;
 import org.mesohub.segment.chunk.RowBuffer;
@@ -26,11 +27,16 @@ public final class ChunkEncoder {
    */
   private static final double SPLIT_FILL = 0.9;
 
+  /** Share of the size limit that two halves must reach together; the whole may be larger. */
+  private static final double HALVES_FILL = 0.95;
+
   private final Consumer<EncodedChunk> sink;
   private final RowBuffer buffer;
 
   /** Last key sent. */
   private @Nullable RowKey last;
+
+  private boolean expectsHalves;
 
   public ChunkEncoder(Consumer<EncodedChunk> sink) {
     this(sink, 0);
@@ -66,9 +72,34 @@ public final class ChunkEncoder {
   /** Sends the last, partly filled chunk to the sink. */
   public void finish() {
     if (buffer.rows > 0) {
-      send(0, buffer.rows);
+      if (!(expectsHalves && buffer.rows == ChunkLimits.ROWS_MAX && sendHalves())) {
+        send(0, buffer.rows);
+      }
       buffer.clear();
     }
+  }
+
+  /**
+   * Whether full chunks will probably exceed the size limit. Their halves are then encoded first,
+   * and kept if together they are about that large, which saves encoding the whole.
+   */
+  @Internal(shared = true)
+  public void expectHalves(boolean expected) {
+    expectsHalves = expected;
+  }
+
+  private boolean sendHalves() {
+    EncodedChunk first = ChunkWriter.encode(buffer, 0, buffer.rows / 2);
+    EncodedChunk second = ChunkWriter.encode(buffer, buffer.rows / 2, buffer.rows);
+    if (first == null
+        || second == null
+        || Math.max(first.bytes().length, second.bytes().length) > ChunkLimits.BYTES_MAX
+        || first.bytes().length + second.bytes().length < HALVES_FILL * ChunkLimits.BYTES_MAX) {
+      return false;
+    }
+    emit(first);
+    emit(second);
+    return true;
   }
 
   private void send(int from, int to) {

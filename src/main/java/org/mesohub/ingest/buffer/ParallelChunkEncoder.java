@@ -42,13 +42,21 @@ public final class ParallelChunkEncoder {
   private final Deque<Encoder> idle = new ArrayDeque<>();
   private List<VersionBatch> gathered = new ArrayList<>();
   private int gatheredRows;
+
+  /**
+   * By task, modulo their limit: whether it made two chunks. Read a whole round later, when that is
+   * certain.
+   */
+  private final boolean[] halved = new boolean[TASKS_MAX];
+
+  private int taken;
   private final ChunkBudget budget = new ChunkBudget();
 
   /** Encodes one piece at a time. Its buffers, large enough to burden the collector, are reused. */
   private static final class Encoder {
     final Set<Column> columns;
     final List<EncodedChunk> chunks = new ArrayList<>();
-    private final ChunkEncoder encoder;
+    final ChunkEncoder encoder;
 
     Encoder(Set<Column> columns, int rows) {
       this.columns = columns;
@@ -144,6 +152,7 @@ public final class ParallelChunkEncoder {
   private void start(List<VersionBatch> rows) {
     takeFinished();
     Encoder encoder = encoderOf(rows);
+    encoder.encoder.expectHalves(halved[(taken + tasks.size()) % TASKS_MAX]);
     var task = new FutureTask<>(() -> encoder.encode(rows));
     tasks.add(task);
     try {
@@ -183,6 +192,7 @@ public final class ParallelChunkEncoder {
     FutureTask<Encoder> first = tasks.remove();
     try {
       Encoder done = first.get();
+      halved[taken++ % TASKS_MAX] = done.chunks.size() == 2;
       done.chunks.forEach(sink);
       if (done.columns.size() <= CellLimits.NARROW_COLUMNS_MAX) {
         idle.add(done);

@@ -15,11 +15,13 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.ValueKind;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.EncodedChunk;
 import org.mesohub.segment.Origin;
+import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
 
 class ParallelChunkEncoderTest {
@@ -87,6 +89,28 @@ class ParallelChunkEncoderTest {
     } finally {
       pool.shutdownNow();
     }
+  }
+
+  @Test
+  void halvesAreKeptOnlyWhileTheyAreLarge() {
+    int max = ChunkLimits.ROWS_MAX;
+    var random = new Random(1);
+    var builder = new BatchBuilder(4 * max);
+    int station = builder.station(new StationKey("1", "A"));
+    for (int c = 0; c < 8; c++) {
+      builder.column(new Column("v" + c, "", 0, 0, "", ValueKind.DECIMAL));
+    }
+    for (int row = 0; row < 4 * max; row++) {
+      builder.addRow(station, row);
+      for (int c = 0; c < (row < 3 * max ? 8 : 1); c++) {
+        builder.decimal(c, random.nextInt(1 << 17), 0);
+      }
+    }
+    VersionBatch all = Sorter.sort(builder.build(), Origin.local("", "")).batch();
+
+    assertThat(encode(all, random, Runnable::run))
+        .extracting(chunk -> 2 * chunk.summary().rows() / max)
+        .containsExactly(1, 1, 1, 1, 1, 1, 2);
   }
 
   @Test
