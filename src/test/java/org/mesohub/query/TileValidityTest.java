@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
@@ -24,6 +25,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.query.tile.PeriodManifest;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Manifest;
@@ -222,6 +224,23 @@ class TileValidityTest {
 
     assertThat(engine.tilePeriods(at)).isNotEmpty();
     check(engine, world, at);
+  }
+
+  @Test
+  void theFormatNumberChangesWithTheContentOfFiles() throws IOException {
+    var world = new World(7, 12, 150, 60 * World.MINUTE);
+    tiled(world, Set.of("8\tthere"));
+    tiles.maintainer.observe(world.state());
+    for (TileStore.Job job : tiles.maintainer.jobs(world.state())) {
+      job.run(true, Runnable::run, () -> {});
+    }
+    var all = new CRC32C();
+    tiles.files.values().forEach(all::update);
+
+    assertThat(PeriodManifest.FORMAT + " " + all.getValue())
+        .as(
+            "files survive upgrades: increment FORMAT if their layout, or the rows that they hold, changed")
+        .isEqualTo("3 0");
   }
 
   @Test

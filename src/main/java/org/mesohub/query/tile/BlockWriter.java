@@ -1,5 +1,6 @@
 package org.mesohub.query.tile;
 
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
@@ -11,12 +12,26 @@ final class BlockWriter {
   /** Keeps the deltas of scaled values within the range of {@link SequenceWriter}. */
   private static final long SCALED_MAX = 1L << 60;
 
-  final long[] values;
-  final byte[] states;
+  /** The low six bits identify a state. */
+  private static final int STATES = Long.SIZE;
+
+  /** After so many blocks that ranks did not shorten, they are tried again. */
+  private static final int RANKS_RETRY = 16;
+
+  long[] values;
+  byte[] states;
   final int[] sources;
+  private long[] spareValues;
+  private byte[] spareStates;
   private final @Nullable ValueKind kind;
   private final long[] ends;
   private final long[] tags;
+
+  /** By state, for the scale of the block: what scales a value, and the state of its span. */
+  private final long[] factors = new long[STATES];
+
+  private final byte[] trimmedStates = new byte[STATES];
+  private int unranked;
 
   /** Of the block being written. */
   private int scale;
@@ -33,19 +48,26 @@ final class BlockWriter {
     this.values = new long[rowsMax];
     this.states = new byte[rowsMax];
     this.sources = new int[rowsMax];
+    this.spareValues = new long[rowsMax];
+    this.spareStates = new byte[rowsMax];
     this.ends = new long[rowsMax];
     this.tags = new long[rowsMax];
+    Arrays.fill(sources, TileBlock.ROW_SOURCE);
   }
 
-  /** Appends the first rows of the arrays as a block, and overwrites them. */
-  void write(int rows, Tile.Encoder tile) {
-    scale = -1;
-    Spelling spelling = kind == ValueKind.DECIMAL ? normalise(rows) : Spelling.UNIFORM;
-    int spans = findSpans(rows);
-    if (spans == 1 && states[0] == CellState.ABSENT) {
+  /**
+   * Appends the first rows of the arrays as a block, and overwrites its values and states.
+   *
+   * @param seen has the bit {@code 1L << state} of each state
+   */
+  void write(int rows, long seen, Tile.Encoder tile) {
+    if (seen == 1L << (CellState.ABSENT & (STATES - 1))) {
       tile.endBlock(Tile.NO_BOUND, Tile.NO_BOUND);
       return;
     }
+    scale = -1;
+    Spelling spelling = kind == ValueKind.DECIMAL ? normalise(rows, seen) : Spelling.UNIFORM;
+    int spans = findSpans(rows);
     compact(spans);
     SequenceWriter out = tile.payload;
     out.number(spans);
@@ -54,7 +76,8 @@ final class BlockWriter {
     out.number(scale);
     out.number(TileBlock.SPELLINGS.indexOf(spelling));
     out.number(present);
-    out.values(values, present, min, max);
+    boolean triesRanks = unranked < 2 || unranked % RANKS_RETRY == 0;
+    unranked = out.values(values, present, min, triesRanks ? max : min) ? 0 : unranked + 1;
     if (kind == null) {
       tile.endBlock(min, max);
     } else {
@@ -62,44 +85,55 @@ final class BlockWriter {
     }
   }
 
-  /** Brings the decimals to their largest scale, and merges the states that can be derived. */
-  private Spelling normalise(int rows) {
-    int scales = 0;
-    for (int row = 0; row < rows; row++) {
-      scales |= (1 << CellState.scale(states[row])) & ~(states[row] >> 7);
-    }
+  /** Brings the decimals to their largest scale, and merges the states if they can be derived. */
+  private Spelling normalise(int rows, long seen) {
+    int scales =
+        (int) (seen | (seen >>> CellState.NEGATIVE_ZERO)) & ((2 << CellState.SCALE_MAX) - 1);
     scale = Math.max(0, Integer.SIZE - 1 - Integer.numberOfLeadingZeros(scales));
     if (Integer.bitCount(scales) <= 1) {
       return Spelling.UNIFORM;
     }
-    long limit = SCALED_MAX / Decimal.pow10(scale - Integer.numberOfTrailingZeros(scales));
-    boolean trimmed = true;
-    for (int row = 0; row < rows; row++) {
-      if (states[row] == scale) {
-        trimmed &= values[row] % 10 != 0;
-      } else if (states[row] >= 0 && Math.abs(values[row]) > limit) {
-        scale = -1;
-        return Spelling.UNIFORM;
-      }
+    for (long rest = seen; rest != 0; rest &= rest - 1) {
+      int state = Long.numberOfTrailingZeros(rest);
+      factors[state] = state <= scale ? Decimal.pow10(scale - state) : 0;
+      trimmedStates[state] =
+          (byte) (state <= scale ? scale : state < CellState.END ? state : state - STATES);
     }
+    long magnitudes = 0;
+    long trailingZeros = 0;
+    long[] scaled = spareValues;
+    byte[] trimmed = spareStates;
     for (int row = 0; row < rows; row++) {
-      byte state = states[row];
-      if (state >= 0 && state < scale) {
-        boolean derived = trimmed && (state == 0 || values[row] % 10 != 0);
-        states[row] = derived ? (byte) scale : state;
-        values[row] *= Decimal.pow10(scale - state);
-      }
+      long digits = values[row];
+      int state = states[row] & (STATES - 1);
+      scaled[row] = digits * factors[state];
+      trimmed[row] = trimmedStates[state];
+      magnitudes |= Math.abs(digits);
+      trailingZeros |= ((Math.abs(digits) % 10 - 1) >>> (Long.SIZE - 1)) << state;
     }
-    return trimmed ? Spelling.TRIMMED : Spelling.LISTED;
+    if (magnitudes > SCALED_MAX / Decimal.pow10(scale - Integer.numberOfTrailingZeros(scales))) {
+      scale = -1;
+      return Spelling.UNIFORM;
+    }
+    spareValues = values;
+    values = scaled;
+    if ((trailingZeros & ((2L << scale) - 2)) != 0) {
+      return Spelling.LISTED;
+    }
+    spareStates = states;
+    states = trimmed;
+    return Spelling.TRIMMED;
   }
 
   private int findSpans(int rows) {
     int spans = 0;
-    for (int row = 1; row <= rows; row++) {
-      if (row == rows || states[row] != states[row - 1] || sources[row] != sources[row - 1]) {
-        ends[spans] = row;
-        tags[spans++] = TileBlock.tag(states[row - 1], sources[row - 1]);
-      }
+    for (int from = 0, to; from < rows; from = to) {
+      int equal = Arrays.mismatch(states, from, rows - 1, states, from + 1, rows);
+      to = equal < 0 ? rows : from + equal + 1;
+      equal = Arrays.mismatch(sources, from, to - 1, sources, from + 1, to);
+      to = equal < 0 ? to : from + equal + 1;
+      ends[spans] = to;
+      tags[spans++] = TileBlock.tag(states[from], sources[from]);
     }
     return spans;
   }

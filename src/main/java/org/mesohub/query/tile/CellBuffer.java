@@ -4,73 +4,85 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 
-/** The cells of one column by row, in five bytes each unless they need more. Not thread-safe. */
+/** The cells of one column by row, in four bytes each unless they need more. Not thread-safe. */
 final class CellBuffer {
-  private byte[] states = {};
-  private int[] low = {};
+  private static final int ABSENT = CellState.ABSENT & 0xff;
 
-  /** The differences of the numbers from their low halves, over 2^32; null while all are 0. */
-  private int @Nullable [] high;
+  /** The low 24 bits of the number, then the state. */
+  private int[] cells = {};
+
+  /** What the numbers have beyond the signed value of those bits; null while all are 0. */
+  private long @Nullable [] rests;
 
   /** Relative to {@link TileBlock#ROW_SOURCE}; null while all are 0. */
   private int @Nullable [] sources;
 
+  /** The rows before this one are initialised. */
+  private int filled;
+
   /** Whether no cell was set. */
   boolean isEmpty() {
-    return states.length == 0;
+    return filled == 0;
   }
 
-  /** Grows to a number of rows. The new cells are absent. */
-  void reserve(int rows) {
-    int before = states.length;
-    if (rows > before) {
-      states = Arrays.copyOf(states, rows);
-      Arrays.fill(states, before, rows, CellState.ABSENT);
-      low = Arrays.copyOf(low, rows);
-      high = high == null ? null : Arrays.copyOf(high, rows);
-      sources = sources == null ? null : Arrays.copyOf(sources, rows);
+  /** Makes the cells absent that were not set before a row. */
+  void fillTo(int row, int capacity) {
+    if (capacity > cells.length) {
+      cells = Arrays.copyOf(cells, capacity);
+      rests = rests == null ? null : Arrays.copyOf(rests, capacity);
+      sources = sources == null ? null : Arrays.copyOf(sources, capacity);
     }
+    Arrays.fill(cells, filled, row, ABSENT);
+    filled = row;
   }
 
-  void set(int at, int count, long[] numbers, byte[] cellStates, int @Nullable [] cellSources) {
-    System.arraycopy(cellStates, 0, states, at, count);
+  void append(int count, long[] numbers, byte[] states, int @Nullable [] cellSources) {
+    int at = filled;
+    int[] into = cells;
     long lost = 0;
     for (int i = 0; i < count; i++) {
-      low[at + i] = (int) numbers[i];
-      lost |= numbers[i] - (int) numbers[i];
+      int shifted = (int) numbers[i] << Byte.SIZE;
+      into[at + i] = shifted | (states[i] & 0xff);
+      lost |= numbers[i] ^ (shifted >> Byte.SIZE);
     }
     if (lost != 0) {
-      high = high == null ? new int[states.length] : high;
+      rests = rests == null ? new long[into.length] : rests;
       for (int i = 0; i < count; i++) {
-        high[at + i] = (int) ((numbers[i] - (int) numbers[i]) >> Integer.SIZE);
+        rests[at + i] = numbers[i] - (into[at + i] >> Byte.SIZE);
       }
     }
     if (cellSources != null) {
-      sources = sources == null ? new int[states.length] : sources;
+      sources = sources == null ? new int[into.length] : sources;
       for (int i = 0; i < count; i++) {
         sources[at + i] = cellSources[i] - TileBlock.ROW_SOURCE;
       }
     }
+    filled += count;
   }
 
-  /** Copies the cells of {@code rows[from]} and the following rows. */
-  void gather(int[] rows, int from, int count, BlockWriter into) {
-    long[] numbers = into.values;
+  /** Writes the cells of {@code rows[from]} and the following rows as a block. */
+  void write(int[] rows, int from, int count, BlockWriter block, Tile.Encoder tile) {
+    long[] numbers = block.values;
+    byte[] states = block.states;
+    int[] all = cells;
+    long seen = 0;
     for (int i = 0; i < count; i++) {
-      numbers[i] = low[rows[from + i]];
-      into.states[i] = states[rows[from + i]];
+      int cell = all[rows[from + i]];
+      numbers[i] = cell >> Byte.SIZE;
+      states[i] = (byte) cell;
+      seen |= 1L << cell;
     }
-    for (int i = 0; high != null && i < count; i++) {
-      numbers[i] += (long) high[rows[from + i]] << Integer.SIZE;
+    for (int i = 0; rests != null && i < count; i++) {
+      numbers[i] += rests[rows[from + i]];
     }
-    Arrays.fill(into.sources, 0, count, TileBlock.ROW_SOURCE);
     for (int i = 0; sources != null && i < count; i++) {
-      into.sources[i] += sources[rows[from + i]];
+      block.sources[i] = sources[rows[from + i]] + TileBlock.ROW_SOURCE;
     }
+    block.write(count, seen, tile);
   }
 
   long heapBytes() {
-    int ints = 1 + (high == null ? 0 : 1) + (sources == null ? 0 : 1);
-    return (1L + Integer.BYTES * ints) * states.length;
+    int ints = 1 + (rests == null ? 0 : 2) + (sources == null ? 0 : 1);
+    return (long) Integer.BYTES * ints * cells.length;
   }
 }

@@ -8,9 +8,6 @@ import java.util.Arrays;
 
 /** Decodes what {@link SequenceWriter} wrote. The caller has verified the checksum of the input. */
 final class SequenceReader {
-  /** The widest values of which one unaligned 8-byte load yields four. */
-  private static final int QUAD_BITS_MAX = SequenceWriter.PACKED_BITS_MAX / 4;
-
   static final VarHandle LONGS =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
@@ -109,7 +106,7 @@ final class SequenceReader {
       int start = position;
       int bit = 0;
       int i = from;
-      for (; width <= QUAD_BITS_MAX && i + 3 < to; i += 4, bit += 4 * width) {
+      for (; width <= SequenceWriter.QUAD_BITS_MAX && i + 3 < to; i += 4, bit += 4 * width) {
         long word = (long) LONGS.get(bytes, start + (bit >>> 3)) >>> (bit & 7);
         values[i] = value += step + (word & mask) * divisor;
         values[i + 1] = value += step + ((word >>>= width) & mask) * divisor;

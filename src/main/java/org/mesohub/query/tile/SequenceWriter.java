@@ -11,13 +11,16 @@ import org.jspecify.annotations.Nullable;
 final class SequenceWriter {
   static final int FRAME = 64;
 
-  /** The most bits that one unaligned 8-byte load yields. Wider frames are stored as varints. */
-  static final int PACKED_BITS_MAX = 56;
+  /** Frames with wider quotients are stored as varints. */
+  static final int PACKED_BITS_MAX = Integer.SIZE;
+
+  /** The widest values of which one unaligned 8-byte word holds four. */
+  static final int QUAD_BITS_MAX = 14;
 
   /** Bits per value up to which a dictionary is not tried. */
   private static final int SHORT_BITS = 5;
 
-  private final long[] frame = new long[FRAME];
+  private final int[] frame = new int[FRAME];
   private byte[] bytes = new byte[1_024];
   private int size;
 
@@ -49,17 +52,41 @@ final class SequenceWriter {
     number(values[0]);
     number(divisor);
     for (int from = 1; divisor != 0 && from < count; from += FRAME) {
-      int length = Math.min(FRAME, count - from);
-      long min = Long.MAX_VALUE;
-      long max = Long.MIN_VALUE;
-      for (int i = 0; i < length; i++) {
-        long delta = values[from + i] - values[from + i - 1];
-        frame[i] = divisor == 1 ? delta : delta == divisor ? 1 : delta / divisor;
-        min = Math.min(min, frame[i]);
-        max = Math.max(max, frame[i]);
-      }
-      pack(length, min, Long.SIZE - Long.numberOfLeadingZeros(max - min));
+      frame(values, from, Math.min(FRAME, count - from), divisor);
     }
+  }
+
+  private void frame(long[] values, int from, int length, long divisor) {
+    int shift = Long.numberOfTrailingZeros(divisor);
+    long inverse = inverse(divisor >> shift);
+    int min = Integer.MAX_VALUE;
+    int max = Integer.MIN_VALUE;
+    long lost = 0;
+    for (int i = 0; i < length; i++) {
+      long quotient = ((values[from + i] - values[from + i - 1]) >> shift) * inverse;
+      frame[i] = (int) quotient;
+      lost |= quotient ^ (int) quotient;
+      min = Math.min(min, (int) quotient);
+      max = Math.max(max, (int) quotient);
+    }
+    if (lost == 0) {
+      pack(length, min, Integer.SIZE - Integer.numberOfLeadingZeros(max - min));
+      return;
+    }
+    number(0);
+    number(Long.SIZE);
+    for (int i = from; i < from + length; i++) {
+      number((values[i] - values[i - 1]) / divisor);
+    }
+  }
+
+  /** Of an odd number modulo 2^64, which turns exact division into multiplication. */
+  private static long inverse(long odd) {
+    long inverse = odd;
+    for (int bits = 3; odd != 1 && bits < Long.SIZE; bits *= 2) {
+      inverse *= 2 - odd * inverse;
+    }
+    return inverse;
   }
 
   /**
@@ -67,20 +94,23 @@ final class SequenceWriter {
    * converted from another unit, such as knots, have few distinct numbers but no common divisor.
    *
    * @param min of the values
-   * @param max of the values
+   * @param max of the values; {@code min} to try no dictionary
+   * @return whether it wrote a dictionary
    */
-  void values(long[] values, int count, long min, long max) {
+  boolean values(long[] values, int count, long min, long max) {
     int start = size;
     number(0);
     sequence(values, count);
     if (min >= max || (size - start) * Byte.SIZE <= SHORT_BITS * count) {
-      return;
+      return false;
     }
     SequenceWriter ranked = ranked(values, count, min, max);
-    if (ranked != null && ranked.size < size - start) {
-      size = start;
-      append(ranked);
+    if (ranked == null || ranked.size >= size - start) {
+      return false;
     }
+    size = start;
+    append(ranked);
+    return true;
   }
 
   /** Null if the values are spread too widely for a bitmap, or too densely for ranks to gain. */
@@ -118,45 +148,55 @@ final class SequenceWriter {
     return out;
   }
 
+  /** Tests each delta without dividing, as in Hacker's Delight, section 10-17. */
   private static long divisor(long[] values, int count) {
     long divisor = 0;
+    long inverse = 1;
+    long quotientMax = 0;
+    int shift = 0;
     for (int i = 1; i < count && divisor != 1; i++) {
-      long other = Math.abs(values[i] - values[i - 1]);
-      if (other == 0) {
-        continue;
+      long delta = Math.abs(values[i] - values[i - 1]);
+      if (Long.compareUnsigned(Long.rotateRight(delta * inverse, shift), quotientMax) > 0) {
+        while (delta != 0) {
+          long rest = divisor % delta;
+          divisor = delta;
+          delta = rest;
+        }
+        shift = Long.numberOfTrailingZeros(divisor);
+        inverse = inverse(divisor >> shift);
+        quotientMax = Long.divideUnsigned(-1, divisor);
       }
-      while (divisor != 0 && divisor != other) {
-        long rest = other % divisor;
-        other = divisor;
-        divisor = rest;
-      }
-      divisor = other;
     }
     return divisor;
   }
 
-  private void pack(int length, long min, int width) {
+  private void pack(int length, int min, int width) {
     number(min);
     number(width);
-    if (width > PACKED_BITS_MAX) {
-      for (int i = 0; i < length; i++) {
-        number(frame[i] - min);
-      }
-    } else if (width > 0) {
-      reserve((FRAME + 1) * Long.BYTES);
-      long pending = 0;
-      int bits = 0;
-      int at = size;
-      for (int i = 0; i < length; i++) {
-        pending |= (frame[i] - min) << bits;
-        bits += width;
-        SequenceReader.LONGS.set(bytes, at, pending);
-        at += bits >>> 3;
-        pending >>>= bits & ~7;
-        bits &= 7;
-      }
-      size = bits > 0 ? at + 1 : at;
+    if (width == 0) {
+      return;
     }
+    reserve(FRAME * Integer.BYTES + Long.BYTES);
+    long pending = 0;
+    int bits = 0;
+    int at = size;
+    for (int i = 0; i < length; ) {
+      long word = Integer.toUnsignedLong(frame[i++] - min);
+      int wordBits = width;
+      if (width <= QUAD_BITS_MAX && i + 2 < length) {
+        word |= (long) (frame[i++] - min) << width;
+        word |= (long) (frame[i++] - min) << (2 * width);
+        word |= (long) (frame[i++] - min) << (3 * width);
+        wordBits = 4 * width;
+      }
+      pending |= word << bits;
+      bits += wordBits;
+      SequenceReader.LONGS.set(bytes, at, pending);
+      at += bits >>> 3;
+      pending >>>= bits & ~7;
+      bits &= 7;
+    }
+    size = bits > 0 ? at + 1 : at;
   }
 
   void append(SequenceWriter other) {

@@ -177,15 +177,18 @@ public final class TileBlock {
     return spelled;
   }
 
+  /** One pass per digit and no branch, because trailing zeros are unpredictable. */
   private void trim(int from, int to, long[] spelled, byte[] states) {
-    for (int row = from; row < to; row++) {
-      long rest = scaled[row];
-      int state = scale;
-      for (; state > 0 && rest % 10 == 0; state--) {
-        rest /= 10;
+    Arrays.fill(states, from, to, (byte) scale);
+    long[] rests = scaled;
+    for (int digit = 0; digit < scale; digit++, rests = spelled) {
+      for (int row = from; row < to; row++) {
+        long rest = rests[row];
+        long tenth = rest / 10;
+        long isZero = (Math.abs(rest - 10 * tenth) - 1) >> (Long.SIZE - 1);
+        spelled[row] = rest + ((tenth - rest) & isZero);
+        states[row] += (byte) isZero;
       }
-      spelled[row] = rest;
-      states[row] = (byte) state;
     }
   }
 

@@ -68,11 +68,7 @@ public final class TileLayout {
     var entries = new ArrayList<TileIndex.Entry>();
     long position = 0;
     for (List<Block> blocks : tiles) {
-      var tile = new Tile.Encoder();
-      for (Block block : blocks) {
-        tile.copy(parts.get(block.part), block.number);
-      }
-      byte[] bytes = tile.toBytes();
+      byte[] bytes = assemble(blocks, parts);
       out.write(bytes);
       entries.add(
           new TileIndex.Entry(
@@ -84,5 +80,13 @@ public final class TileLayout {
       position += bytes.length;
     }
     Footer.write(file, new TileIndex(file, hash, entries, sources, texts)::write, out);
+  }
+
+  private static byte[] assemble(List<Block> blocks, List<Tile> parts) {
+    var tile = new Tile.Encoder();
+    for (Block block : blocks) {
+      tile.copy(parts.get(block.part), block.number);
+    }
+    return tile.toBytes();
   }
 }

@@ -12,9 +12,9 @@ import org.mesohub.observation.ValueKind;
 /** Collects rows in key order, and encodes their columns in blocks by station. Not thread-safe. */
 public final class Transposer {
   /** Heap for the keys of a row, and for one of its cells, as a rule. */
-  public static final int KEY_BYTES = 21;
+  public static final int KEY_BYTES = 24;
 
-  public static final int CELL_BYTES = 5;
+  public static final int CELL_BYTES = 4;
 
   private static final int STATION_HEAP_BYTES = 120;
 
@@ -65,8 +65,8 @@ public final class Transposer {
    * @param sources null if all are {@link TileBlock#ROW_SOURCE}
    */
   public void set(int column, long[] numbers, byte[] states, int @Nullable [] sources) {
-    columns.get(column).reserve(station.length);
-    columns.get(column).set(rows - added, added, numbers, states, sources);
+    columns.get(column).fillTo(rows - added, station.length);
+    columns.get(column).append(added, numbers, states, sources);
   }
 
   public long heapBytes() {
@@ -88,7 +88,7 @@ public final class Transposer {
     if (cells.isEmpty()) {
       return Tile.ABSENT;
     }
-    cells.reserve(rows);
+    cells.fillTo(rows, rows);
     order = order == null ? sort() : order;
     var tile = new Tile.Encoder();
     var block = new BlockWriter(kind, blockRows);
@@ -100,8 +100,7 @@ public final class Transposer {
         if (kind == null) {
           tile.describe(one.getKey(), count);
         }
-        cells.gather(order, from, count, block);
-        block.write(count, tile);
+        cells.write(order, from, count, block, tile);
         from += count;
       }
     }
