@@ -205,6 +205,20 @@ class TileValidityTest {
   }
 
   @Test
+  void aLateRowLeavesTheOtherStationsOnTiles() throws IOException {
+    World world = sixDays(0);
+    QueryEngine engine = tiled(world, Set.of());
+    tiles.build(world.state());
+    world.put(new RowKey(new StationKey("1", "Z9"), (FIRST_DAY + 2) * Day.MICROS));
+    Query one = Query.of(Selection.ALL.withStations(List.of(StationSelector.parse("A"))));
+    opened.clear();
+
+    assertThat(read(engine, world.state(), one)).hasSize(24);
+    assertThat(opened).isEmpty();
+    check(engine, world, world.state());
+  }
+
+  @Test
   void filesOfAnotherHistoryWithTheSameCommitsAreNotRead() throws IOException {
     World lost = sixDays(0);
     tiled(lost, Set.of());
@@ -228,8 +242,12 @@ class TileValidityTest {
 
   @Test
   void theFormatNumberChangesWithTheContentOfFiles() throws IOException {
-    var world = new World(7, 12, 150, 60 * World.MINUTE);
-    tiled(world, Set.of("8\tthere"));
+    World world = sixDays(0);
+    for (int i = 0; i < 12; i++) {
+      world.put(new RowKey(STATION, FIRST_DAY * Day.MICROS + i % 8 * Day.MICROS / 2));
+    }
+    world.tombstones.add(new Tombstone(5, new Day(FIRST_DAY + 1).range(), Set.of(), List.of()));
+    tiled(world, Set.of());
     tiles.maintainer.observe(world.state());
     for (TileStore.Job job : tiles.maintainer.jobs(world.state())) {
       job.run(true, Runnable::run, () -> {});
@@ -240,7 +258,7 @@ class TileValidityTest {
     assertThat(PeriodManifest.FORMAT + " " + all.getValue())
         .as(
             "files survive upgrades: increment FORMAT if their layout, or the rows that they hold, changed")
-        .isEqualTo("3 0");
+        .isEqualTo("3 429149397");
   }
 
   @Test

@@ -2,9 +2,13 @@ package org.mesohub.query.series;
 
 import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
@@ -29,7 +33,7 @@ final class DayStamps {
   private final WeakReference<Object> days;
   private final List<Tombstone> tombstones;
   private final long[] deletions;
-  private final @Nullable Object[] runs;
+  private final List<@Nullable List<RunRef>> runs;
 
   /**
    * @param before of the same range in another state, to save hashing the days that both share
@@ -48,15 +52,15 @@ final class DayStamps {
     deletions = before == null ? deletions(tombstones, range) : before.deletions;
     stamps = new long[deletions.length];
     versions = new long[deletions.length];
-    runs = new Object[deletions.length];
+    runs = new ArrayList<>(Collections.nCopies(deletions.length, null));
     for (Map.Entry<Day, DayEntry> day :
         at.days().subMap(range.firstDay(), true, range.lastDay(), true).entrySet()) {
       int i = day.getKey().epochDay() - first;
       DayEntry entry = day.getValue();
-      runs[i] = entry.runs();
+      runs.set(i, entry.runs());
       versions[i] = entry.version();
       stamps[i] =
-          before != null && isSame(before.runs[i], entry.runs())
+          before != null && isSame(before.runs.get(i), entry.runs())
               ? before.stamps[i]
               : hash(deletions[i], entry.runs());
     }
@@ -97,17 +101,32 @@ final class DayStamps {
   private static long hash(long seed, List<RunRef> runs) {
     long hash = seed;
     for (RunRef run : runs) {
-      ChunkId content =
-          run.body() instanceof RunRef.Body.Stored stored
-              ? stored.manifest()
-              : ((RunRef.Body.Inline) run.body()).id();
-      hash = mix(mix(mix(hash, prefix(content)), run.commit()), run.commitTimeMicros());
+      hash = hash(hash, run);
     }
     return hash;
   }
 
-  private static long prefix(ChunkId id) {
-    return ByteBuffer.wrap(id.hash()).getLong();
+  private static long hash(long seed, RunRef run) {
+    ChunkId content =
+        run.body() instanceof RunRef.Body.Stored stored
+            ? stored.manifest()
+            : ((RunRef.Body.Inline) run.body()).id();
+    long hash = mix(seed, ByteBuffer.wrap(content.hash()).getLong());
+    return mix(mix(hash, run.commit()), run.commitTimeMicros());
+  }
+
+  /**
+   * The oldest commit of the runs that were appended to a day since it had a stamp; empty if it has
+   * changed in another way.
+   */
+  OptionalLong appendedSince(int day, long stamp) {
+    List<RunRef> all = Objects.requireNonNullElse(runs.get(day), List.of());
+    long hash = deletions[day];
+    int known = 0;
+    while (stamp != 0 && hash != stamp && known < all.size()) {
+      hash = hash(hash, all.get(known++));
+    }
+    return all.stream().skip(known).mapToLong(RunRef::commit).min();
   }
 
   /** The finalizer of SplitMix64. */

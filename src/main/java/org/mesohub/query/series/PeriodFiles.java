@@ -12,6 +12,7 @@ import org.mesohub.query.ChunkSource;
 import org.mesohub.query.Selection;
 import org.mesohub.query.TileSettings;
 import org.mesohub.query.TileStore;
+import org.mesohub.query.plan.Planner;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.tile.TileIndex;
 import org.mesohub.query.tile.TileReader;
@@ -25,12 +26,14 @@ public final class PeriodFiles {
   private final TileSettings settings;
   private final TileReader reader;
   private final TileKeeper keeper;
+  private final Planner planner;
 
   public PeriodFiles(TileStore store, TileSettings settings, ChunkSource chunks, ChunkScans scans) {
     this.store = store;
     this.settings = settings;
     this.reader = new TileReader(store, settings.cacheBytes());
     this.keeper = new TileKeeper(new TileBuilder.Parts(store, reader, settings, chunks, scans));
+    this.planner = new Planner(chunks);
     store.maintainWith(keeper);
   }
 
@@ -90,7 +93,14 @@ public final class PeriodFiles {
     }
     List<Integer> tiles = tiles(keys, selection);
     int daysMin = Math.min(settings.queryDaysMin(), Period.days(set.range()));
-    for (TimeRange valid : set.validRanges(at)) {
+    TileSet.Reader late =
+        (day, fromCommit) ->
+            selection.stations().isEmpty()
+                || !planner
+                    .plan(at, scan.scope().within(day.range()), fromCommit - 1)
+                    .units()
+                    .isEmpty();
+    for (TimeRange valid : set.validRanges(at, late)) {
       ScanContext within = scan.withScope(scan.scope().within(valid));
       if (Period.days(valid) >= daysMin && !within.scope().range().isEmpty()) {
         into.add(new PeriodRead(reader, within, keys, indexes, tiles));

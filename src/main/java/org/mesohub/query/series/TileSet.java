@@ -3,6 +3,7 @@ package org.mesohub.query.series;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
@@ -67,18 +68,32 @@ final class TileSet {
     return now;
   }
 
+  /** Decides whether the runs of a day from some commit on may have rows that a reader wants. */
+  interface Reader {
+    boolean mayNeed(Day day, long fromCommit);
+  }
+
   /** The ranges of the days whose current rows the files hold, ascending. */
   List<TimeRange> validRanges(CatalogueState at) {
+    return validRanges(at, (day, fromCommit) -> true);
+  }
+
+  /** Includes the days that have only received rows which a reader does not need. */
+  List<TimeRange> validRanges(CatalogueState at, Reader reader) {
     long[] held = manifest.stamps();
-    long[] wanted = stamps(at).stamps;
+    DayStamps now = stamps(at);
     var ranges = new ArrayList<TimeRange>();
-    for (int from = 0; from < held.length; from++) {
-      int equal = Arrays.mismatch(held, from, held.length, wanted, from, held.length);
-      int to = equal < 0 ? held.length : from + equal;
-      if (to > from) {
-        ranges.add(new TimeRange(day(from).startMicros(), day(to).startMicros()));
+    for (int from = 0, next = 0; next <= held.length; next++) {
+      int equal = Arrays.mismatch(held, next, held.length, now.stamps, next, held.length);
+      next = equal < 0 ? held.length : next + equal;
+      OptionalLong appended =
+          equal < 0 ? OptionalLong.empty() : now.appendedSince(next, held[next]);
+      if (appended.isEmpty() || reader.mayNeed(day(next), appended.getAsLong())) {
+        if (next > from) {
+          ranges.add(new TimeRange(day(from).startMicros(), day(next).startMicros()));
+        }
+        from = next + 1;
       }
-      from = to;
     }
     return ranges;
   }

@@ -37,6 +37,7 @@ class TilesIT {
               + "&air_temperature!=35&wind_from_direction<90&orderByMax(\"station,air_temperature\")");
 
   @TempDir Path folder;
+  private double built;
 
   /** 20 stations, of which five share their id with one in another network. */
   private static byte[] hourly(String start, int days) {
@@ -72,22 +73,25 @@ class TilesIT {
     String line =
         node.page("/metrics")
             .lines()
-            .filter(one -> one.startsWith("mesohub_tiles_" + name))
+            .filter(one -> one.startsWith("mesohub_" + name))
             .findFirst()
             .orElseThrow();
     return Double.parseDouble(line.substring(line.lastIndexOf(' ')));
   }
 
-  /** Compares before, while and after the keys and both columns are built. */
-  private static void compareUntilBuilt(NodeFixture tiled, NodeFixture plain)
-      throws InterruptedException {
+  /** Compares while and after the files are built without a request. */
+  private void compareUntilBuilt(NodeFixture tiled, NodeFixture plain) throws InterruptedException {
     List<String> expected = answers(plain);
-    double wanted = metric(tiled, "built") + 3;
-    while (metric(tiled, "built") < wanted) {
-      assertThat(answers(tiled)).isEqualTo(expected);
-      Thread.sleep(250); // leaves the cores to the builds
-    }
     assertThat(answers(tiled)).isEqualTo(expected);
+    while (metric(tiled, "tiles_built") <= built || metric(tiled, "tiles_pending") > 0) {
+      Thread.sleep(100);
+    }
+    built = metric(tiled, "tiles_built");
+    double tileDays = metric(tiled, "query_tile_days");
+    assertThat(answers(tiled)).isEqualTo(expected);
+    while (metric(tiled, "query_tile_days") == tileDays) {
+      Thread.sleep(100); // a scrape is reused for a second
+    }
   }
 
   @Test
@@ -119,7 +123,7 @@ class TilesIT {
           .forEach(node -> node.put(hourly("2015-06-01T00:00:00Z", 2)));
       clusters.settle();
       assertThat(answers(tiled)).isEqualTo(answers(plain));
-      assertThat(metric(plain, "bytes")).isZero();
+      assertThat(metric(plain, "tiles_bytes")).isZero();
     }
   }
 }
