@@ -59,7 +59,7 @@ class PrunedTablesTest {
           "time,",
           "time/1day,",
           "station,time/6hours,",
-          "time/1year,station,");
+          "time/1week,station,");
   private static final List<String> CONSTRAINTS =
       List.of(
           "&station=\"KSLC\"",
@@ -125,7 +125,11 @@ class PrunedTablesTest {
           case 3, 4 ->
               "%s#&%s(\"%s%s\")"
                   .formatted(all, extreme, groups, world.pick(List.of("$", "$", "time")));
-          case 5 -> all + "#" + limit;
+          case 5 ->
+              world.random.nextBoolean()
+                  ? all + "#" + limit
+                  : "%s#&orderByClosest(\"%s%s\")"
+                      .formatted(all, groups, world.pick(List.of("time/1day", "time,1month")));
           case 6 ->
               world.pick(
                       List.of(
@@ -149,7 +153,7 @@ class PrunedTablesTest {
                           "#",
                           "#&orderBy(\"station,time\")",
                           "#&orderByCount(\"$\")",
-                          "#&orderByClosest(\"station,time/1day\")"));
+                          "#&orderByClosest(\"station,time/1hour\")"));
         };
     var constraints = new StringBuilder();
     for (int left = world.random.nextInt(3); left > 0; left--) {

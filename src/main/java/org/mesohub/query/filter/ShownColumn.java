@@ -25,6 +25,7 @@ import org.mesohub.query.Quality;
 import org.mesohub.query.result.ColumnarRows;
 import org.mesohub.query.result.Review;
 import org.mesohub.query.result.ValueChecks;
+import org.mesohub.query.result.Vectors;
 
 /**
  * The values of one quantity exactly as a table shows them: reviewed, coalesced from its stored
@@ -143,6 +144,18 @@ public final class ShownColumn {
 
   public Values values(ColumnarRows cells, int rows) {
     Coverage coverage = review.cover(cells, rows);
+    var numbers = new double[rows];
+    // Conversions and adjustments round by the digits of a value; nothing else depends on them.
+    if (stored.size() == 1
+        && conversions.get(0).isIdentity()
+        && coverage.isEmpty()
+        && cells.numbers(stored.get(0)) instanceof ColumnVector.Decimals only) {
+      ColumnVector checked = ValueChecks.reviewed(review, coverage, cells, only, rows);
+      Values values = of((ColumnVector.Decimals) checked, numbers);
+      if (values.isExact) {
+        return values;
+      }
+    }
     var vectors = new ArrayList<ColumnVector>(stored.size());
     for (Column column : stored) {
       ColumnVector vector = cells.column(column);
@@ -151,14 +164,10 @@ public final class ShownColumn {
               ? EmptyVectors.absent(column, rows)
               : ValueChecks.reviewed(review, coverage, cells, vector, rows));
     }
-    var numbers = new double[rows];
-    if (vectors.size() == 1 && vectors.get(0) instanceof ColumnVector.Decimals only) {
-      if (conversions.get(0).isIdentity()) {
-        return of(only, numbers);
-      }
-      if (lookUp(only.states(), only.unscaled(), numbers)) {
-        return new Values(numbers, true);
-      }
+    if (vectors.size() == 1
+        && vectors.get(0) instanceof ColumnVector.Decimals only
+        && lookUp(only.states(), only.unscaled(), numbers)) {
+      return new Values(numbers, true);
     }
     return convert(vectors, numbers);
   }
@@ -175,9 +184,17 @@ public final class ShownColumn {
     byte[] states = cells.states();
     long[] digits = cells.unscaled();
     long magnitudes = 0;
-    for (int row = 0; row < into.length; row++) {
-      into[row] = states[row] < 0 ? Double.NaN : Decimal.toDouble(digits[row], states[row]);
-      magnitudes |= digits[row] ^ (digits[row] >> (Long.SIZE - 1));
+    for (int from = 0, to; from < into.length; from = to) {
+      to = Vectors.runEnd(states, from, into.length);
+      if (states[from] < 0) {
+        Arrays.fill(into, from, to, Double.NaN);
+        continue;
+      }
+      double divisor = (double) Decimal.pow10(CellState.scale(states[from]));
+      for (int row = from; row < to; row++) {
+        into[row] = digits[row] / divisor;
+        magnitudes |= digits[row] ^ (digits[row] >> (Long.SIZE - 1));
+      }
     }
     return new Values(into, magnitudes < DIGITS_END);
   }

@@ -10,6 +10,11 @@ public interface ColumnarRows {
   /** The cells of a column; null when all are absent. */
   @Nullable ColumnVector column(Column column);
 
+  /** As {@link #column}, but decimals may have more trailing zeros, if that is cheaper. */
+  default @Nullable ColumnVector numbers(Column column) {
+    return column(column);
+  }
+
   /** The station of a row. */
   StationKey stationAt(int row);
 

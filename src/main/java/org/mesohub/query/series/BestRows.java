@@ -20,7 +20,6 @@ import org.mesohub.quality.Bounds;
 import org.mesohub.query.Query;
 import org.mesohub.query.Ranking;
 import org.mesohub.query.ScanHint;
-import org.mesohub.query.aggregate.GroupBy;
 import org.mesohub.query.aggregate.TimeKey;
 import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.filter.ShownColumn;
@@ -43,10 +42,13 @@ final class BestRows {
   /** A position has the ordinal of a block above these bits, and a row in them. */
   private static final int ROW_BITS = 20;
 
-  private static final int DAY_SHIFT = 48;
+  private static final int DAY_SHIFT = 2 * ROW_BITS;
 
-  /** A search takes no further tile once it has this many blocks. */
-  private static final int SEARCH_BLOCKS = 2_048;
+  /** A search takes no further tile once it has this many blocks; the next one has its floors. */
+  private static final int SEARCH_BLOCKS = 128;
+
+  /** Buckets have no shared floors, and gain from longer searches instead. */
+  private static final int BUCKET_SEARCH_BLOCKS = 8_192;
 
   /** Up to this many blocks stay decoded until their rows are copied. */
   private static final int KEPT_BLOCKS_MAX = 64;
@@ -59,12 +61,18 @@ final class BestRows {
   /** The columns that rank and test rows. */
   private final List<Column> tested;
 
-  /**
-   * For the minimum and the maximum, by group without buckets: a score that enough rows of some
-   * scan have reached.
-   */
-  private final List<Map<Object, Double>> floors =
+  /** For the minimum and the maximum, by group without buckets. */
+  private final List<Map<Object, Floor>> floors =
       List.of(new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
+
+  /** A rank that enough rows of some search have reached, so that no lower one is needed. */
+  private record Floor(double score, long tie) {
+    static final Floor NONE = new Floor(Double.NEGATIVE_INFINITY, Long.MIN_VALUE);
+
+    boolean admits(double otherScore, long otherTie) {
+      return TopPositions.compare(otherScore, otherTie, score, tie) >= 0;
+    }
+  }
 
   private BestRows(Ranking ranking, Projection projection, ScanContext scan) {
     this.ranking = ranking;
@@ -159,7 +167,6 @@ final class BestRows {
     private final int rowsMax;
     private final List<Candidate> candidates = new ArrayList<>();
     private final @Nullable TimeKey time;
-    private final @Nullable GroupBy buckets;
 
     /** By station, network or nothing, and then by bucket. */
     private final Map<Object, Map<Integer, TopPositions>> groups = new HashMap<>();
@@ -178,8 +185,8 @@ final class BestRows {
       this.window = window;
       this.rowsMax = rowsMax;
       this.time = ranking.buckets() == null ? null : ranking.buckets().keys().get();
-      this.buckets = time == null ? null : new GroupBy(List.of(time));
-      while (tiles.hasNext() && candidates.size() < SEARCH_BLOCKS) {
+      int blocksMax = time == null ? SEARCH_BLOCKS : BUCKET_SEARCH_BLOCKS;
+      while (tiles.hasNext() && candidates.size() < blocksMax) {
         int tile = tiles.next();
         list(tile, read.open(tile, tested));
       }
@@ -207,33 +214,35 @@ final class BestRows {
                 : ranking.measure() == Ranking.Key.TIME
                     ? Bounds.of((double) block.firstMicros(), (double) block.lastMicros())
                     : Bounds.of(0, 0);
-        boolean mayLack = column != null && missing > 0 && !column.isFull(block);
-        if ((mayLack || bounds == null || mayReachFloor(block.key(), bounds))
+        var one = new Candidate(number, i, block);
+        one.bounds = bounds;
+        one.mayLack = column != null && missing > 0 && !column.isFull(block);
+        if (((ranking.maximum() && mayReachFloor(one, 1))
+                || (ranking.minimum() && mayReachFloor(one, -1)))
             && predicate.valuesMayMatch(block)) {
-          var candidate = new Candidate(number, i, block);
-          candidate.bounds = bounds;
-          candidate.mayLack = mayLack;
-          candidates.add(candidate);
+          candidates.add(one);
         }
       }
     }
 
-    private boolean mayReachFloor(StationKey station, Bounds bounds) {
-      return (ranking.maximum() && bounds.max() >= floor(1, station))
-          || (ranking.minimum() && -bounds.min() >= floor(-1, station));
+    private boolean mayReachFloor(Candidate one, int direction) {
+      sign = direction;
+      rank(one);
+      return floor(sign, one.station).admits(one.score, one.tie);
+    }
+
+    private void rank(Candidate one) {
+      Bounds bounds = one.bounds;
+      one.score = bounds == null || one.mayLack ? missing : sign > 0 ? bounds.max() : -bounds.min();
+      one.tie =
+          Math.max(tie(one, one.firstMicros, 0), tie(one, one.lastMicros, (1 << ROW_BITS) - 1));
     }
 
     /** Returns false if too many rows are held. */
     boolean run(int direction) throws IOException {
       sign = direction;
       groups.clear();
-      for (Candidate one : candidates) {
-        Bounds bounds = one.bounds;
-        one.score =
-            bounds == null || one.mayLack ? missing : sign > 0 ? bounds.max() : -bounds.min();
-        one.tie =
-            Math.max(tie(one, one.firstMicros, 0), tie(one, one.lastMicros, (1 << ROW_BITS) - 1));
-      }
+      candidates.forEach(this::rank);
       var order = new ArrayList<>(candidates);
       order.sort((a, b) -> TopPositions.compare(b.score, b.tie, a.score, a.tie));
       for (int i = 0; i < order.size() && held <= rowsMax; i++) {
@@ -247,33 +256,44 @@ final class BestRows {
       for (TopPositions best : byBucket.values()) {
         best.forEach(found);
         if (time == null) {
-          floors(sign).merge(group, best.floor(), Math::max);
+          var floor = new Floor(best.floor(), sharedTie(best.floorTie()));
+          floors(sign).merge(group, floor, (a, b) -> a.admits(b.score, b.tie) ? b : a);
         }
       }
+    }
+
+    /** Lowers a tie by the part that other searches number differently. */
+    private long sharedTie(long tie) {
+      return switch (ranking.ties()) {
+        case FIRST, LAST -> tie == Long.MIN_VALUE ? tie : tie - (1L << DAY_SHIFT);
+        case TIME -> tie;
+        case STATION, ALL -> Long.MIN_VALUE;
+      };
     }
 
     private long tie(Candidate block, long micros, int row) {
       return switch (ranking.ties()) {
         case FIRST -> -keyRank(block, micros, row);
         case LAST -> keyRank(block, micros, row);
-        case TIME ->
-            isExact(micros) ? sign * micros : sign * Long.signum(micros) * EXACT_MICROS_END;
+        case TIME -> sign * (isExact(micros) ? micros : Long.signum(micros) * EXACT_MICROS_END);
         case STATION -> (long) sign * block.idRank;
         case ALL -> 0;
       };
     }
 
     private long keyRank(Candidate block, long micros, int row) {
-      long day = Math.floorDiv(micros - read.range().firstDay().startMicros(), Day.MICROS);
-      return (day << DAY_SHIFT) + position(block, row);
+      return ((long) Day.epochDayOf(micros) << DAY_SHIFT) + position(block, row);
     }
 
     /** Decodes the times and the values of a block only as far as a group may gain from them. */
     private void visit(Candidate one) throws IOException {
       Map<Integer, TopPositions> byBucket =
           groups.computeIfAbsent(group(one.station), added -> new HashMap<>());
-      double floor = floor(sign, one.station);
-      if (one.score < floor || (time == null && !best(byBucket, 0).admits(one.score, one.tie))) {
+      Floor floor = floor(sign, one.station);
+      int first = time == null ? 0 : time.numberOf(one.firstMicros);
+      boolean isOneGroup = time == null || time.knownLast(first) >= one.lastMicros;
+      if (!floor.admits(one.score, one.tie)
+          || (isOneGroup && !best(byBucket, first).admits(one.score, one.tie))) {
         return;
       }
       SeriesBlock block =
@@ -285,18 +305,19 @@ final class BestRows {
         keptBlocks++;
       }
       long[] times = block.timeMicros();
-      if (time != null) {
-        time.read(times);
-      }
       ShownColumn.Values scores = null;
       int end = block.rowAt(window.toMicros());
       for (int from = block.rowAt(window.fromMicros()), to; from < end; from = to) {
-        to = buckets == null ? end : buckets.runEnd(from, end);
-        TopPositions best = best(byBucket, buckets == null ? 0 : buckets.group(from));
+        int bucket = time == null ? 0 : time.numberOf(times[from]);
+        to =
+            time == null || time.knownLast(bucket) >= times[end - 1]
+                ? end
+                : block.rowAt(time.knownLast(bucket) + 1);
+        TopPositions best = best(byBucket, bucket);
         if (best.admits(one.score, one.tie)) {
           scores = scores == null ? scores(block) : scores;
           held -= best.size();
-          offer(one, times, scores, from, to, floor, best);
+          offer(one, times, scores, from, to, floor.score, best);
           held += best.size();
         }
       }
@@ -326,15 +347,7 @@ final class BestRows {
       for (int row = 0; byTime && row < scores.length; row++) {
         scores[row] = (double) times[row];
       }
-      for (int row = 0; row < scores.length; row++) {
-        scores[row] = Double.isNaN(scores[row]) ? missing : sign * scores[row];
-      }
-      if (!predicate.isTrue()) {
-        boolean[] keep = block.matches(window, predicate);
-        for (int row = 0; row < scores.length; row++) {
-          scores[row] = keep[row] ? scores[row] : Double.NaN;
-        }
-      }
+      toScores(scores, sign, missing, block.matches(window, predicate));
       return values;
     }
 
@@ -389,12 +402,26 @@ final class BestRows {
         tile = tile == null || open != one.tile ? read.open(one.tile) : tile;
         open = one.tile;
         var block = new SeriesBlock(tile, one.number, one.decoded);
-        var keep = new boolean[block.timeMicros().length];
-        for (; i < positions.length && positions[i] >>> ROW_BITS == one.ordinal; i++) {
-          keep[(int) positions[i] & ((1 << ROW_BITS) - 1)] = true;
+        int first = i;
+        while (i < positions.length && positions[i] >>> ROW_BITS == one.ordinal) {
+          i++;
         }
-        into.add(block, keep);
+        var picks = new int[i - first];
+        int count = 0;
+        for (int at = first; at < i; at++) {
+          if (at == first || positions[at] != positions[at - 1]) {
+            picks[count++] = (int) positions[at] & ((1 << ROW_BITS) - 1);
+          }
+        }
+        into.add(block, Arrays.copyOf(picks, count));
       }
+    }
+  }
+
+  private static void toScores(double[] values, double sign, double missing, boolean[] keep) {
+    for (int row = 0; row < values.length; row++) {
+      double score = Double.isNaN(values[row]) ? missing : sign * values[row];
+      values[row] = keep[row] ? score : Double.NaN;
     }
   }
 
@@ -406,13 +433,12 @@ final class BestRows {
     };
   }
 
-  private Map<Object, Double> floors(int sign) {
+  private Map<Object, Floor> floors(int sign) {
     return floors.get(sign < 0 ? 0 : 1);
   }
 
-  private double floor(int sign, StationKey station) {
-    Double known = floors(sign).get(group(station));
-    return known == null ? Double.NEGATIVE_INFINITY : known;
+  private Floor floor(int sign, StationKey station) {
+    return floors(sign).getOrDefault(group(station), Floor.NONE);
   }
 
   private static long position(Candidate block, int row) {

@@ -73,9 +73,10 @@ final class DistinctRows {
     return plain;
   }
 
+  /** A span of one number has one spelling. */
   private static boolean isConstant(TileBlock cells) {
-    long[] digits = cells.values();
-    return cells.runEnd(0) == digits.length
+    long[] digits = cells.scaled();
+    return cells.spans() == 1
         && Arrays.equals(digits, 0, digits.length - 1, digits, 1, digits.length);
   }
 

@@ -133,6 +133,21 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
     return vector(column, states.length, states, cells.values(), tile.indexes[position].texts());
   }
 
+  @Override
+  public @Nullable ColumnVector numbers(Column column) {
+    int position = tile.columns.indexOf(column);
+    TileBlock cells = position < 0 ? null : cells(position);
+    if (cells == null || cells.isUniform()) {
+      return column(column);
+    }
+    var states = new byte[cells.scaled().length];
+    for (int span = 0, from = 0; span < cells.spans(); from = cells.spanEnd(span++)) {
+      byte state = cells.spanHasValues(span) ? (byte) cells.scale() : cells.state(span, from);
+      Arrays.fill(states, from, cells.spanEnd(span), state);
+    }
+    return new ColumnVector.Decimals(column, states.length, states, cells.scaled());
+  }
+
   /** Interprets the numbers of tile blocks. */
   static ColumnVector vector(
       Column column, int rows, byte[] states, long[] numbers, List<String> texts) {
@@ -185,6 +200,6 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
   }
 
   private Tile tileOf(Column column) {
-    return tile.cells[tile.columns.indexOf(column)];
+    return tile.cells[tile.cells.length == 1 ? 0 : tile.columns.indexOf(column)];
   }
 }

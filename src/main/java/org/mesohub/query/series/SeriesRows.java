@@ -9,6 +9,7 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.result.Hits;
 import org.mesohub.query.tile.TileBlock;
@@ -64,7 +65,6 @@ final class SeriesRows {
       TileBlock cells = block.cells(returned[i]);
       if (cells == null) {
         Arrays.fill(states[i], rows, end, CellState.ABSENT);
-        Arrays.fill(numbers[i], rows, end, 0);
       } else {
         cells.states(from, to, states[i], rows);
         System.arraycopy(cells.values(), from, numbers[i], rows, to - from);
@@ -74,54 +74,57 @@ final class SeriesRows {
     rows = end;
   }
 
-  /** Adds the rows of a block for which {@code keep} holds. */
-  void add(SeriesBlock block, boolean[] keep) {
-    int from = 0;
-    int to = keep.length;
-    while (from < to && !keep[from]) {
-      from++;
-    }
-    while (from < to && !keep[to - 1]) {
-      to--;
-    }
-    if (from == to) {
+  /** Adds some rows of a block; null picks all. */
+  void add(SeriesBlock block, int @Nullable [] picks) {
+    long[] own = block.timeMicros();
+    if (picks == null) {
+      add(block, 0, own.length);
       return;
     }
-    int start = rows;
-    add(block, from, to);
-    var picks = new int[to - from];
-    int count = 0;
-    for (int row = from; row < to; row++) {
-      picks[count] = start + row - from;
-      count += keep[row] ? 1 : 0;
+    if (picks.length == 0) {
+      return;
     }
-    if (count < picks.length) {
-      retain(start, picks, count);
-      stations.add(block.key(), start, rows);
+    int from = picks[0];
+    int to = picks[picks.length - 1] + 1;
+    int end = rows + picks.length;
+    if (end > times.length) {
+      resize(Math.max(end, 2 * rows));
     }
-  }
-
-  /** Keeps only some of the rows from {@code start} on. */
-  private void retain(int start, int[] picks, int count) {
-    for (int i = 0; i < count; i++) {
-      times[start + i] = times[picks[i]];
-      source[start + i] = source[picks[i]];
+    stations.add(block.key(), rows, end);
+    var ownSources = new int[to - from];
+    sources.copy(block, from, to, ownSources, 0);
+    for (int i = 0; i < picks.length; i++) {
+      times[rows + i] = own[picks[i]];
+      source[rows + i] = ownSources[picks[i] - from];
     }
-    for (int i = 0; flags != null && i < count; i++) {
-      flags[start + i] = flags[picks[i]];
+    if (block.keys().hasFlags()) {
+      flags = flags == null ? new byte[times.length] : flags;
+      gather(block.keys(), picks, flags, times);
     }
-    for (int column = 0; column < returned.length; column++) {
-      byte[] ownStates = states[column];
-      long[] ownNumbers = numbers[column];
-      for (int i = 0; i < count; i++) {
-        ownStates[start + i] = ownStates[picks[i]];
-        ownNumbers[start + i] = ownNumbers[picks[i]];
+    for (int i = 0; i < returned.length; i++) {
+      TileBlock cells = block.cells(returned[i]);
+      if (cells == null) {
+        Arrays.fill(states[i], rows, end, CellState.ABSENT);
+      } else {
+        gather(cells, picks, states[i], numbers[i]);
       }
     }
-    if (flags != null) {
-      Arrays.fill(flags, start + count, rows, (byte) 0);
+    rows = end;
+  }
+
+  /** Spells only the picked values. */
+  private void gather(TileBlock cells, int[] picks, byte[] toStates, long[] toNumbers) {
+    long[] scaled = cells.scaled();
+    boolean isUniform = cells.isUniform();
+    for (int i = 0, span = 0; i < picks.length; i++) {
+      while (cells.spanEnd(span) <= picks[i]) {
+        span++;
+      }
+      byte state = cells.state(span, picks[i]);
+      int zeros = isUniform || state < 0 ? 0 : cells.scale() - CellState.scale(state);
+      toStates[rows + i] = state;
+      toNumbers[rows + i] = zeros == 0 ? scaled[picks[i]] : scaled[picks[i]] / Decimal.pow10(zeros);
     }
-    rows = start + count;
   }
 
   private void resize(int capacity) {

@@ -14,6 +14,7 @@ import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.result.HitCursor;
 import org.mesohub.query.result.Hits;
 import org.mesohub.query.result.ResultBatches;
+import org.mesohub.query.result.SelectionVector;
 import org.mesohub.query.scan.ScanTask;
 import org.mesohub.query.tile.Tile;
 
@@ -195,6 +196,6 @@ final class SeriesScan implements HitCursor {
     if (repeats != null) {
       repeats.narrow(block, keep);
     }
-    into.add(block, keep);
+    into.add(block, SelectionVector.of(keep, keep.length));
   }
 }

@@ -42,6 +42,10 @@ final class TopPositions {
     return floor;
   }
 
+  long floorTie() {
+    return floorTie;
+  }
+
   boolean admits(double score, long tie) {
     return compare(score, tie, floor, floorTie) >= 0;
   }

@@ -70,13 +70,14 @@ record CalmFilter(int direction, Column quantity) {
   Rows apply(Rows rows, Rows speeds, IntUnaryOperator picks) {
     var directions = (Cells.Numbers) rows.cells().get(direction);
     byte[] states = directions.states().clone();
+    Cells.Numbers[] all = speeds.cells().toArray(Cells.Numbers[]::new);
     for (int row = 0; row < rows.count(); row++) {
-      double speed = Double.NaN;
-      for (int i = 0; i < speeds.cells().size() && Double.isNaN(speed); i++) {
-        speed = speeds.cells().get(i).number(picks.applyAsInt(row));
-      }
-      if (speed == 0) {
-        states[row] = CellState.MISSING;
+      int at = picks.applyAsInt(row);
+      for (Cells.Numbers speed : all) {
+        if (speed.has(at)) {
+          states[row] = speed.unscaled()[at] == 0 ? CellState.MISSING : states[row];
+          break;
+        }
       }
     }
     var cells = new ArrayList<>(rows.cells());

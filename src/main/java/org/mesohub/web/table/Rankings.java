@@ -1,5 +1,6 @@
 package org.mesohub.web.table;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -12,6 +13,11 @@ import org.mesohub.web.table.TableColumn.Source;
 /** The functions that return only the best rows of each group. */
 @Internal
 public final class Rankings {
+  /** In shorter buckets of a station, a search costs more than passing on all rows. */
+  private static final double VALUE_SECONDS_MIN = 7 * 86_400;
+
+  private static final double TIME_SECONDS_MIN = 86_400;
+
   private Rankings() {}
 
   /** A sort that may drop the rows which the {@code orderByLimit} after it would. */
@@ -43,6 +49,16 @@ public final class Rankings {
       List<String> arguments,
       @Nullable List<String> limit,
       Function<TableColumn, Ranking.@Nullable Value> values) {
+    if (name.equals("orderByClosest")) {
+      // The row nearest to the start of a bucket is its first, or the last of the one before.
+      List<String> keys = RowFunctions.withInterval(columns, arguments);
+      Key last = RowFunctions.keys(name, columns, keys).get(keys.size() - 1);
+      var extreme = new ArrayList<>(keys);
+      extreme.add(columns.get(last.index()).name());
+      return source(columns, last) == Source.TIME
+          ? of("orderByMinMax", columns, extreme, null, values)
+          : null;
+    }
     boolean isExtreme = Set.of("orderByMax", "orderByMin", "orderByMinMax").contains(name);
     if (!isExtreme && limit == null && !name.equals("orderByLimit")) {
       return null;
@@ -66,6 +82,7 @@ public final class Rankings {
     }
     Ranking.Groups stations = Ranking.Groups.ALL;
     Ranking.Buckets buckets = null;
+    double seconds = Double.POSITIVE_INFINITY;
     for (String group : groups) {
       Key key = RowFunctions.keys(name, columns, List.of(group)).get(0);
       Source source = source(columns, key);
@@ -73,12 +90,15 @@ public final class Rankings {
         return null;
       } else if (source == Source.TIME) {
         buckets = new Ranking.Buckets(group, () -> Grouping.timeKey(key.rounding()));
+        seconds = key.rounding() == null ? 0 : key.rounding().step();
       } else if (stations != Ranking.Groups.STATION) {
         stations = source == Source.STATION ? Ranking.Groups.STATION : Ranking.Groups.NETWORK;
       }
     }
     boolean isMaximum = name.equals("orderByMax") || name.equals("orderByDescending");
-    return measure == null
+    boolean isShort =
+        measure instanceof Ranking.Value ? seconds < VALUE_SECONDS_MIN : seconds < TIME_SECONDS_MIN;
+    return measure == null || (stations == Ranking.Groups.STATION && isShort)
         ? null
         : new Ranking(
             measure,

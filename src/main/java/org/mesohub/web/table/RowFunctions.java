@@ -66,20 +66,16 @@ public final class RowFunctions {
             limit(arguments.get(last)));
       }
       case "orderByClosest" -> {
-        int last = some(name, arguments).size() - 1;
-        if (last > 0 && isInterval(arguments.get(last), columns)) {
-          var joined = new ArrayList<>(arguments.subList(0, last));
-          joined.set(last - 1, arguments.get(last - 1) + "/" + arguments.get(last));
-          return of(name, columns, joined);
-        }
-        Key key = keys(name, columns, arguments.subList(last, last + 1)).get(0);
+        List<String> parts = withInterval(columns, some(name, arguments));
+        int last = parts.size() - 1;
+        Key key = keys(name, columns, parts.subList(last, last + 1)).get(0);
         Rounding rounding = key.rounding();
         if (rounding == null) {
           throw new InvalidQueryException(
               name + ": the last part needs an interval, as in station,time/1hour");
         }
         return RowFunction.closest(
-            name, columns, keys(name, columns, arguments.subList(0, last)), key.index(), rounding);
+            name, columns, keys(name, columns, parts.subList(0, last)), key.index(), rounding);
       }
       case "orderByMean" -> {
         return new Aggregate(name, Aggregate.Kind.MEAN, columns, keys(name, columns, arguments));
@@ -177,10 +173,18 @@ public final class RowFunctions {
     return arguments;
   }
 
-  /** The last part of {@code time,1hour}, the older spelling of {@code time/1hour}. */
-  private static boolean isInterval(String argument, List<TableColumn> columns) {
-    return !argument.contains("/")
-        && columns.stream().noneMatch(column -> column.name().equals(argument));
+  /** Replaces a final {@code time,1hour}, the older spelling of {@code time/1hour}. */
+  static List<String> withInterval(List<TableColumn> columns, List<String> arguments) {
+    int last = arguments.size() - 1;
+    String interval = arguments.get(last);
+    if (last == 0
+        || interval.contains("/")
+        || columns.stream().anyMatch(column -> column.name().equals(interval))) {
+      return arguments;
+    }
+    var joined = new ArrayList<>(arguments.subList(0, last));
+    joined.set(last - 1, arguments.get(last - 1) + "/" + interval);
+    return joined;
   }
 
   static int limit(String text) {
