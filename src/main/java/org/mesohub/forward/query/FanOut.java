@@ -202,10 +202,13 @@ public final class FanOut {
           subqueries.forEach(PeerSubquery::close);
         };
     var sources = new AnswerSources();
-    boolean solePeer =
-        !part.stamped() && request.order() == Order.KEYS && plan.shares().size() == 1;
+    // Shares that overlap are read as versions, which are stamped.
+    boolean alone =
+        !part.stamped()
+            && request.order() == Order.KEYS
+            && (plan.shares().size() == 1 || !plan.olderRules());
     try {
-      subqueries.addAll(subqueries(request, part, plan.shares(), solePeer, sources));
+      subqueries.addAll(subqueries(request, part, plan.shares(), alone, sources));
       Future<?> begun = Future.join(subqueries.stream().map(PeerSubquery::begin).toList());
       request.reach().whenGone().accept(cancel);
       return begun
@@ -431,7 +434,7 @@ public final class FanOut {
    * and is not listed in the routing header, so that other clusters may still query it.
    */
   private List<PeerSubquery> subqueries(
-      Request request, Query part, List<Share> shares, boolean solePeer, AnswerSources sources) {
+      Request request, Query part, List<Share> shares, boolean alone, AnswerSources sources) {
     Ticket ticket = request.ticket();
     List<Share> available =
         shares.stream().filter(share -> !peers.apply(share.peer()).breaker().isOpen()).toList();
@@ -449,7 +452,7 @@ public final class FanOut {
             request.order(),
             forwarded,
             request.timeout(),
-            solePeer,
+            alone,
             sources,
             sums(request.order(), part));
     List<PeerSubquery> subqueries = new ArrayList<>();

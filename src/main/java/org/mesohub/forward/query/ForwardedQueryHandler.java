@@ -84,14 +84,18 @@ public final class ForwardedQueryHandler {
     // The query covers what the caller wants from this cluster and from those behind it.
     boolean forwards = settings.transit() && verdict == Visits.Verdict.FIRST;
     Duration patience = settings.patience(relayed.patienceMillis());
+    // Rows without stamps are cheaper and can come from tiles. Older callers credit the stamps.
+    if (order == Order.KEYS
+        && query.versions() == null
+        && ((relayed.alone() && relayed.knowsEdits()) || (sums != null && !forwards))) {
+      query = query.toBuilder().stamped(false).build();
+    }
     Function<Query, Future<AnswerStream>> read =
         some ->
             forwards
                 ? forwarder.execute(
                     new Request(node, some, order, Scope.ALL, ticket, patience, reach), filter)
-                : order == Order.KEYS
-                    ? node.query(sums == null ? some : unstamped(some))
-                    : node.latest(some);
+                : order == Order.KEYS ? node.query(some) : node.latest(some);
     Future<AnswerStream> result =
         denied.isEmpty() || (forwards && query.selection().namedNetworks().isEmpty())
             ? read.apply(query)
@@ -210,16 +214,6 @@ public final class ForwardedQueryHandler {
                       policies.networksOfDeletions().forEach(networks::add);
                       return networks;
                     }));
-  }
-
-  /** Sums carry no stamps, and rows without them are cheaper and can come from tiles. */
-  private static Query unstamped(Query query) {
-    return Query.builder(query.selection())
-        .variables(query.variables())
-        .units(query.units())
-        .quality(query.quality())
-        .rules(query.rules())
-        .build();
   }
 
   /** Narrows a selection to the range of days and the union of networks that the parts cover. */

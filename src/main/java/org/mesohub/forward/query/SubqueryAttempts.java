@@ -53,7 +53,7 @@ public final class SubqueryAttempts {
    *
    * @param query has no limit
    * @param ticket the routing header that peers receive
-   * @param solePeer whether only one peer is queried, for rows that no other cluster may have
+   * @param alone whether each peer is queried for rows that no other cluster may have
    * @param sources collects the sources of the rows
    * @param sums the partial sums that peers may send instead of rows; null for none
    */
@@ -65,7 +65,7 @@ public final class SubqueryAttempts {
       Order order,
       Ticket ticket,
       Duration timeout,
-      boolean solePeer,
+      boolean alone,
       AnswerSources sources,
       @Nullable SumGrid sums) {}
 
@@ -167,7 +167,7 @@ public final class SubqueryAttempts {
             template.order() == Order.STATIONS,
             share.parts(),
             template.timeout().toMillis(),
-            template.solePeer(),
+            template.alone(),
             template.sums());
     return new Attempt(
         rows,
