@@ -3,6 +3,7 @@
 #   forward   the same reads at the cluster that holds the rows and at one that forwards to it
 #   split     the same rows with no peer, a skipped peer, a mirror and a split day; OLD_JAR adds the second with another release
 #   sums      daily means of a year: at the cluster that holds the rows, and at one that gets partial sums or single rows from it
+#   stats     statistics at the cluster that holds the rows and at one that forwards to it, over HTTP and by the command
 #   fan       filter lookups, digest traffic and a query to 50 simulated peers
 #   faults    dead and slow simulated peers
 #   release   on request: the queries of split, in turns, at OLD_JAR and at this release, both without peers
@@ -16,7 +17,7 @@ jar=${JAR:-$root/target/mesohub.jar}
 mkdir -p "$out/federation-classes"
 rm -rf "$out/federation" && mkdir -p "$out/federation"
 javac -nowarn -proc:none -cp "$jar" -d "$out/federation-classes" bench/java/org/mesohub/cli/{Federation,Split,FanOut,Fault}Bench.java
-parts=${PARTS:-forward split sums fan faults}
+parts=${PARTS:-forward split sums stats fan faults}
 pids=()
 finish() {
   local pid
@@ -126,6 +127,36 @@ at the holder|http://127.0.0.1:28193/$means
 from partial sums|http://127.0.0.1:28192/$means
 from single rows|http://127.0.0.1:28192/$means&orderByLimit(%221000000%22)
 URLS
+  finish
+}
+command_ms() { # PORT OPTION...
+  local began
+  began=$(date +%s%N)
+  java -XX:TieredStopAtLevel=1 -jar "$jar" stats --node "127.0.0.1:$1" "${@:2}" >/dev/null
+  echo $((($(date +%s%N) - began) / 1000000))
+}
+stats() {
+  local name query options there here station
+  serve asking 28196 computing 28197
+  serve computing 28197
+  java -jar "$jar" generate -q --stations 200 --networks 1 --interval 60 --days 1095 --from 2010-01-01 --daily -o "$out/federation/years"
+  load 28197 "$out/federation/years"/*
+  station=$(curl -fs 'http://127.0.0.1:28197/stats.csv?var=air_temperature&every=all' | awk -F, 'NR == 2 { print $2 }')
+  printf '\n| statistics | HTTP at the holder, ms | forwarded, ms | ratio | command at the holder, ms | forwarded, ms |\n|---|---|---|---|---|---|\n' |
+    tee -a "$out/federation.md"
+  while IFS='|' read -r name query; do
+    there=$(ROUNDS=$((3 * ${ROUNDS:-5})) median_ms "http://127.0.0.1:28197/stats.csv?$query")
+    cp "$out/federation/means.csv" "$out/federation/held.csv"
+    here=$(ROUNDS=$((3 * ${ROUNDS:-5})) median_ms "http://127.0.0.1:28196/stats.csv?$query")
+    cmp "$out/federation/held.csv" "$out/federation/means.csv"
+    read -ra options <<<"--${query//&/ --}"
+    echo "| $name | $there | $here | $(awk "BEGIN { printf \"%.1f\", $here / $there }") |" \
+      "$(command_ms 28197 "${options[@]}") | $(command_ms 28196 "${options[@]}") |" | tee -a "$out/federation.md"
+  done <<QUERIES
+monthly percentiles of one station|station=$station&var=air_temperature&every=month&stat=p10,p50,p90
+monthly means of all stations|var=air_temperature&every=month
+daily extremes of all stations|var=air_temperature&stat=min,max
+QUERIES
   finish
 }
 fan() {
