@@ -60,6 +60,8 @@ public final class MergedStatistics {
   /** Null without a local part, and after its last row. */
   private @Nullable StatisticsStream local;
 
+  private boolean ended;
+
   private record Input(Deque<StatisticsRow> rows, Supplier<List<StatisticsRow>> pages) {
     @Nullable StatisticsRow peek() {
       if (rows.isEmpty()) {
@@ -195,6 +197,11 @@ public final class MergedStatistics {
         : vertx.executeBlocking(() -> encode.apply(merge(count)), false);
   }
 
+  /** Whether the last {@link #next} has shown that no rows are left. */
+  public boolean hasEnded() {
+    return ended;
+  }
+
   /** No two parts have the same network, so their rows interleave only where it changes. */
   private List<StatisticsRow> merge(int count) {
     var rows = new ArrayList<StatisticsRow>();
@@ -209,6 +216,7 @@ public final class MergedStatistics {
         }
       }
       if (first == null) {
+        ended = true;
         break;
       }
       String network = first.rows.element().station().network();

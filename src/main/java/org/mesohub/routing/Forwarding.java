@@ -1,6 +1,7 @@
 package org.mesohub.routing;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -210,16 +211,34 @@ public record Forwarding(List<Share> shares, int avoided) {
     if (digest.filter().isSaturated() || pairs(first, last, networks) > PAIRS_MAX) {
       return false;
     }
+    // Consecutive days share one set, which makes it cheap to find their runs.
+    var found = new ArrayList<String>();
+    List<String> before = List.of();
+    SortedSet<String> set = Collections.emptySortedSet();
     for (int day = first; day <= last; day++) {
       if (!digest.mayHold(day)) {
         continue;
       }
+      found.clear();
       for (String network : networks) {
         if (digest.mayHold(day, network) && !skipped.test(day, network)) {
-          byDay.computeIfAbsent(day, added -> new TreeSet<>()).add(network);
+          found.add(network);
         }
+      }
+      if (!found.equals(before)) {
+        before = List.copyOf(found);
+        set = Collections.unmodifiableSortedSet(new TreeSet<>(found));
+      }
+      if (!set.isEmpty()) {
+        byDay.merge(day, set, Forwarding::union);
       }
     }
     return true;
+  }
+
+  private static SortedSet<String> union(SortedSet<String> one, SortedSet<String> other) {
+    var both = new TreeSet<>(one);
+    both.addAll(other);
+    return both;
   }
 }

@@ -64,6 +64,9 @@ record ReadSplitter(
         || (selection.bbox() != null && !plan.soleSource())) {
       return Future.succeededFuture(Optional.empty());
     }
+    if (plan.local().isEmpty() && plan.edits().local().all().isEmpty()) {
+      return Future.succeededFuture(split(request, plan, List.of()));
+    }
     var keys =
         new Selection(TimeRange.ALL, selection.stations(), selection.networks(), null, List.of());
     Future<List<StationInfo>> named =
@@ -82,11 +85,11 @@ record ReadSplitter(
         && !peer.lacksEdits();
   }
 
-  /** The networks with rows here; for named stations, only those that concern them. Blocks. */
+  /** The networks with rows here; for named stations, only those that concern them. */
   private Set<String> localNetworks(Selection rows, FanOutPlan plan, List<StationInfo> named) {
     var networks = new HashSet<String>();
     plan.local().values().forEach(networks::addAll);
-    if (!rows.stations().isEmpty()) {
+    if (!rows.stations().isEmpty() && !networks.isEmpty()) {
       Set<String> concerned = planner.deletedNetworks(rows.range());
       // On the days that an owner holds, the rows of peers do not count.
       plan.shares().forEach(share -> share.notOf().values().forEach(concerned::addAll));
@@ -98,7 +101,7 @@ record ReadSplitter(
     return networks;
   }
 
-  /** Blocks. */
+  /** Takes time proportional to the local days and edits. */
   private Optional<SplitRead> split(Request request, FanOutPlan plan, List<StationInfo> named) {
     Selection selection = request.query().selection();
     Set<String> own = localNetworks(selection, plan, named);
@@ -166,7 +169,7 @@ record ReadSplitter(
       return planner.edits(request.query());
     }
 
-    /** Whether each cluster has the edits that count for its rows. Blocks. */
+    /** Whether each cluster has the edits that count for its rows. */
     boolean agreeOnEdits(IntFunction<List<Edit>> ofShare) {
       List<EditUnion.Report> reports =
           IntStream.range(0, remote.size())

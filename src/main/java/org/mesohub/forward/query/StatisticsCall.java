@@ -39,8 +39,8 @@ import org.mesohub.statistics.Workspace;
  * peer: the query of its rows that follows does. Confined to one context.
  */
 final class StatisticsCall {
-  /** Bytes of a response that stay in memory; the rest is spooled. */
-  private static final int KEPT_BYTES_MAX = 1 << 20;
+  /** A first message of this size is decoded on the event loop, and stays in memory. */
+  private static final int KEPT_BYTES_MAX = 128 << 10;
 
   private final String peer;
   private final PeerStream<RelayedQuery, QueryResponse> stream;
@@ -51,15 +51,14 @@ final class StatisticsCall {
   private final Set<StationSelector> stations;
   private final int values;
 
-  /** Each returns the bytes of one message of rows. */
-  private final Deque<Supplier<byte[]>> pages = new ArrayDeque<>();
+  /** Each returns the rows of one message. */
+  private final Deque<Supplier<List<StatisticsRow>>> pages = new ArrayDeque<>();
 
   private @Nullable PeerStatistics header;
   private List<Edit> edits = List.of();
   private Renames renames = Renames.NONE;
   private @Nullable StationKey last;
   private @Nullable QueryEnd end;
-  private long keptBytes;
   private long spooledBytes;
   private long rows;
 
@@ -124,31 +123,39 @@ final class StatisticsCall {
       edits = VersionCodec.read(statistics.getHeader().getVersions(), peer).edits();
       renames = new Renames(edits);
     } else if (!statistics.getRows().isEmpty()) {
-      return workers
-          .executeBlocking(() -> add(statistics.getRows().toByteArray()), false)
-          .mapEmpty();
+      return add(statistics.getRows().toByteArray());
     }
     return Future.succeededFuture();
   }
 
-  private boolean add(byte[] page) {
-    for (StatisticsRow row : PeerStatisticsCodec.rows(page, values)) {
-      rows++;
+  private Future<Void> add(byte[] page) {
+    if (pages.isEmpty() && page.length <= KEPT_BYTES_MAX) {
+      List<StatisticsRow> kept = checked(page);
+      pages.add(() -> kept);
+      return Future.succeededFuture();
+    }
+    return workers.executeBlocking(() -> spill(page), false).mapEmpty();
+  }
+
+  private boolean spill(byte[] page) {
+    checked(page);
+    long offset = spooledBytes;
+    int length = page.length;
+    spool.append(page);
+    spooledBytes += length;
+    return pages.add(() -> PeerStatisticsCodec.rows(spool.read(offset, length), values));
+  }
+
+  private List<StatisticsRow> checked(byte[] page) {
+    List<StatisticsRow> decoded = PeerStatisticsCodec.rows(page, values);
+    for (StatisticsRow row : decoded) {
       if (!row.station().equals(last)) {
         check(row.station());
         last = row.station();
       }
     }
-    if (keptBytes + page.length <= KEPT_BYTES_MAX) {
-      keptBytes += page.length;
-      spool.hold(keptBytes);
-      return pages.add(() -> page);
-    }
-    long offset = spooledBytes;
-    int length = page.length;
-    spool.append(page);
-    spooledBytes += length;
-    return pages.add(() -> spool.read(offset, length));
+    rows += decoded.size();
+    return decoded;
   }
 
   private void check(StationKey station) {
@@ -175,7 +182,7 @@ final class StatisticsCall {
     var sources = new AnswerSources();
     PeerRows.credit(end, peer, sources);
     return new StatisticsPart(
-        () -> pages.isEmpty() ? List.of() : PeerStatisticsCodec.rows(pages.remove().get(), values),
+        () -> pages.isEmpty() ? List.of() : pages.remove().get(),
         BatchCodec.columns(header.getHeader().getColumnsList()),
         header.getRemovedValues(),
         sources,

@@ -1,9 +1,12 @@
 package org.mesohub.grpc.peer;
 
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.MergedStatistics;
+import org.mesohub.api.SplitRead;
 import org.mesohub.api.StatisticsPart;
 import org.mesohub.cache.Page;
 import org.mesohub.grpc.PeerStatisticsCodec;
@@ -31,7 +34,6 @@ final class ForwardedStatistics {
     if (call.isDone()) {
       return;
     }
-    call.write(HEARTBEAT);
     long timer =
         call.vertx()
             .setPeriodic(
@@ -44,25 +46,36 @@ final class ForwardedStatistics {
     call.cleanup(() -> call.vertx().cancelTimer(timer));
     statistics
         .begin()
-        .map(begun -> statistics.summary())
+        .map(begun -> sendable(statistics.summary()))
         .onComplete(all -> writeRows(call, statistics, all), call::fail);
   }
 
-  private static void writeRows(Call call, MergedStatistics statistics, StatisticsPart all) {
+  private static StatisticsPart sendable(StatisticsPart all) {
     if (all.edits().size() > QueryEdits.EDITS_MAX) {
-      call.refuse("statistics: too many rules and renames apply; query the rows instead");
-    } else if (!call.isDone()) {
-      call.write(PeerStatisticsCodec.header(all));
-      Outbound.pumpPages(
-          call,
-          () -> statistics.<@Nullable Page>next(ForwardedStatistics::page),
-          () -> ResponseCodec.end(all.sources(), all.peers()));
+      throw SplitRead.declined("too many rules and renames apply");
     }
+    return all;
   }
 
-  private static @Nullable Page page(List<StatisticsRow> rows) {
-    return rows.isEmpty()
-        ? null
-        : new Page(List.of(Buffer.buffer(PeerStatisticsCodec.write(rows).toByteArray())), 0);
+  private static void writeRows(Call call, MergedStatistics statistics, StatisticsPart all) {
+    // The header waits for the first rows, so that a small response is a single write.
+    var pending = new ArrayList<>(List.of(PeerStatisticsCodec.header(all)));
+    Outbound.pumpPages(
+        call,
+        () ->
+            statistics.hasEnded()
+                ? Future.<@Nullable Page>succeededFuture()
+                : statistics.<@Nullable Page>next(rows -> page(pending, rows)),
+        () -> ResponseCodec.end(all.sources(), all.peers()));
+  }
+
+  /** Empties {@code pending}, whose messages precede the rows. */
+  private static Page page(List<QueryResponse> pending, List<StatisticsRow> rows) {
+    if (!rows.isEmpty()) {
+      pending.add(PeerStatisticsCodec.write(rows));
+    }
+    var page = new Page(pending.stream().map(one -> Buffer.buffer(one.toByteArray())).toList(), 0);
+    pending.clear();
+    return page;
   }
 }
