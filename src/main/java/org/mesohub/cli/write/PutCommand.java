@@ -83,8 +83,8 @@ public final class PutCommand implements Callable<Integer> {
       names = "--parallel",
       paramLabel = "N",
       description =
-          "Number of concurrent puts, each with its own commit (default: 2; 1 with a folder, so that"
-              + " later files correct earlier ones). Without it, 32 or more files are stored in order and"
+          "Number of concurrent puts (default: 2; 1 with a folder, so that later files correct"
+              + " earlier ones). Without this option, 32 or more files are stored in order and"
               + " share commits, which is faster.")
   @Nullable Integer parallel;
 
@@ -223,7 +223,8 @@ public final class PutCommand implements Callable<Integer> {
   /**
    * Puts many files in order, and adds their exit codes. Leaves the files to the caller if they are
    * few, and the rest of them if the node is too old. The file at which a series ends is put alone,
-   * with retries and its own message; so are ever more files while no series gets anywhere.
+   * with retries and its own message. Series that store nothing are retried with exponential
+   * backoff, counted in files.
    */
   private void putSeries(
       NodeClient client, Fetcher fetcher, List<Input> inputs, List<Integer> codes) {

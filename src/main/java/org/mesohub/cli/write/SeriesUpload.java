@@ -100,6 +100,8 @@ final class SeriesUpload {
         files.get(stored++).stored(next);
       }
       return ended.join();
+    } finally {
+      request.cancel(); // a call that the node has failed is still open on this side
     }
   }
 

@@ -51,7 +51,23 @@ public final class CellKinds {
 
   /** Whether a text is a number in some convention. */
   public static boolean isNumber(String text) {
-    return text.length() <= NUMBER_CHARS_MAX && hasDigit(text) && NUMBER.matcher(text).matches();
+    return text.length() <= NUMBER_CHARS_MAX
+        && hasDigit(text)
+        && (isPlain(text) || NUMBER.matcher(text).matches());
+  }
+
+  /** Spares the pattern the usual number: digits with at most a minus and one decimal mark. */
+  private static boolean isPlain(String text) {
+    int marks = 0;
+    for (int i = text.charAt(0) == '-' ? 1 : 0; i < text.length(); i++) {
+      char c = text.charAt(i);
+      if (c == '.' || c == ',') {
+        marks++;
+      } else if (c < '0' || c > '9') {
+        return false;
+      }
+    }
+    return marks <= 1;
   }
 
   private static boolean hasDigit(String text) {
@@ -73,8 +89,11 @@ public final class CellKinds {
     if (text.length() > 2 * NUMBER_CHARS_MAX || !hasDigit(text)) {
       return false;
     }
+    if (isNumber(text)) {
+      return true;
+    }
     var scanner = new TimeScanner(false);
-    return isNumber(text) || scanner.scan(text) || scanner.isClock(text);
+    return scanner.scan(text) || scanner.isClock(text);
   }
 
   /** What a column holds, judged by its cells in a sample. */

@@ -49,14 +49,22 @@ public final class PutShares {
 
   /** For rows with distinct keys that are all written. */
   private void addAll(ObservationBatch rows, int[] putOf, List<String> networks) {
-    int[] station = rows.station();
-    for (int from = 0, to = 0; from < rows.rows(); from = to) {
-      while (to < rows.rows() && putOf[to] == putOf[from] && station[to] == station[from]) {
-        to++;
-      }
+    for (int from = 0; from < rows.rows(); ) {
+      int to = endOfRun(rows, putOf, from);
       int network = Collections.binarySearch(networks, rows.stationAt(from).network());
       add(putOf[from], from, to - from, network);
+      from = to;
     }
+  }
+
+  /** The end of the rows with the same put and station. */
+  private static int endOfRun(ObservationBatch rows, int[] putOf, int from) {
+    int[] station = rows.station();
+    int to = from + 1;
+    while (to < rows.rows() && putOf[to] == putOf[from] && station[to] == station[from]) {
+      to++;
+    }
+    return to;
   }
 
   private void addWritten(
