@@ -142,6 +142,9 @@ public record StationSummary(
     if (a.equals(b) || isSubsequence(b, a)) {
       return a;
     }
+    if (isSubsequence(a, b)) {
+      return b;
+    }
     var all = new TreeSet<String>(a);
     all.addAll(b);
     return List.copyOf(all);

@@ -139,7 +139,7 @@ final class StationSummaryCollector {
         columns[station],
         bits -> {
           var names = new TreeSet<String>();
-          bits.stream().forEach(c -> names.add(chunk.columns().get(c).variable()));
+          bits.stream().forEach(c -> names.add(chunk.columns().get(c).variable().intern()));
           return List.copyOf(names);
         });
   }

@@ -146,7 +146,7 @@ final class SummaryCodec {
       }
       var variables = new String[in.getInt()];
       for (int i = 0; i < variables.length; i++) {
-        variables[i] = text();
+        variables[i] = text().intern(); // every sum compares them
       }
       lists.add(List.of(variables));
       return lists.get(lists.size() - 1);

@@ -175,10 +175,11 @@ public final class StationDirectory {
                             .flatMap(List::stream))
             .withAllIds(renames);
     Map<StationKey, StationInfo> infos = new TreeMap<>();
+    var names = new HashMap<List<String>, List<String>>();
     seen.forEach(
         (key, summary) -> {
           if (meant.covers(key)) {
-            infos.put(key, info(key, summary, described, now));
+            infos.put(key, info(key, summary, described, now, names));
           }
         });
     for (StationKey listed : described.keys()) {
@@ -186,7 +187,7 @@ public final class StationDirectory {
       if (meant.covers(key)
           && described.matches(listed.network(), rows).stream()
               .noneMatch(network -> seen.containsKey(new StationKey(network, key.station())))) {
-        infos.computeIfAbsent(key, absent -> info(key, NOT_SEEN, described, now));
+        infos.computeIfAbsent(key, absent -> info(key, NOT_SEEN, described, now, names));
       }
     }
     BoundingBox box = selection.bbox();
@@ -227,9 +228,17 @@ public final class StationDirectory {
         selection.where());
   }
 
-  /** Coordinates in rows take precedence; latitude and longitude only as a pair. */
+  /**
+   * Coordinates in rows take precedence; latitude and longitude only as a pair.
+   *
+   * @param names memoizes {@link #withPlainNames}: many stations have the same variables
+   */
   private static StationInfo info(
-      StationKey key, StationSummary rows, DescribedStations described, long nowMicros) {
+      StationKey key,
+      StationSummary rows,
+      DescribedStations described,
+      long nowMicros,
+      Map<List<String>, List<String>> names) {
     History history = described.history(key);
     var list = new StationDescription(key, history.listedAt(nowMicros), described.source(key));
     boolean placed = !rows.latitude().isEmpty() && !rows.longitude().isEmpty();
@@ -243,7 +252,7 @@ public final class StationDirectory {
         rows.lastMicros(),
         rows.rows(),
         list.source(),
-        withPlainNames(rows.variables()),
+        names.computeIfAbsent(rows.variables(), StationDirectory::withPlainNames),
         rows.places(),
         new ListedPlace(list.latitude(), list.longitude(), list.elevation()),
         history);

@@ -8,6 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.DecodedChunk;
 import org.mesohub.query.filter.BlockStats;
@@ -64,9 +65,23 @@ public final class OpenSlice {
     long commitTime = slice.part().ref().commitTimeMicros();
     this.origins = chunk.origins(commit, commitTime);
     this.skipsReplaced = origins.lastCommit() <= asOfCommit;
-    this.stations = scope.stationsIn(chunk, slice.part().summary().networks());
+    this.stations = narrowed(scope, slice).stationsIn(chunk, slice.part().summary().networks());
     this.hasFewStations = stations != null && stations.cardinality() <= FEW_STATIONS_MAX;
     this.keys = scope.keys();
+  }
+
+  /** Where few of many keys lie in a slice, as latest rows do, only their stations are read. */
+  private static KeyScope narrowed(KeyScope scope, ChunkSlice slice) {
+    SortedKeys keys = scope.keys();
+    if (keys == null
+        || keys.stations().size() <= FEW_STATIONS_MAX
+        || keys.between(slice.first(), slice.last()) > FEW_STATIONS_MAX) {
+      return scope;
+    }
+    List<StationKey> own =
+        keys.stationsBetween(slice.first(), slice.last()).stream().filter(scope::has).toList();
+    return new KeyScope(
+        scope.range(), StationMatcher.named(own), scope.networks(), scope.except(), keys);
   }
 
   public ChunkSlice slice() {

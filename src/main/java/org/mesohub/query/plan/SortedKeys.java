@@ -142,6 +142,16 @@ public final class SortedKeys {
     return Math.max(0, position(last, true) - position(first, false));
   }
 
+  /** The stations of the keys between two keys, both included; ascending. */
+  List<StationKey> stationsBetween(RowKey first, RowKey last) {
+    int from = position(first, false);
+    return Arrays.stream(station, from, Math.max(from, position(last, true)))
+        .sorted()
+        .distinct()
+        .mapToObj(stations::get)
+        .toList();
+  }
+
   /** Whether some key lies between two keys and its time between two times, all included. */
   boolean mayOccur(RowKey first, RowKey last, long fromMicros, long toMicros) {
     int end = position(last, true);

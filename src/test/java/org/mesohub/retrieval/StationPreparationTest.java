@@ -1,0 +1,103 @@
+package org.mesohub.retrieval;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.observation.Day;
+import org.mesohub.query.ChunkSource;
+import org.mesohub.query.Selection;
+import org.mesohub.query.SummaryStore;
+import org.mesohub.query.World;
+import org.mesohub.segment.Chunk;
+import org.mesohub.segment.ChunkId;
+import org.mesohub.segment.Manifest;
+import org.pcollections.TreePMap;
+
+class StationPreparationTest {
+  private final World world = new World(1, 10, 20, Day.MICROS / 24);
+  private final AtomicInteger reads = new AtomicInteger();
+  private final AtomicLong nanos = new AtomicLong();
+
+  private StationDirectory directory(SummaryStore saved) {
+    var counted =
+        new ChunkSource() {
+          @Override
+          public Manifest manifest(ChunkId id) {
+            return world.manifest(id);
+          }
+
+          @Override
+          public Chunk chunk(ChunkId id) {
+            reads.incrementAndGet();
+            return world.chunk(id);
+          }
+        };
+    return new StationDirectory(counted, new StationRegister(null), saved);
+  }
+
+  private StationPreparation step(StationDirectory directory) {
+    return new StationPreparation(directory, new CachedChunks(null, 1), nanos::get);
+  }
+
+  /** A new state that claims enough rows to be prepared. */
+  private CatalogueState large() {
+    CatalogueState small = world.state();
+    TreePMap<Day, DayEntry> days = TreePMap.empty();
+    for (Map.Entry<Day, DayEntry> day : small.days().entrySet()) {
+      DayEntry own = day.getValue();
+      days =
+          days.plus(
+              day.getKey(),
+              new DayEntry(own.version(), own.runs(), StationPreparation.ROWS_MIN, own.networks()));
+    }
+    return new CatalogueState(
+        small.clusterId(),
+        small.commit(),
+        small.timeMicros(),
+        days,
+        small.tombstones(),
+        small.tokens(),
+        small.condemned(),
+        small.condemnEpoch(),
+        small.runsEpoch());
+  }
+
+  @Test
+  void aLargeStoreIsPreparedOnceForEachChangeAfterAPause() {
+    StationDirectory directory = directory(SummaryStore.NONE);
+    StationPreparation step = step(directory);
+    CatalogueState state = large();
+    assertThat(step.isDue(world.state())).isFalse();
+    assertThat(step.isDue(state)).isTrue();
+
+    step.advance(state, () -> {});
+
+    assertThat(reads.getAndSet(0)).isPositive();
+    assertThat(directory.list(state, Selection.ALL)).isNotEmpty();
+    assertThat(reads).hasValue(0);
+    assertThat(step.isDue(large())).isFalse();
+    nanos.addAndGet(StationPreparation.PAUSE_MIN.toNanos());
+    assertThat(step.isDue(large())).isTrue();
+    assertThat(step.isDue(state)).isFalse();
+  }
+
+  @Test
+  void obsoleteFilesAreRemovedAlsoWhereNothingIsPrepared(@TempDir Path folder) throws IOException {
+    Files.writeString(folder.resolve("0".repeat(64)), "of a purged chunk");
+    StationPreparation step = step(directory(new SummaryFolder(folder, () -> -1)));
+
+    nanos.addAndGet(StationPreparation.SAVE_INTERVAL.toNanos());
+    step.observe(world.state());
+
+    assertThat(folder).isEmptyDirectory();
+  }
+}
