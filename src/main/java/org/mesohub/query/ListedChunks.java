@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
-import org.mesohub.catalog.Tombstones;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Day;
 import org.mesohub.query.plan.KeyScope;
+import org.mesohub.query.plan.ResultFingerprint;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Tombstone;
 
@@ -206,7 +206,7 @@ final class ListedChunks {
 
     Namer(CatalogueState state) {
       tombstones = List.copyOf(state.tombstones());
-      tombstones.forEach(one -> hashes.add(digest.digest(Tombstones.toProto(one).toByteArray())));
+      tombstones.forEach(one -> hashes.add(ResultFingerprint.of(one)));
       epochDays = state.days().keySet().stream().mapToInt(Day::epochDay).toArray();
       ranks = new int[epochDays.length];
       Arrays.fill(ranks, Integer.MIN_VALUE);

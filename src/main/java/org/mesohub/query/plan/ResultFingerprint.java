@@ -85,6 +85,13 @@ public final class ResultFingerprint {
     return HexFormat.of().formatHex(name.digest.digest());
   }
 
+  /** The hash of a deletion, as names include it. */
+  public static byte[] of(Tombstone tombstone) {
+    var name = new ResultFingerprint();
+    name.deletion(tombstone);
+    return name.digest.digest();
+  }
+
   /** Whether few runs and deletions are to be named. */
   public static boolean isQuick(CatalogueState at, Query query) {
     TimeRange range = query.selection().range().intersect(TimeRange.ALL);
