@@ -35,6 +35,9 @@ final class PeriodBuild {
 
   private static final double BLOCK_FILL = 0.7;
 
+  /** A slab has at most this share of the rows of the largest period, to leave heap for cells. */
+  private static final int SLAB_SHARE = 3;
+
   /** Heap for an encoded cell, as a rule. */
   private static final int ENCODED_BYTES = 2;
 
@@ -143,7 +146,8 @@ final class PeriodBuild {
     double wanted =
         Math.max(rowsMin / ofAll, BLOCK_FILL * parts.settings().blockRows() / ofStation);
     int length = 1;
-    while (length < wanted && length < Periods.WINDOW_DAYS) {
+    double fitting = parts.settings().periodRowsMax() / ofAll / SLAB_SHARE;
+    while (length < wanted && 2 * length <= Math.min(fitting, Periods.WINDOW_DAYS)) {
       length *= 2;
     }
     return length;
