@@ -46,14 +46,6 @@ record PeriodRead(
     return indexes.get(scan.columns().indexOf(column));
   }
 
-  String keyFile() {
-    return index.file();
-  }
-
-  List<String> files() {
-    return indexes.stream().map(TileIndex::file).toList();
-  }
-
   /** Whether a block of a key tile may have selected rows within a range. */
   boolean selects(Tile keys, int block, TimeRange within) {
     return within.overlapsClosed(keys.firstMicros(block), keys.lastMicros(block))

@@ -138,11 +138,6 @@ public final class TileBlock {
     return spelling == Spelling.TRIMMED && (byte) spanTags[span] == scale;
   }
 
-  /** One element of {@link #values}. */
-  public long value(int row) {
-    return isUniform() ? scaled[row] : scaled[row] / factor(state(row));
-  }
-
   private long factor(byte state) {
     return state < 0 ? 1 : Decimal.pow10(scale - CellState.scale(state));
   }
@@ -221,16 +216,6 @@ public final class TileBlock {
       }
     }
     return new Runs(ends, tags);
-  }
-
-  /** The run of equal tags that contains a row; the search starts at {@code firstRun}. */
-  public int runAt(int row, int firstRun) {
-    long[] ends = runs().ends;
-    int run = firstRun;
-    while (ends[run] <= row) {
-      run++;
-    }
-    return run;
   }
 
   /** The row after a run. */

@@ -60,8 +60,8 @@ class TileBlockTest {
     var actual = new StringBuilder();
     var expected = new StringBuilder();
     for (int row = 0, run = 0; row < digits.length; row++) {
-      run = block.runAt(row, run);
-      actual.append(List.of(block.value(row), block.state(row), block.source(row)));
+      run += block.runEnd(run) == row ? 1 : 0;
+      actual.append(List.of(block.values()[row], block.state(row), block.source(row)));
       actual.append(List.of(block.values()[row], block.runState(run), block.runSource(run)));
       expected.append(List.of(digits[row], states[row], sources[row]).toString().repeat(2));
       if (states[row] >= 0) {
