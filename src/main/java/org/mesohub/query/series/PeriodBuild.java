@@ -128,19 +128,14 @@ final class PeriodBuild {
         .toList();
   }
 
-  /** A power of two. The largest chunk shows how often stations report. */
+  /** A power of two. The densest chunk shows how often stations report; others may skip days. */
   private int slabDays(List<ChunkSlice> slices) {
-    ChunkSlice largest =
-        slices.stream()
-            .max(Comparator.comparingInt(one -> one.part().summary().rows()))
-            .orElse(null);
-    if (largest == null) {
+    ChunkSlice densest =
+        slices.stream().max(Comparator.comparingDouble(PeriodBuild::rowsPerDay)).orElse(null);
+    if (densest == null) {
       return Periods.WINDOW_DAYS;
     }
-    ChunkSummary chunk = largest.part().summary();
-    double days =
-        Math.max(1, (double) (chunk.timeMaxMicros() - chunk.timeMinMicros()) / Day.MICROS);
-    double ofStation = chunk.rows() / days / largest.part().open(parts.chunks()).stations().size();
+    double ofStation = rowsPerDay(densest) / densest.part().open(parts.chunks()).stations().size();
     double ofAll = (double) Math.max(1, rows(period.range())) / Period.days(period.range());
     int rowsMin = Math.min(SLAB_ROWS_MIN, parts.settings().periodRowsMax() / 8);
     double wanted =
@@ -151,6 +146,12 @@ final class PeriodBuild {
       length *= 2;
     }
     return length;
+  }
+
+  private static double rowsPerDay(ChunkSlice slice) {
+    ChunkSummary chunk = slice.part().summary();
+    double days = (double) (chunk.timeMaxMicros() - chunk.timeMinMicros()) / Day.MICROS;
+    return chunk.rows() / Math.max(1, days);
   }
 
   private long rows(TimeRange range) {
