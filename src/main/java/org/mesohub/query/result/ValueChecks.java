@@ -51,14 +51,27 @@ public final class ValueChecks {
 
   private ValueChecks() {}
 
-  /** Per row what a value failed, as bits; null when none did. */
+  /**
+   * Per row what a value failed, as bits; null when none did.
+   *
+   * @param bounds of the values, as {@link ColumnarRows#bounds}
+   */
   private static byte @Nullable [] failures(
       Function<Column, @Nullable ColumnVector> others,
       IntFunction<StationKey> stations,
       ColumnVector cells,
+      @Nullable ValueRange bounds,
       int rows) {
     Column column = cells.column();
     ValueRange range = VariableDictionary.range(column).orElse(null);
+    // The slack of a range exceeds the rounding of the bounds. They ignore a float that is NaN.
+    if (range != null
+        && bounds != null
+        && cells instanceof ColumnVector.Decimals
+        && bounds.min() >= range.min()
+        && bounds.max() <= range.max()) {
+      range = null;
+    }
     byte[] failures = null;
     for (int row = 0;
         range != null && (row = nextDoubtful(cells, range, row, rows)) < rows;
@@ -144,19 +157,25 @@ public final class ValueChecks {
   public static ColumnVector inRange(ColumnVector cells, int rows) {
     var review = new Review(Quality.REMOVE, Rules.NONE, false);
     return reviewed(
-        review, Coverage.NONE, none -> null, row -> new StationKey("", ""), cells, rows);
+        review, Coverage.NONE, none -> null, row -> new StationKey("", ""), null, cells, rows);
   }
 
   /** One of the columns of some rows after a review: adjusted, and missing where it failed. */
   public static ColumnVector reviewed(
       Review review, Coverage coverage, ColumnarRows all, ColumnVector cells, int rows) {
-    return reviewed(review, coverage, all::column, all::stationAt, cells, rows);
+    return reviewed(review, coverage, all::column, all::stationAt, all, cells, rows);
   }
 
   /** As {@link #reviewed}, for cells at {@link Hits#picks}. */
   static ColumnVector reviewedOfPicked(
       Review review, Coverage coverage, Hits hits, ColumnVector cells, int rows) {
-    return reviewed(review, coverage, hits::picked, pickedStations(hits), cells, rows);
+    return reviewed(review, coverage, hits::picked, pickedStations(hits), hits, cells, rows);
+  }
+
+  /** Null unless the values are as they are stored. */
+  private static @Nullable ValueRange bounds(
+      @Nullable ColumnarRows all, Coverage coverage, Column column) {
+    return all == null || coverage.covers(column) ? null : all.bounds(column);
   }
 
   private static IntFunction<StationKey> pickedStations(Hits hits) {
@@ -169,6 +188,7 @@ public final class ValueChecks {
       Coverage coverage,
       Function<Column, @Nullable ColumnVector> others,
       IntFunction<StationKey> stations,
+      @Nullable ColumnarRows all,
       ColumnVector stored,
       int rows) {
     ColumnVector cells = coverage.adjust(stored);
@@ -176,8 +196,9 @@ public final class ValueChecks {
     if (cells instanceof ColumnVector.Texts || !(removes || review.withoutBad())) {
       return cells;
     }
-    byte[] failures =
-        graded(removes ? failures(others, stations, cells, rows) : null, coverage, cells, rows);
+    ValueRange bounds = bounds(all, coverage, stored.column());
+    byte[] automatic = removes ? failures(others, stations, cells, bounds, rows) : null;
+    byte[] failures = graded(automatic, coverage, cells, rows);
     if (failures == null) {
       return cells;
     }
@@ -223,8 +244,9 @@ public final class ValueChecks {
             return graded(null, coverage, stored, rows);
           }
           ColumnVector cells = coverage.adjust(stored);
-          return graded(
-              failures(hits::picked, pickedStations(hits), cells, rows), coverage, cells, rows);
+          ValueRange bounds = bounds(hits, coverage, source);
+          byte[] automatic = failures(hits::picked, pickedStations(hits), cells, bounds, rows);
+          return graded(automatic, coverage, cells, rows);
         },
         ValueChecks::words);
   }

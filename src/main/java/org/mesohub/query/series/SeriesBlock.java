@@ -9,6 +9,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.ValueRange;
 import org.mesohub.quality.Bounds;
 import org.mesohub.quality.Coverage;
 import org.mesohub.quality.Rules;
@@ -197,6 +198,16 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
   @Override
   public double max(Column column) {
     return Math.nextUp(tileOf(column).max(number));
+  }
+
+  @Override
+  public ValueRange bounds(Column column) {
+    return bounds(tile.columns.indexOf(column));
+  }
+
+  /** NaN if the column has no value. */
+  ValueRange bounds(int column) {
+    return new ValueRange(tile.cells[column].min(number), tile.cells[column].max(number));
   }
 
   private Tile tileOf(Column column) {

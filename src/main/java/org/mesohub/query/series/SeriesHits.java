@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.ValueRange;
 import org.mesohub.query.RowSources;
 import org.mesohub.query.result.Hits;
 
@@ -22,16 +23,31 @@ record SeriesHits(
     byte @Nullable [] flags,
     Map<Column, ColumnVector> vectors,
     RowSources all,
-    boolean isSummed)
+    boolean isSummed,
+    Map<Column, ValueRange> knownBounds)
     implements Hits {
   SeriesHits picking(int[] rows) {
     return new SeriesHits(
-        rows.length, rows, stations, station, timeMicros, flags, vectors, all, isSummed);
+        rows.length,
+        rows,
+        stations,
+        station,
+        timeMicros,
+        flags,
+        vectors,
+        all,
+        isSummed,
+        knownBounds);
   }
 
   @Override
   public @Nullable ColumnVector column(Column column) {
     return vectors.get(column);
+  }
+
+  @Override
+  public @Nullable ValueRange bounds(Column column) {
+    return knownBounds.get(column);
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -11,6 +12,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.ValueRange;
 import org.mesohub.query.result.Hits;
 import org.mesohub.query.tile.TileBlock;
 import org.mesohub.query.tile.TileIndex;
@@ -26,6 +28,7 @@ final class SeriesRows {
   private final StationRuns stations = new StationRuns();
   private final byte[][] states;
   private final long[][] numbers;
+  private final Map<Column, ValueRange> bounds = new HashMap<>();
   private long[] times = {};
   private int[] source = {};
   private byte @Nullable [] flags;
@@ -52,10 +55,7 @@ final class SeriesRows {
   /** Adds the rows {@code from} to {@code to - 1} of a block. */
   void add(SeriesBlock block, int from, int to) {
     int end = rows + to - from;
-    if (end > times.length) {
-      resize(Math.max(end, 2 * rows));
-    }
-    stations.add(block.key(), rows, end);
+    begin(block, end);
     System.arraycopy(block.timeMicros(), from, times, rows, to - from);
     if (block.keys().hasFlags()) {
       flags = flags == null ? new byte[times.length] : flags;
@@ -74,6 +74,24 @@ final class SeriesRows {
     rows = end;
   }
 
+  /** Precedes the copy of a block's rows, which reach up to {@code end}. */
+  private void begin(SeriesBlock block, int end) {
+    if (end > times.length) {
+      resize(Math.max(end, 2 * rows));
+    }
+    stations.add(block.key(), rows, end);
+    for (int column : returned) {
+      bounds.merge(columns.get(column), block.bounds(column), SeriesRows::union);
+    }
+  }
+
+  private static ValueRange union(ValueRange one, ValueRange other) {
+    if (Double.isNaN(one.min()) || Double.isNaN(other.min())) {
+      return Double.isNaN(one.min()) ? other : one;
+    }
+    return new ValueRange(Math.min(one.min(), other.min()), Math.max(one.max(), other.max()));
+  }
+
   /** Adds some rows of a block; null picks all. */
   void add(SeriesBlock block, int @Nullable [] picks) {
     long[] own = block.timeMicros();
@@ -87,10 +105,7 @@ final class SeriesRows {
     int from = picks[0];
     int to = picks[picks.length - 1] + 1;
     int end = rows + picks.length;
-    if (end > times.length) {
-      resize(Math.max(end, 2 * rows));
-    }
-    stations.add(block.key(), rows, end);
+    begin(block, end);
     var ownSources = new int[to - from];
     sources.copy(block, from, to, ownSources, 0);
     for (int i = 0; i < picks.length; i++) {
@@ -183,6 +198,7 @@ final class SeriesRows {
         flags,
         vectors,
         sources.of(source),
-        false);
+        false,
+        bounds);
   }
 }

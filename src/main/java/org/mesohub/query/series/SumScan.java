@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -160,6 +161,7 @@ final class SumScan implements HitCursor {
         null,
         vectors,
         sources.of(summed.source()),
-        true);
+        true,
+        Map.of());
   }
 }
