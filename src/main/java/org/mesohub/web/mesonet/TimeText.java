@@ -140,12 +140,13 @@ record TimeText(String pattern, boolean local) {
         continue;
       }
       char field = ++i < pattern.length() ? pattern.charAt(i) : ' ';
+      DateTimeFormatter formatter = FIELDS.get(field);
       if (field == 's') {
         text.append(time.toEpochSecond());
       } else if (field == '%') {
         text.append('%');
-      } else if (FIELDS.containsKey(field)) {
-        FIELDS.get(field).formatTo(time, text);
+      } else if (formatter != null) {
+        formatter.formatTo(time, text);
       } else {
         throw new InvalidQueryException(
             "timeformat: %%%s is not known; use %%Y %%m %%d %%H %%M %%S, or %%s for seconds since 1970"
