@@ -1,7 +1,6 @@
 package org.mesohub.query.series;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.quality.Coverage;
+import org.mesohub.query.Quality;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.result.CellConversion;
@@ -105,13 +105,10 @@ final class SumScan implements HitCursor {
     long[] times = block.timeMicros();
     int from = block.rowAt(read.range().fromMicros());
     int to = block.rowAt(read.range().toMicros());
-    int[] picks = null;
-    if (!predicate.isTrue()) {
-      var keep = new boolean[times.length];
-      Arrays.fill(keep, from, to, true);
-      predicate.narrow(block, keep.length, keep);
-      picks = SelectionVector.of(keep, keep.length);
-    }
+    int[] picks =
+        predicate.isTrue()
+            ? null
+            : SelectionVector.of(block.matches(read.range(), predicate), times.length);
     if (from == to || (picks != null && picks.length == 0)) {
       return;
     }
@@ -135,13 +132,21 @@ final class SumScan implements HitCursor {
   private void readCells(SeriesBlock block, int @Nullable [] picks) {
     Coverage coverage = block.cover(plan.review);
     for (int i = 0; i < cells.length; i++) {
-      ColumnVector values = block.reviewed(plan.stored.get(i), plan.review, coverage);
+      Column stored = plan.stored.get(i);
+      Column shown = plan.hint.quantities().get(i);
+      // Trailing zeros would change how an adjusted or converted value is rounded.
+      ColumnVector values =
+          stored.unit().equals(shown.unit())
+                  && !coverage.covers(stored)
+                  && plan.review.quality() != Quality.REMOVE
+              ? block.numbers(stored)
+              : block.reviewed(stored, plan.review, coverage);
       if (values != null) {
         values =
             CellConversion.apply(
                 picks == null ? values : Vectors.gather(values, picks),
                 picks == null ? block.timeMicros().length : picks.length,
-                plan.hint.quantities().get(i),
+                shown,
                 true);
       }
       cells[i] = (ColumnVector.Decimals) values;
