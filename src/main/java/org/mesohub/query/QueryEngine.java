@@ -460,8 +460,11 @@ public final class QueryEngine {
     if (versions == null) {
       planner.demandKnown(at, query.quality().stored(query.variables()), plan);
     }
-    Projection projection =
-        ResultColumns.projection(query, Review.of(at, query), plan.columns(), empty);
+    List<Column> needed =
+        plan.columns().stream().allMatch(query.hint()::needs)
+            ? plan.columns()
+            : ColumnList.of(plan.columns().stream().filter(query.hint()::needs).toList());
+    Projection projection = ResultColumns.projection(query, Review.of(at, query), needed, empty);
     if (versions == null) {
       return new Shape(predicate, projection, null);
     }

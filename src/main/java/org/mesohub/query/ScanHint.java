@@ -59,7 +59,21 @@ public sealed interface ScanHint {
   /** The order of a result that has all rows. */
   enum Order implements ScanHint {
     KEYS,
-    STATIONS
+    STATIONS,
+
+    /** As {@link #STATIONS}, and minima and maxima over less than a day are not needed. */
+    @Internal(shared = true)
+    STATIONS_WITHOUT_SHORT_EXTREMES
+  }
+
+  /** Whether the consumer uses a column of the variables that it names. */
+  @Internal
+  default boolean needs(Column column) {
+    // A day may have 23 hours.
+    return !equals(Order.STATIONS_WITHOUT_SHORT_EXTREMES)
+        || column.intervalSeconds() == 0
+        || column.intervalSeconds() >= 23 * 3_600
+        || !(column.variable().endsWith("_minimum") || column.variable().endsWith("_maximum"));
   }
 
   /**

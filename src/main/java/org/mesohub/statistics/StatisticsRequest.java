@@ -251,8 +251,21 @@ public final class StatisticsRequest {
         .variables(List.copyOf(variables))
         .quality(quality)
         .rules(rules)
-        .hint(ScanHint.BY_STATION)
+        .hint(hint())
         .build();
+  }
+
+  /**
+   * Reported extremes serve only summaries of a day or more, unless they are requested or tested.
+   */
+  private ScanHint hint() {
+    boolean namesExtremes =
+        subjects.stream()
+            .flatMap(subject -> Stream.of(subject.variable(), subject.name()))
+            .anyMatch(name -> name.endsWith("_minimum") || name.endsWith("_maximum"));
+    return namesExtremes || !selection.where().isEmpty() || !computes(Measure::needsExtremes)
+        ? ScanHint.BY_STATION
+        : ScanHint.Order.STATIONS_WITHOUT_SHORT_EXTREMES;
   }
 
   /** The variables that give the extremes of a subject's summaries; empty if none is needed. */
