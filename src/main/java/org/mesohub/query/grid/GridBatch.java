@@ -1,7 +1,5 @@
 package org.mesohub.query.grid;
 
-import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -23,13 +21,10 @@ import org.mesohub.query.AnswerSources;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.RowSources;
 import org.mesohub.query.SumGrid;
-import org.mesohub.query.aggregate.Sums;
 import org.mesohub.query.grid.GridSummer.Step;
 
 /** Lays out the steps of a {@link GridSummer} as a batch. */
 final class GridBatch {
-  private static final long DIGITS_MAX = Decimal.pow10(CellState.SCALE_MAX) - 1;
-
   /**
    * A sum with more digits than a cell holds continues in further rows, a microsecond apart.
    *
@@ -70,7 +65,7 @@ final class GridBatch {
       var terms = new ArrayList<List<Decimal>>(quantities);
       int parts = 1;
       for (int quantity = 0; quantity < quantities; quantity++) {
-        terms.add(terms(step.sums(), quantity));
+        terms.add(step.sums().terms(quantity));
         parts = Math.max(parts, terms.get(quantity).size());
       }
       for (int part = 0; part < parts; part++) {
@@ -78,28 +73,6 @@ final class GridBatch {
       }
     }
     return rows;
-  }
-
-  private static List<Decimal> terms(Sums sums, int quantity) {
-    if (sums.count(quantity) == 0) {
-      return List.of();
-    }
-    long digits = sums.unscaled(quantity);
-    if (sums.carried(quantity) == null && -DIGITS_MAX <= digits && digits <= DIGITS_MAX) {
-      return List.of(new Decimal(digits, sums.scale(quantity)));
-    }
-    BigDecimal sum = sums.sum(quantity);
-    BigInteger whole = sum.toBigInteger();
-    BigDecimal fraction = sum.subtract(new BigDecimal(whole));
-    var terms = new ArrayList<Decimal>();
-    terms.add(new Decimal(fraction.unscaledValue().longValueExact(), fraction.scale()));
-    BigInteger max = BigInteger.valueOf(DIGITS_MAX);
-    while (whole.signum() != 0) {
-      BigInteger term = whole.min(max).max(max.negate());
-      terms.add(new Decimal(term.longValueExact(), 0));
-      whole = whole.subtract(term);
-    }
-    return terms;
   }
 
   private static ColumnVector sums(Column column, List<Row> rows, int quantity) {
