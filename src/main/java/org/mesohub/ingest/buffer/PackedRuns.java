@@ -44,8 +44,8 @@ record PackedRuns(Path file, List<Run> runs, Run stations, List<Column> columns,
 
   static final int MICROS = SECONDS + 1;
 
-  /** What a reader returns after the last item. */
-  static final int END = MICROS + 1;
+  /** What a reader returns after the last item. No tag has it, so damage cannot end a run early. */
+  static final int END = -1;
 
   static final long SECOND_MICROS = 1_000_000;
   static final int ITEM_BYTES_MAX = 1 + Long.BYTES;

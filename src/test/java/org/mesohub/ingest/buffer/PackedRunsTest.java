@@ -163,6 +163,23 @@ class PackedRunsTest {
   }
 
   @Test
+  void a_damaged_tag_does_not_end_a_long_run_before_its_checksum() throws IOException {
+    Column column = column(0, ValueKind.DECIMAL);
+    var writer = new PackedRunWriter(folder);
+    writer.add(VersionRows.batch(rows(6_000, i -> row(i, column, "0:" + (1L << 40)))).rows());
+    PackedRuns runs = writer.finish();
+    byte[] whole = Files.readAllBytes(runs.file());
+    int firstCell = 4;
+    for (int change = 1; change < 64; change++) {
+      byte[] damaged = whole.clone();
+      damaged[firstCell] ^= (byte) (change << 2);
+      Files.write(runs.file(), damaged);
+      assertThatThrownBy(() -> read(runs), "change %d", change)
+          .isInstanceOfAny(UncheckedIOException.class, IndexOutOfBoundsException.class);
+    }
+  }
+
+  @Test
   void any_damaged_byte_and_a_short_file_are_detected() throws IOException {
     Column column = column(0, ValueKind.DECIMAL);
     PackedRuns runs = packed(rows(12, i -> row(-i, column, "1:" + i)), 2, new Random(1));
