@@ -65,7 +65,7 @@ function stats({ stations, from, to }, options) {
  */
 function mesonet({ data, stations, from = data.from, to = data.to }, service, options) {
   const range = service === "latest" ? "" : `&start=${compact(from)}&end=${compact(to - 60_000)}`;
-  return `/v2/stations/${service}?${options}${stations.length > 0 ? `&stid=${stations.join()}` : ""}${range}`;
+  return `/v2/stations/${service}?${options}${stations.length > 0 ? `&stid=${stations.join()}` : `&network=${data.network}`}${range}`;
 }
 
 /**
