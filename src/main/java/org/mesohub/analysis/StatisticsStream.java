@@ -38,6 +38,7 @@ public final class StatisticsStream {
   private @Nullable Future<Aggregation> aggregated;
   private @Nullable Future<List<StatisticsRow>> page;
   private volatile @Nullable AnswerStream input;
+  private volatile long progressNanos = System.nanoTime();
   private volatile boolean closed;
 
   /**
@@ -87,6 +88,7 @@ public final class StatisticsStream {
   }
 
   private void drain(AnswerStream answer, Feed feed, Promise<Void> end) {
+    progressNanos = System.nanoTime();
     answer
         .next(feed)
         .onComplete(
@@ -129,6 +131,11 @@ public final class StatisticsStream {
     public boolean isEmpty(Boolean result) {
       return true;
     }
+  }
+
+  /** When the read last returned anything, or else when this stream was created. */
+  long progressNanos() {
+    return progressNanos;
   }
 
   /** The finished read, for its commit, sources and peers; available from the first rows on. */
