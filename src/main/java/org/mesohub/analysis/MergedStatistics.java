@@ -58,8 +58,10 @@ public final class MergedStatistics {
   private final Deque<StatisticsRow> localRows = new ArrayDeque<>();
 
   /** Null without a local part, and after its last row. */
-  private @Nullable StatisticsStream local;
+  private volatile @Nullable StatisticsStream local;
 
+  private final long createdNanos = System.nanoTime();
+  private volatile boolean localDone;
   private boolean ended;
 
   private record Input(Deque<StatisticsRow> rows, Supplier<List<StatisticsRow>> pages) {
@@ -91,9 +93,13 @@ public final class MergedStatistics {
 
   /** Computes and receives all parts. Fails unless they equal the statistics of the merged rows. */
   public Future<Void> begin() {
+    return Future.succeededFuture().compose(start -> beginParts());
+  }
+
+  private Future<Void> beginParts() {
     Future<List<StatisticsPart>> peers =
         split.statistics(task, request.columns().size(), this::workspace, closed::thenRun);
-    Future<List<StatisticsPart>> own = beginLocal();
+    Future<List<StatisticsPart>> own = beginLocal().andThen(done -> localDone = true);
     return Future.all(own, peers)
         .map(
             both -> {
@@ -105,6 +111,18 @@ public final class MergedStatistics {
               return both;
             })
         .mapEmpty();
+  }
+
+  /**
+   * Whether the local part has made no progress within the timeout, as while it waits for a query
+   * slot or for storage. Peers watch their own parts.
+   *
+   * @param nowNanos by {@link System#nanoTime}
+   */
+  public boolean isStalled(long nowNanos) {
+    StatisticsStream stream = local;
+    long progressNanos = stream == null ? createdNanos : stream.progressNanos();
+    return !localDone && nowNanos - progressNanos > split.timeout().toNanos();
   }
 
   private Workspace workspace() {

@@ -1,6 +1,7 @@
 package org.mesohub.api;
 
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -35,6 +36,9 @@ public interface SplitRead {
 
   /** Equal for equal plans; never lasting. */
   AnswerName name();
+
+  /** How long a cluster may make no progress with it. */
+  Duration timeout();
 
   /** The rules and renames of this cluster that can change the result. */
   Future<List<Edit>> edits();

@@ -165,6 +165,11 @@ record ReadSplitter(
     }
 
     @Override
+    public Duration timeout() {
+      return request.timeout();
+    }
+
+    @Override
     public Future<List<Edit>> edits() {
       return planner.edits(request.query());
     }

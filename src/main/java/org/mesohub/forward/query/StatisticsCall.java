@@ -42,6 +42,9 @@ final class StatisticsCall {
   /** A first message of this size is decoded on the event loop, and stays in memory. */
   private static final int KEPT_BYTES_MAX = 128 << 10;
 
+  /** The heap that an entry of {@link #pages} takes. */
+  private static final long ENTRY_BYTES = 48;
+
   private final String peer;
   private final PeerStream<RelayedQuery, QueryResponse> stream;
   private final WaitBudget silence;
@@ -141,6 +144,7 @@ final class StatisticsCall {
     checked(page);
     long offset = spooledBytes;
     int length = page.length;
+    spool.hold(ENTRY_BYTES * pages.size());
     spool.append(page);
     spooledBytes += length;
     return pages.add(() -> PeerStatisticsCodec.rows(spool.read(offset, length), values));

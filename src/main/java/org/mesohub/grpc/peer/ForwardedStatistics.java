@@ -19,7 +19,7 @@ import org.mesohub.query.QueryEdits;
 import org.mesohub.statistics.StatisticsRow;
 
 /**
- * Writes the statistics that another cluster has requested, with heartbeats while they are made.
+ * Writes the statistics that another cluster has requested, with heartbeats until they are ready.
  */
 final class ForwardedStatistics {
   private static final long HEARTBEAT_MS = 100;
@@ -34,20 +34,21 @@ final class ForwardedStatistics {
     if (call.isDone()) {
       return;
     }
-    long timer =
-        call.vertx()
-            .setPeriodic(
-                HEARTBEAT_MS,
-                id -> {
-                  if (!call.isDone() && !call.isFull()) {
-                    call.write(HEARTBEAT);
-                  }
-                });
+    long timer = call.vertx().setPeriodic(HEARTBEAT_MS, id -> heartbeat(call, statistics));
     call.cleanup(() -> call.vertx().cancelTimer(timer));
     statistics
         .begin()
         .map(begun -> sendable(statistics.summary()))
         .onComplete(all -> writeRows(call, statistics, all), call::fail);
+  }
+
+  /** Heartbeats without progress would make the caller wait beyond its timeout. */
+  private static void heartbeat(Call call, MergedStatistics statistics) {
+    if (statistics.isStalled(System.nanoTime())) {
+      call.fail(SplitRead.declined("no rows were read before the timeout"));
+    } else if (!call.isDone() && !call.isFull()) {
+      call.write(HEARTBEAT);
+    }
   }
 
   private static StatisticsPart sendable(StatisticsPart all) {
