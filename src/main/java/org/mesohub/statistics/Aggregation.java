@@ -168,7 +168,7 @@ public final class Aggregation {
       Partition first = null;
       for (Partition partition : all) {
         if (partition.needsRows()) {
-          workers.forEach(all, one -> one.computeRows(1 + count / all.size()));
+          workers.forEach(all, one -> one.computeRows(1 + (count - 1) / all.size()));
         }
         first = partition.precedes(first) ? partition : first;
       }

@@ -78,6 +78,7 @@ class AggregationTest {
     for (int threads = 1; threads <= 4; threads++) {
       data.threads = threads;
       data.batchRows = 2 + random.nextInt(600);
+      data.pageRows = List.of(Integer.MAX_VALUE, 1, Integer.MAX_VALUE, 7).get(threads - 1);
       data.byStation = threads % 2 == 0;
       data.bufferBytes = List.of(300, 1 << 20, 300, 20_000).get(threads - 1);
 

@@ -30,6 +30,7 @@ final class Observations {
   final List<Row> rows = new ArrayList<>();
   final List<StationFacts> stations = new ArrayList<>();
   int batchRows = 50;
+  int pageRows = 7;
   long bufferBytes = 1 << 20;
   int threads = 1;
   boolean byStation;
@@ -92,7 +93,7 @@ final class Observations {
           batch(columns, sorted.subList(from, Math.min(sorted.size(), from + batchRows))));
     }
     var result = new ArrayList<StatisticsRow>();
-    for (List<StatisticsRow> page; !(page = aggregation.next(7)).isEmpty(); ) {
+    for (List<StatisticsRow> page; !(page = aggregation.next(pageRows)).isEmpty(); ) {
       result.addAll(page);
     }
     removedValues = aggregation.removedValues();
