@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.aggregate.TimeKey;
 
@@ -61,7 +62,7 @@ public sealed interface ScanHint {
     KEYS,
     STATIONS,
 
-    /** As {@link #STATIONS}, and minima and maxima over less than a day are not needed. */
+    /** As {@link #STATIONS}, and {@link IntervalExtremes} over less than a day are not needed. */
     @Internal(shared = true)
     STATIONS_WITHOUT_SHORT_EXTREMES
   }
@@ -69,11 +70,10 @@ public sealed interface ScanHint {
   /** Whether the consumer uses a column of the variables that it names. */
   @Internal
   default boolean needs(Column column) {
-    // A day may have 23 hours.
     return !equals(Order.STATIONS_WITHOUT_SHORT_EXTREMES)
         || column.intervalSeconds() == 0
-        || column.intervalSeconds() >= 23 * 3_600
-        || !(column.variable().endsWith("_minimum") || column.variable().endsWith("_maximum"));
+        || IntervalExtremes.coversDay(column)
+        || !IntervalExtremes.includes(column.variable());
   }
 
   /**

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Conditions;
 import org.mesohub.query.InvalidQueryException;
@@ -260,9 +261,7 @@ public final class StatisticsRequest {
    */
   private ScanHint hint() {
     boolean namesExtremes =
-        subjects.stream()
-            .flatMap(subject -> Stream.of(subject.variable(), subject.name()))
-            .anyMatch(name -> name.endsWith("_minimum") || name.endsWith("_maximum"));
+        subjects.stream().map(Subject::variable).anyMatch(IntervalExtremes::includes);
     return namesExtremes || !selection.where().isEmpty() || !computes(Measure::needsExtremes)
         ? ScanHint.BY_STATION
         : ScanHint.Order.STATIONS_WITHOUT_SHORT_EXTREMES;

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.ValueKind;
@@ -122,9 +122,7 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   /** The dictionary's variables for the minimum and maximum of another over an interval. */
   @Internal(shared = true)
   public static List<String> extremes(String variable) {
-    return Stream.of(variable + "_minimum", variable + "_maximum")
-        .filter(id -> VariableDictionary.variable(id).isPresent())
-        .toList();
+    return IntervalExtremes.of(variable);
   }
 
   /**

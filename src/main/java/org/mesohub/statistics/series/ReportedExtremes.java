@@ -7,12 +7,12 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
-import org.mesohub.statistics.time.Micros;
 
 /** The minimum and maximum that a table reports beside the mean of a day or a longer interval. */
 final class ReportedExtremes {
@@ -33,7 +33,7 @@ final class ReportedExtremes {
 
   /** Whether each value of a column is the mean of a day or more. */
   static boolean holdsMeans(Column column) {
-    return column.intervalSeconds() * Micros.SECOND >= 23 * Micros.HOUR
+    return IntervalExtremes.coversDay(column)
         && VariableDictionary.variable(column.variable()).isPresent()
         && AVERAGED.matcher(column.variable()).matches();
   }
