@@ -24,7 +24,8 @@ public final class StationPages {
   private static final int EDITS_FORMAT = 2;
 
   /** Stations of a page, at most. */
-  private static final int PAGE_STATIONS_MAX = 4_096;
+  @Internal(shared = true)
+  public static final int PAGE_STATIONS_MAX = 4_096;
 
   /**
    * Bytes of a page before it is deflated, at most; so that it fits the store however long names

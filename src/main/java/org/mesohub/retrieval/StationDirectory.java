@@ -46,8 +46,8 @@ public final class StationDirectory {
   /** Summaries unused for this long are dropped: stations are asked for now and then. */
   private static final Duration IDLE_MAX = Duration.ofMinutes(10);
 
-  /** A station takes up to 2 KiB, and an eighth of the heap may be used unasked. */
-  private static final long HEAP_BYTES_PER_STATION = 8 * 2_048;
+  /** Most that are prepared: each takes up to 2 KiB, and an eighth of the heap may be used. */
+  static final long STATIONS_MAX = Runtime.getRuntime().maxMemory() / 8 / 2_048;
 
   private final StationRegister register;
   private final StoredStations stored;
@@ -97,7 +97,7 @@ public final class StationDirectory {
             summaries.asMap(),
             IdleThreads.pool(Runtime.getRuntime().availableProcessors(), "mesohub-stations"),
             saved,
-            Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_STATION);
+            STATIONS_MAX);
   }
 
   /** The stations that have rows, under their stored ids. */

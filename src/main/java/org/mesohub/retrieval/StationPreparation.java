@@ -29,6 +29,9 @@ public final class StationPreparation implements Preparer.Step {
 
   private static final int PAUSE_FACTOR = 20;
 
+  /** Every update asks the members for a lost chunk again. */
+  static final Duration PAUSE_AFTER_DAMAGE = Duration.ofMinutes(1);
+
   private final StationDirectory directory;
   private final CachedChunks chunks;
   private final LongSupplier nanos;
@@ -66,10 +69,12 @@ public final class StationPreparation implements Preparer.Step {
   public void advance(CatalogueState at, Runnable checkpoint) {
     checkpoint.run();
     long start = nanos.getAsLong();
+    Duration pause = PAUSE_MIN;
     try {
       hasTooManyStations =
           !directory.stored().prepare(at, () -> nanos.getAsLong() - start >= SLICE.toNanos());
-      if (!hasTooManyStations) {
+      // Station lists may describe far more stations than have rows.
+      if (!hasTooManyStations && StationRegister.entriesMax(at) <= StationDirectory.STATIONS_MAX) {
         directory.list(at, Selection.ALL);
       }
     } catch (CancellationException sliceEnded) {
@@ -80,9 +85,10 @@ public final class StationPreparation implements Preparer.Step {
         throw e;
       }
       // Reported by the store, and by the requests that need the lost chunk.
+      pause = PAUSE_AFTER_DAMAGE;
     }
     long end = nanos.getAsLong();
-    notBeforeNanos = end + Math.max(PAUSE_MIN.toNanos(), PAUSE_FACTOR * (end - start));
+    notBeforeNanos = end + Math.max(pause.toNanos(), PAUSE_FACTOR * (end - start));
     done = StationDirectory.Origin.of(at);
   }
 }

@@ -91,6 +91,16 @@ public final class StationRegister implements ListedStations {
     return state.timeMicros() + CLOCK_SKEW_MICROS;
   }
 
+  /** An upper bound of the descriptions and records in a state; reads no page. */
+  static long entriesMax(CatalogueState state) {
+    long undatedPages = state.stationPages().size() - state.edits().pages().size();
+    return Math.max(0, undatedPages) * StationPages.PAGE_STATIONS_MAX
+        + state.edits().batches().stream()
+            .filter(batch -> !hasOnlyRules(batch))
+            .mapToLong(EditBatch::size)
+            .sum();
+  }
+
   /** The stations of a pinned state; blocks. */
   @Internal(shared = true)
   public DescribedStations described(CatalogueState state) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
+import org.mesohub.catalog.StationPages;
 import org.mesohub.observation.Day;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.Selection;
@@ -19,6 +21,7 @@ import org.mesohub.query.SummaryStore;
 import org.mesohub.query.World;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.segment.CorruptChunkException;
 import org.mesohub.segment.Manifest;
 import org.pcollections.TreePMap;
 
@@ -26,6 +29,7 @@ class StationPreparationTest {
   private final World world = new World(1, 10, 20, Day.MICROS / 24);
   private final AtomicInteger reads = new AtomicInteger();
   private final AtomicLong nanos = new AtomicLong();
+  private boolean isDamaged;
 
   private StationDirectory directory(SummaryStore saved) {
     var counted =
@@ -38,6 +42,9 @@ class StationPreparationTest {
           @Override
           public Chunk chunk(ChunkId id) {
             reads.incrementAndGet();
+            if (isDamaged) {
+              throw new CorruptChunkException("chunk " + id + " is damaged");
+            }
             return world.chunk(id);
           }
         };
@@ -88,6 +95,51 @@ class StationPreparationTest {
     nanos.addAndGet(StationPreparation.PAUSE_MIN.toNanos());
     assertThat(step.isDue(large())).isTrue();
     assertThat(step.isDue(state)).isFalse();
+  }
+
+  @Test
+  void aStationListThatExceedsTheBudgetIsNotRead() {
+    long pages = StationDirectory.STATIONS_MAX / StationPages.PAGE_STATIONS_MAX + 1;
+    CatalogueState rows = large();
+    var described =
+        new CatalogueState(
+            rows.clusterId(),
+            rows.commit(),
+            rows.timeMicros(),
+            rows.days(),
+            rows.tombstones(),
+            rows.tokens(),
+            rows.condemned(),
+            rows.condemnEpoch(),
+            rows.runsEpoch(),
+            rows.retention(),
+            Collections.nCopies((int) pages, ChunkId.ofHash(new byte[ChunkId.BYTES])),
+            rows.restore(),
+            rows.roster(),
+            rows.registers(),
+            rows.objects(),
+            rows.inline(),
+            rows.edits());
+    StationPreparation step = step(directory(SummaryStore.NONE));
+
+    step.advance(described, () -> {}); // the register has no store, so reading a page would fail
+
+    assertThat(reads.get()).isPositive();
+    nanos.addAndGet(StationPreparation.PAUSE_MIN.toNanos());
+    assertThat(step.isDue(described)).isFalse();
+  }
+
+  @Test
+  void aLostChunkIsNotRequestedAfterEveryCommit() {
+    StationPreparation step = step(directory(SummaryStore.NONE));
+    isDamaged = true;
+
+    step.advance(large(), () -> {});
+
+    nanos.addAndGet(StationPreparation.PAUSE_MIN.toNanos());
+    assertThat(step.isDue(large())).isFalse();
+    nanos.addAndGet(StationPreparation.PAUSE_AFTER_DAMAGE.toNanos());
+    assertThat(step.isDue(large())).isTrue();
   }
 
   @Test

@@ -83,7 +83,13 @@ public final class MesonetPlan {
     /** This step for the rows in a range; a step for extremes keeps its own days. */
     @Internal(shared = true)
     public Step within(TimeRange range) {
-      return extremes ? this : new Step(query.within(range), latest, completes);
+      if (extremes) {
+        return this;
+      }
+      Query part = query.within(range);
+      // The stations of one day are written as they arrive, so they must come in key order.
+      boolean streams = isOneDay(part.selection().range());
+      return new Step(streams ? part.hinting(ScanHint.NONE) : part, latest, completes);
     }
 
     /** Whether each station's rows are consecutive. */
