@@ -1,6 +1,7 @@
 package org.mesohub.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mesohub.query.Tables.read;
 
 import java.io.IOException;
@@ -32,6 +33,7 @@ import org.mesohub.web.Site;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.Places;
 import org.mesohub.web.erddap.TableRequest;
+import org.mesohub.web.table.GeoJsonWriter;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumns;
 
@@ -139,7 +141,8 @@ class PrunedTablesTest {
                           "network,$",
                           "station,latitude,altitude",
                           "$,air_temperature_qc"))
-                  + "#&distinct()";
+                  + "#&distinct()"
+                  + world.pick(List.of("", "", "&orderByLimit(\"2\")"));
           case 7, 8 ->
               "%s$#&%s(\"%s\")"
                   .formatted(
@@ -290,6 +293,59 @@ class PrunedTablesTest {
 
     assertThat(table.csv().lines()).hasSize(3).allMatch(line -> line.matches(".*,21\\.111?"));
     assertThat(table.rowsRead()).isBetween(3L, 12L);
+  }
+
+  @Test
+  void aDistinctRowThatIsPickedCreditsAllItsSources() throws IOException {
+    var versions = new ArrayList<Version>();
+    for (int row = 0; row < 4; row++) { // two files, each with the values 0 and 1
+      versions.add(
+          new Version(
+              new RowKey(World.STATIONS.get(0), row * Day.MICROS),
+              Map.of(FAHRENHEIT, new Decimal(row % 2, 0)),
+              Origin.local("file " + row / 2, "")));
+    }
+    World world = World.of(versions);
+    world.nowMicros = 20_000 * Day.MICROS;
+    QueryEngine engine =
+        engine(world).withTiles(tiles, new TileSettings("", 1, 100, 1, 10_000, 70, 1 << 18, 0));
+    TableRequest request = request("air_temperature&distinct()&orderByMax(\"air_temperature\")");
+    Table expected =
+        read(request, engine(world).open(world.state(), request.query().hinting(ScanHint.NONE)));
+    engine.open(world.state(), request.tableQuery()).close();
+    tiles.build(world.state());
+
+    Table table = read(request, engine.open(world.state(), request.tableQuery()));
+
+    assertThat(expected.sources()).hasSize(2);
+    assertThat(table.response()).isEqualTo(expected.response());
+  }
+
+  @Test
+  void aWriterThatDropsRowsGetsRepeatedOnes() {
+    TableRequest request = request("latitude,longitude&distinct()");
+
+    assertThat(request.tableQuery().hint()).isInstanceOf(ScanHint.Distinct.class);
+    assertThat(request.tableQuery(new GeoJsonWriter(request.written())).hint())
+        .isEqualTo(ScanHint.BY_STATION);
+  }
+
+  @Test
+  void aPatternBeyondItsBudgetFailsTheScan() throws IOException {
+    World world = ties(0);
+    world.nowMicros = 20_000 * Day.MICROS;
+    QueryEngine tiled =
+        engine(world).withTiles(tiles, new TileSettings("", 1, 100, 1, 60, 70, 1 << 18, 0));
+    tiled.open(world.state(), request("station,time&station!=\"A\"").tableQuery()).close();
+    tiles.build(world.state());
+
+    for (QueryEngine engine : List.of(engine(world), tiled)) {
+      Query query =
+          request("station,time&station=~\"%s\\\\1q\"".formatted("(.?)".repeat(200))).tableQuery();
+      assertThatThrownBy(() -> rows(engine.open(world.state(), query)))
+          .isInstanceOf(InvalidQueryException.class)
+          .hasMessageContaining("takes too long");
+    }
   }
 
   @Test

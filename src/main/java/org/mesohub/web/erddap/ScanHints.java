@@ -68,7 +68,8 @@ final class ScanHints {
     Functions.Call call = request.calls().get(0);
     if (call.name().equals("distinct")) {
       boolean placed = request.needed().stream().anyMatch(request.places()::fills);
-      return columns.stream().anyMatch(column -> column.source() == Source.TIME)
+      // The hint keeps a row of each source, but not all sources of each row.
+      return request.dropsRows() || columns.stream().anyMatch(one -> one.source() == Source.TIME)
           ? null
           : new ScanHint.Distinct(
               placed || request.names().contains("station"),

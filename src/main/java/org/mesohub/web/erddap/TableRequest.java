@@ -306,9 +306,18 @@ public record TableRequest(
    */
   public Query tableQuery(TableWriter writer) {
     ScanHint.Sums sums = ScanHints.partialSums(this);
-    return sums == null || writer.dropsRows() || calls.stream().anyMatch(Functions.Call::dropsRows)
-        ? tableQuery()
-        : query().hinting(ScanTests.filtering(this, sums));
+    if (sums != null && !writer.dropsRows() && !dropsRows()) {
+      return query().hinting(ScanTests.filtering(this, sums));
+    }
+    Query rows = tableQuery();
+    return writer.dropsRows() && rows.hint().unfiltered() instanceof ScanHint.Distinct
+        ? rows.hinting(ScanTests.filtering(this, ScanHint.BY_STATION))
+        : rows;
+  }
+
+  /** Whether a function drops rows, so that the sources of each row matter. */
+  boolean dropsRows() {
+    return calls.stream().anyMatch(Call::dropsRows);
   }
 
   /** The variables to derive. */
