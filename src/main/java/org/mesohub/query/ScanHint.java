@@ -95,13 +95,16 @@ public sealed interface ScanHint {
    * @param stepMicros of a {@link SumGrid} whose steps each lie within one bucket; 0 for none
    * @param byStation false if the consumer ignores station ids, so that a row may also stand for
    *     other stations of its network
+   * @param marksAdjusted whether the consumer reads {@link Quality#ADJUSTED}, which sums lack, and
+   *     so needs single rows if an adjustment may apply
    */
   record Sums(
       List<Column> quantities,
       String interval,
       Supplier<TimeKey> buckets,
       long stepMicros,
-      @Internal(shared = true) boolean byStation)
+      @Internal(shared = true) boolean byStation,
+      @Internal(shared = true) boolean marksAdjusted)
       implements ScanHint {
     /** The variable of all its columns, which their sensor numbers distinguish. */
     private static final String VARIABLE = "(partial sums)";
@@ -112,7 +115,7 @@ public sealed interface ScanHint {
     /** By station. */
     public Sums(
         List<Column> quantities, String interval, Supplier<TimeKey> buckets, long stepMicros) {
-      this(quantities, interval, buckets, stepMicros, true);
+      this(quantities, interval, buckets, stepMicros, true, false);
     }
 
     /** Without a grid. */
@@ -127,7 +130,13 @@ public sealed interface ScanHint {
 
     /** The same for a consumer that needs the exact sources of each row. */
     public Sums withoutGrid() {
-      return new Sums(quantities, interval, buckets, 0, byStation);
+      return new Sums(quantities, interval, buckets, 0, byStation, marksAdjusted);
+    }
+
+    /** A copy with {@link #marksAdjusted}. */
+    @Internal(shared = true)
+    public Sums markingAdjusted() {
+      return new Sums(quantities, interval, buckets, stepMicros, byStation, true);
     }
 
     /** For each quantity its sum, then the number of its values. */
@@ -147,7 +156,8 @@ public sealed interface ScanHint {
 
     @Override
     public String toString() {
-      return "Sums" + quantities + " by " + interval + (byStation ? "" : " over stations");
+      String options = (byStation ? "" : " over stations") + (marksAdjusted ? " marked" : "");
+      return "Sums" + quantities + " by " + interval + options;
     }
   }
 }

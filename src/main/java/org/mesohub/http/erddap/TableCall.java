@@ -284,7 +284,8 @@ final class TableCall {
     boolean named = TableRequest.namesColumns(query);
     Dataset dataset = schema.dataset;
     TableWriter writer = format.writer(dataset, request.written());
-    Query rows = (named ? request.tableQuery(writer) : request.queryOfAllVariables()).within(times);
+    Query rows =
+        (named ? request.tableQuery(writer, format) : request.queryOfAllVariables()).within(times);
     // "All columns" includes those that only the read itself reveals.
     Function<List<Column>, TableRequest> requests =
         read ->

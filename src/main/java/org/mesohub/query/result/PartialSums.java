@@ -9,6 +9,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Channels;
+import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RowSources;
 import org.mesohub.query.ScanHint;
@@ -35,7 +36,10 @@ public final class PartialSums {
   /** Null if a query returns single rows. */
   public static @Nullable PartialSums of(Query query, Projection projection) {
     boolean folded = !query.history() && !query.stamped() && query.versions() == null;
-    return query.hint() instanceof ScanHint.Sums hint && folded && query.limit() == 0
+    return query.hint() instanceof ScanHint.Sums hint
+            && folded
+            && query.limit() == 0
+            && !(hint.marksAdjusted() && projection.columns().contains(Quality.ADJUSTED))
         ? new PartialSums(hint, projection)
         : null;
   }

@@ -59,7 +59,7 @@ public record Projection(
     Review own = review.covering(GaugeRules.reviewed(query, returned));
     GaugeRules.columns(query, returned, own.rules())
         .forEach(column -> targets.putIfAbsent(column, List.of()));
-    if (!(query.hint() instanceof ScanHint.Sums)
+    if (!(query.hint() instanceof ScanHint.Sums sums && !sums.marksAdjusted())
         && !own.rules().adjustments().covering(returned).isEmpty()) {
       targets.putIfAbsent(Quality.ADJUSTED, List.of());
     }

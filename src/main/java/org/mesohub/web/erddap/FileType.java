@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.mesohub.Internal;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.table.ArrowWriter;
@@ -64,6 +65,12 @@ public enum FileType {
   /** Whether it tells of the dataset beside its rows. */
   public boolean isDescribing() {
     return this == nccsv || this == nc || this == ncCF || this == parquetWMeta;
+  }
+
+  /** Whether it has room for the notes of {@link TableWriter#tail}. */
+  @Internal(shared = true)
+  public boolean hasNotes() {
+    return List.of(geoJson, nc, ncCF, htmlTable, parquet, parquetWMeta, xlsx).contains(this);
   }
 
   /** A fresh writer, with the formula guard on. */

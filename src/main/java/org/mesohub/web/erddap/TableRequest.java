@@ -315,6 +315,15 @@ public record TableRequest(
         : rows;
   }
 
+  /** As {@link #tableQuery(TableWriter)}, for a file type that may name the adjusted columns. */
+  @Internal(shared = true)
+  public Query tableQuery(TableWriter writer, FileType type) {
+    Query rows = tableQuery(writer);
+    return type.hasNotes() && rows.hint().unfiltered() instanceof ScanHint.Sums sums
+        ? rows.hinting(ScanTests.filtering(this, sums.markingAdjusted()))
+        : rows;
+  }
+
   /** Whether a function drops rows, so that the sources of each row matter. */
   boolean dropsRows() {
     return calls.stream().anyMatch(Call::dropsRows);

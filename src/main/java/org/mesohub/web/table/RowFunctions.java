@@ -124,11 +124,17 @@ public final class RowFunctions {
                 arguments.get(i),
                 () -> Grouping.timeKey(key.rounding()),
                 key.rounding() == null ? 0 : key.rounding().gridHours() * HOUR_MICROS,
-                byStation);
+                byStation,
+                false);
       }
     }
     return new ScanHint.Sums(
-        quantities, "", () -> new TimeKey(any -> 0, any -> Long.MAX_VALUE), Day.MICROS, byStation);
+        quantities,
+        "",
+        () -> new TimeKey(any -> 0, any -> Long.MAX_VALUE),
+        Day.MICROS,
+        byStation,
+        false);
   }
 
   /**

@@ -251,8 +251,13 @@ class RulesOverHttpIT {
         .containsExactly("10.0,", "12.0,", "15.0,", "40.0,");
     assertThat(get(table.formatted("csv?")).lines().findFirst().orElseThrow())
         .endsWith(",adjusted");
-    assertThat(new String(http.get(table.formatted("nc?time,air_temperature")).bytes(), ISO_8859_1))
-        .contains("mesohub_adjusted");
+    String mean = "station,air_temperature&orderByMean(%22station%22)";
+    for (String file :
+        List.of("nc?time,air_temperature", "nc?" + mean, "nc?" + mean + "&air_temperature%3E0")) {
+      assertThat(new String(http.get(table.formatted(file)).bytes(), ISO_8859_1))
+          .as(file)
+          .contains("mesohub_adjusted");
+    }
 
     String call = "csv0?station,air_temperature&orderBy%s(%%22station%s%%22)";
     assertThat(get(table.formatted(call.formatted("Sum", "")))).isEqualTo("TABLE,36.0\n");
