@@ -76,7 +76,7 @@ public final class Preparer implements AutoCloseable {
   private final Map<Step, Long> failedNanos = new ConcurrentHashMap<>();
   private final ScheduledExecutorService thread = daemon("mesohub-prepare");
 
-  /** Since when each step has waited for a load to end. */
+  /** Since when loads have deferred or cancelled every turn of a step. */
   private final Map<Step, Long> deferredNanos = new HashMap<>();
 
   public Preparer(
@@ -131,20 +131,21 @@ public final class Preparer implements AutoCloseable {
   private void turn(Step step) {
     try (Pins.Pinned pinned = pins.pin(catalogue)) {
       step.observe(pinned.state());
-      boolean loading = isLoading();
       long now = nanos.getAsLong();
-      if (loading
-          && now - deferredNanos.computeIfAbsent(step, key -> now) < DEFERRAL_MAX.toNanos()) {
+      boolean overdue =
+          now - deferredNanos.computeIfAbsent(step, key -> now) >= DEFERRAL_MAX.toNanos();
+      if (isLoading() && !overdue) {
         return;
       }
-      deferredNanos.remove(step);
       if (step.isDue(pinned.state())) {
-        step.advance(pinned.state(), checkpoint(loading));
+        step.advance(pinned.state(), checkpoint(overdue));
       }
+      deferredNanos.remove(step);
     } catch (CancellationException yielded) {
       // It stays due.
     } catch (IOException | RuntimeException e) {
       failedNanos.put(step, nanos.getAsLong());
+      deferredNanos.remove(step);
       if (!thread.isShutdown()) {
         LOG.warn(
             "cannot prepare for queries ({}); they are slower until a retry in a minute succeeds",

@@ -123,6 +123,16 @@ class PreparerTest {
   }
 
   @Test
+  void aLoadThatResumesDuringEveryAttemptLetsSomeWorkThrough() {
+    meanwhile = () -> put(1, 10_000);
+    pass(29, () -> {});
+    assertThat(finished).isZero();
+
+    pass(2, () -> {});
+    assertThat(finished).isOne();
+  }
+
+  @Test
   void aMemberThatLagsPreparesNothing() {
     isCurrent = false;
     pass(1, () -> {});
