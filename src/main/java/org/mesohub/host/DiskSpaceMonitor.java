@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.ingest.Space;
 import org.mesohub.placement.Room;
 import org.mesohub.store.DatabaseSpace;
@@ -25,6 +26,7 @@ public final class DiskSpaceMonitor {
   private Room room;
   private long usedBytes;
   private long diskFreeBytes = -1;
+  private long spareBytes;
   private long measuredNanos;
   private boolean measured;
   private boolean lends = true;
@@ -55,6 +57,7 @@ public final class DiskSpaceMonitor {
       long free = Math.min(disk.usableBytes(), stored.disk().usableBytes());
       diskFreeBytes = free == Long.MAX_VALUE ? -1 : free;
       lends = room.lends(usedBytes, disk.usableBytes(), disk.totalBytes());
+      spareBytes = room.spareBytes(usedBytes, disk.usableBytes(), disk.totalBytes());
       Room here = after(disk);
       room = here.full() ? here : after(stored.disk());
       if (room.full()) {
@@ -109,6 +112,12 @@ public final class DiskSpaceMonitor {
     }
     long left = Math.max(0, room.capacityBytes() - usedBytes);
     return diskFreeBytes < 0 ? left : Math.min(left, diskFreeBytes);
+  }
+
+  /** What the folder can take before the node is full, bytes: without the reserve. */
+  @Internal(shared = true)
+  public synchronized long spareBytes() {
+    return now().full() ? 0 : spareBytes;
   }
 
   /** What the folder takes, and a database elsewhere, bytes. */

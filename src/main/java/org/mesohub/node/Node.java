@@ -387,13 +387,13 @@ public final class Node {
     var chunks = new CachedChunks(chunkStore, ComponentSettings.cacheBytes(config.limits()));
     var rank = new VersionRank(config.owned(), identity.clusterId());
     var stations = new StationRegister(chunkStore, FederationModule.closedNetworks(config));
-    var summaries = new SummaryFolder(config.data().resolve("stations"), disk::freeBytes);
+    var summaries = new SummaryFolder(config.data().resolve("stations"), disk::spareBytes);
     var directory = new StationDirectory(chunks, stations, summaries);
     tiles =
         new TileCache(
             config.data().resolve("tiles"),
             config.cache().tileBytes(),
-            disk::freeBytes,
+            disk::spareBytes,
             () -> pins.pin(catalogue::rows),
             System::nanoTime);
     QueryEngine queries =

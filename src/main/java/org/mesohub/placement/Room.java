@@ -1,6 +1,7 @@
 package org.mesohub.placement;
 
 import java.util.Optional;
+import org.mesohub.Internal;
 
 /**
  * The high and low watermarks of a node's disk use. The gap between them (hysteresis) keeps a node
@@ -76,6 +77,13 @@ public record Room(long capacityBytes, boolean full, String why) {
   public boolean lends(long usedBytes, long diskFreeBytes, long diskBytes) {
     return usedBytes <= capacityBytes - reserve(capacityBytes) / 2
         && diskFreeBytes >= diskReserve(diskBytes) / 2;
+  }
+
+  /** What a node that has room can store before {@link #after} finds it full, bytes. */
+  @Internal(shared = true)
+  public long spareBytes(long usedBytes, long diskFreeBytes, long diskBytes) {
+    long ofCapacity = capacityBytes - reserve(capacityBytes) - usedBytes;
+    return Math.max(0, Math.min(ofCapacity, diskFreeBytes - diskReserve(diskBytes)));
   }
 
   /** The limit met; empty while there is room. */

@@ -34,8 +34,16 @@ public final class TileCache implements TileStore, AutoCloseable {
   /** Files that no query has requested may fill this share of the budget. */
   private static final double PREPARED_SHARE = 0.75;
 
-  /** After an eviction only requested files are built for so long, lest builds evict each other. */
+  /** A build fails at this multiple of the budget, because only the next sweep evicts. */
+  private static final double OVERRUN_MAX = 1.5;
+
+  /**
+   * After an eviction only requested files are built for so long. The pause doubles when another
+   * eviction follows it, so that periods do not keep evicting each other.
+   */
   private static final Duration EVICTION_PAUSE = Duration.ofMinutes(10);
+
+  private static final Duration EVICTION_PAUSE_MAX = Duration.ofDays(1);
 
   private final TileFolder folder;
   private final long bytesMax;
@@ -45,7 +53,11 @@ public final class TileCache implements TileStore, AutoCloseable {
   private final TileSchedule schedule;
   private final LongAdder built = new LongAdder();
   private final ScheduledExecutorService thread = Preparer.daemon("mesohub-tiles");
-  private volatile long evictedNanos;
+
+  /** The length of the last pause; 0 before the first. */
+  private long pauseNanos;
+
+  private volatile long pauseEndNanos;
 
   /**
    * @param freeBytes what the node may still store: 0 if it is full, negative if unknown
@@ -63,7 +75,7 @@ public final class TileCache implements TileStore, AutoCloseable {
     this.snapshots = snapshots;
     this.nanos = nanos;
     this.schedule = new TileSchedule(this::room, thread, nanos);
-    this.evictedNanos = nanos.getAsLong() - EVICTION_PAUSE.toNanos();
+    this.pauseEndNanos = nanos.getAsLong();
   }
 
   /**
@@ -106,11 +118,22 @@ public final class TileCache implements TileStore, AutoCloseable {
       Set<String> current = periods.apply(pinned.state());
       folder.retain(current, folder.bytes() > budget() ? Duration.ZERO : OBSOLETE_GRACE);
       if (folder.shrinkTo(budget())) {
-        evictedNanos = nanos.getAsLong();
+        pause();
       }
     } catch (RuntimeException e) {
       LOG.debug("cannot evict tile files now", e);
     }
+  }
+
+  private synchronized void pause() {
+    long now = nanos.getAsLong();
+    long resumedNanos = now - pauseEndNanos;
+    if (resumedNanos >= pauseNanos) {
+      pauseNanos = EVICTION_PAUSE.toNanos();
+    } else if (resumedNanos >= 0) {
+      pauseNanos = Math.min(2 * pauseNanos, EVICTION_PAUSE_MAX.toNanos());
+    }
+    pauseEndNanos = now + pauseNanos;
   }
 
   private long budget() {
@@ -118,7 +141,7 @@ public final class TileCache implements TileStore, AutoCloseable {
     if (free <= 0) {
       return free == 0 ? 0 : bytesMax;
     }
-    return Math.min(bytesMax, (free + folder.bytes()) / FREE_SHARE);
+    return Math.min(bytesMax, free / FREE_SHARE + folder.bytes() / FREE_SHARE);
   }
 
   private TileSchedule.Room room() {
@@ -127,8 +150,7 @@ public final class TileCache implements TileStore, AutoCloseable {
     if (bytes >= budget) {
       return TileSchedule.Room.NONE;
     }
-    return bytes < PREPARED_SHARE * budget
-            && nanos.getAsLong() - evictedNanos >= EVICTION_PAUSE.toNanos()
+    return bytes < PREPARED_SHARE * budget && nanos.getAsLong() - pauseEndNanos >= 0
         ? TileSchedule.Room.AMPLE
         : TileSchedule.Room.SCARCE;
   }
@@ -152,6 +174,10 @@ public final class TileCache implements TileStore, AutoCloseable {
   @Internal(shared = true)
   @Override
   public void write(String file, Content content) throws IOException {
+    if (!files().contains(file) && folder.bytes() >= OVERRUN_MAX * budget()) {
+      pause();
+      throw new IOException("they exceed cache.tiles or a quarter of the free space");
+    }
     folder.write(file, content);
     built.increment();
   }

@@ -21,6 +21,17 @@ class RoomTest {
   }
 
   @Test
+  void theSpareSpaceEndsWhereTheNodeIsFull() {
+    Room room = Room.of(100 * MIB);
+
+    assertThat(room.spareBytes(82 * MIB, DISK, DISK)).isEqualTo(2 * MIB);
+    assertThat(room.after(84 * MIB, DISK, DISK).full()).isFalse();
+    assertThat(room.after(84 * MIB + 1, DISK, DISK).full()).isTrue();
+    assertThat(room.spareBytes(90 * MIB, DISK, DISK)).isZero();
+    assertThat(room.spareBytes(0, 515 * MIB, DISK)).isEqualTo(3 * MIB);
+  }
+
+  @Test
   void aFullNodeHasRoomAgainOnlyAfterSomethingWasFreed() {
     Room full = Room.of(GIB).after(974 * MIB, DISK, DISK);
 

@@ -1,6 +1,7 @@
 package org.mesohub.retrieval;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -205,6 +206,35 @@ class TileCacheTest {
     assertThat(cache.pending()).as("evicted files are not rebuilt at once").isZero();
     nanos.addAndGet(600 * SECOND);
     assertThat(cache.pending()).isOne();
+  }
+
+  @Test
+  void periodsThatEvictEachOtherAreRebuiltEverLater() throws IOException {
+    open(150);
+    for (int minute = 0; minute < 24 * 60; minute++) {
+      jobs.clear();
+      "ab"
+          .chars()
+          .filter(one -> cache.size(keys((char) one)) < 0)
+          .forEach(one -> new Fake((char) one));
+      turns(1);
+      sweep();
+      nanos.addAndGet(60 * SECOND);
+    }
+    assertThat(log.length()).isBetween(5, 10);
+  }
+
+  @Test
+  void aBuildStopsBeforeItFillsTheDisk() throws IOException {
+    open(1_000);
+    free.set(200);
+    cache.write(keys('a'), out -> out.write(new byte[100]));
+    free.set(100);
+
+    assertThatIOException()
+        .isThrownBy(() -> cache.write(name('a') + "." + name('b'), out -> out.write(1)))
+        .withMessageContaining("cache.tiles");
+    assertThat(files()).containsExactly(keys('a'));
   }
 
   @Test
