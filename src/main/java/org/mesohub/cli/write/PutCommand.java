@@ -60,6 +60,7 @@ public final class PutCommand implements Callable<Integer> {
   private static final long SERIES_FILE_BYTES_MAX = 16 << 20;
 
   private final Console console;
+  private final UndoHint undo = new UndoHint();
   private final AtomicLong bytesSent = new AtomicLong();
   private final AtomicLong rows = new AtomicLong();
   private final AtomicLong withoutPosition = new AtomicLong();
@@ -174,6 +175,9 @@ public final class PutCommand implements Callable<Integer> {
       if (withoutPosition.get() > 0 && !dryRun && !json) {
         meter.aside(() -> MissingPositionWarning.of(client).tell(console, withoutPosition.get()));
       }
+      if (!json) {
+        undo.text().ifPresent(text -> meter.aside(() -> text.lines().forEach(console::message)));
+      }
       return code;
     } finally {
       pool.shutdownNow();
@@ -216,6 +220,7 @@ public final class PutCommand implements Callable<Integer> {
     public void stored(PutResponse done) {
       bytesSent.addAndGet(bytes);
       rows.addAndGet(done.getStored() + done.getUnchanged() + done.getCorrected());
+      undo.add(done, true);
       codes.add(report(meter, argument, done));
     }
   }
@@ -358,6 +363,7 @@ public final class PutCommand implements Callable<Integer> {
           url == null
               ? upload(client, meter, file, token, input.inDoubt)
               : download(client, fetcher, meter, url, token);
+      undo.add(done, false);
       return report(meter, file, done);
     } catch (CallException e) {
       String text =

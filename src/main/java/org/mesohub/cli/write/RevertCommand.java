@@ -36,8 +36,12 @@ public final class RevertCommand implements Callable<Integer> {
 
   @Mixin ConnectionOptions connection = new ConnectionOptions();
 
-  @Option(names = "--commit", paramLabel = "N", description = "The commit; see mesohub commits.")
-  @Nullable Long commit;
+  @Option(
+      names = "--commit",
+      paramLabel = "N",
+      description =
+          "The commit; see mesohub commits. A list such as 5-7,9 is reverted one by one, newest first.")
+  @Nullable String commit;
 
   @Option(
       names = "--put",
@@ -73,67 +77,85 @@ public final class RevertCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    RevertRequest.Builder request = request();
+    RevertRequest request = request();
+    CommitRanges commits = commit == null ? new CommitRanges() : CommitRanges.parse(commit);
+    boolean several = commits.size() > 1;
+    if (several && put != null) {
+      throw CliException.usage("--put belongs to one commit; omit --commit");
+    }
     if (!yes && !dryRun && !(console.inTerminal() && console.errTerminal())) {
       throw CliException.usage(
           "no terminal for confirmation: pass --yes, or --dry-run to count the rows");
     }
+    String question =
+        "revert %s commits one by one, newest first?".formatted(Numbers.grouped(commits.size()));
+    if (several && !yes && !dryRun && !ConfirmationPrompt.ask(console, question)) {
+      console.message("nothing reverted");
+      return ExitCode.OK;
+    }
     try (NodeClient client = connection.connect(console)) {
-      RevertResponse preview = send(client, request.setDryRun(true).build());
-      if (preview.getAlreadyReverted()) {
-        console.line(target() + " is already reverted");
-        return ExitCode.OK;
+      if (commit == null) {
+        run(client, request.toBuilder(), yes);
       }
-      warn(preview);
-      nameLaterPuts(preview);
-
-      String plan =
-          "reverting "
-              + target()
-              + " would "
-              + counts("remove %s rows, restore %s and correct %s", "undo %s", preview);
-      if (dryRun) {
-        console.line(plan);
-      } else if (yes || ConfirmationPrompt.ask(console, plan + "; continue?")) {
-        request.setDryRun(false).setUpToCommit(source == null ? 0 : preview.getBasis());
-        revert(client, request.build());
-      } else {
-        console.message("nothing reverted");
-      }
+      commits.forEachNewestFirst(
+          number -> run(client, request.toBuilder().setCommit(number), yes || several));
       return ExitCode.OK;
     }
   }
 
-  private RevertRequest.Builder request() {
+  private void run(NodeClient client, RevertRequest.Builder request, boolean confirmed) {
+    String target = target(request.getCommit());
+    RevertResponse preview = send(client, request.setDryRun(true).build());
+    if (preview.getAlreadyReverted()) {
+      console.line(target + " is already reverted");
+      return;
+    }
+    warn(preview, target);
+    nameLaterPuts(preview, target);
+
+    String plan =
+        "reverting "
+            + target
+            + " would "
+            + counts("remove %s rows, restore %s and correct %s", "undo %s", preview);
+    if (dryRun) {
+      console.line(plan);
+    } else if (confirmed || ConfirmationPrompt.ask(console, plan + "; continue?")) {
+      request.setDryRun(false).setUpToCommit(source == null ? 0 : preview.getBasis());
+      revert(client, request.build(), target);
+    } else {
+      console.message("nothing reverted");
+    }
+  }
+
+  /** Without the commit. */
+  private RevertRequest request() {
     if ((source == null) == (commit == null && put == null)) {
       throw CliException.usage(
           "specify either --commit or --put, or --source; mesohub commits lists them");
-    }
-    if (commit != null && commit < 1) {
-      throw CliException.usage("--commit " + commit + ": expected a positive number");
     }
     if ("".equals(put) || "".equals(source)) {
       throw CliException.usage("--put and --source must not be empty");
     }
     return RevertRequest.newBuilder()
-        .setCommit(commit == null ? 0 : commit)
         .setAllSources(allSources)
         .setPutId(put == null ? "" : put)
-        .setSource(source == null ? "" : source);
+        .setSource(source == null ? "" : source)
+        .build();
   }
 
-  private String target() {
-    return source != null ? "source " + source : put != null ? "put " + put : "commit " + commit;
+  private String target(long number) {
+    return source != null ? "source " + source : put != null ? "put " + put : "commit " + number;
   }
 
-  private void warn(RevertResponse preview) {
+  private void warn(RevertResponse preview, String target) {
     if (preview.getChangedLater() > 0) {
       console.message(Numbers.grouped(preview.getChangedLater()) + " rows keep later changes");
     }
     if (preview.getDroppedDays() > 0) {
       console.message(
           "retention, a purge or a repair has dropped %d days of %s; they do not return"
-              .formatted(preview.getDroppedDays(), target()));
+              .formatted(preview.getDroppedDays(), target));
     }
     if (preview.getRemoved() + preview.getCorrected() > 0) {
       preview.getCopiesList().stream()
@@ -142,7 +164,7 @@ public final class RevertCommand implements Callable<Integer> {
     }
   }
 
-  private void nameLaterPuts(RevertResponse preview) {
+  private void nameLaterPuts(RevertResponse preview, String target) {
     if (preview.getKept() > 0) {
       console.message(
           Numbers.grouped(preview.getKept())
@@ -160,7 +182,7 @@ public final class RevertCommand implements Callable<Integer> {
     if (!preview.getLaterPutsKnown()) {
       console.message(
           "not all later puts are recorded; after the revert, put any file that overlaps "
-              + target()
+              + target
               + " again");
     }
   }
@@ -171,7 +193,7 @@ public final class RevertCommand implements Callable<Integer> {
         .collect(Collectors.joining());
   }
 
-  private void revert(NodeClient client, RevertRequest request) {
+  private void revert(NodeClient client, RevertRequest request, String target) {
     RevertResponse done;
     try {
       done =
@@ -185,10 +207,10 @@ public final class RevertCommand implements Callable<Integer> {
     }
     console.report(
         done.getAlreadyReverted()
-            ? target() + " is already reverted"
+            ? target + " is already reverted"
             : "reverted %s: %s, commit %d"
                 .formatted(
-                    target(),
+                    target,
                     counts("%s rows removed, %s restored, %s corrected", "%s undone", done),
                     done.getCommit()));
   }

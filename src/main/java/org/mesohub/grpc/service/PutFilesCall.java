@@ -64,6 +64,7 @@ final class PutFilesCall {
   static void handle(NodeApi node, Call call) {
     var files = new PutFilesCall(node, call);
     call.allowLongErrors();
+    // Oldest first: cancelling a later file would make the group before it due.
     call.cleanup(() -> List.copyOf(files.open).forEach(File::cancel));
     Inbound.feed(call, files::message, files::end);
   }

@@ -15,7 +15,8 @@ import org.mesohub.segment.RowKey;
 /**
  * Chooses the queued puts that share a commit: small ones of one principal, with equal withdrawals
  * and distinct tokens. A commit has one version of a key, so puts of different origins must have
- * different keys. The puts of one principal and source keep their order.
+ * different keys. The puts of one principal and source keep their order. A file of a series joins
+ * no such group, so that reverting the commits of a series undoes nothing else.
  */
 public final class PutGroup {
   private record Feed(String principal, String source) {}
@@ -43,7 +44,10 @@ public final class PutGroup {
     this.first = first;
     this.rowsMax = rowsMax;
     this.mixesOrigins = mixesOrigins;
-    this.open = PutGroupCommit.isSmall(first) && !first.rows().withdrawals().replacesSource();
+    this.open =
+        PutGroupCommit.isSmall(first)
+            && !first.rows().withdrawals().replacesSource()
+            && first.info().options().series() == null;
     add(first);
   }
 
@@ -59,6 +63,7 @@ public final class PutGroup {
     var feed = new Feed(options.principal(), options.source());
     boolean admitted =
         open
+            && options.series() == null
             && !deferred.contains(feed)
             && options.principal().equals(first.info().options().principal())
             && job.rows().withdrawals().equals(first.rows().withdrawals())

@@ -144,6 +144,17 @@ public final class PutSeries {
       }
     }
 
+    /** Fails this put and the later ones, except those that are being committed. */
+    void abandon() {
+      synchronized (PutSeries.this) {
+        int index = turns.indexOf(this);
+        if (index >= 0) {
+          stopFrom(Math.max(index, committing));
+          advance();
+        }
+      }
+    }
+
     private void stop() {
       var failure =
           new ApiException(
@@ -156,6 +167,10 @@ public final class PutSeries {
 
   private void stopFrom(int index) {
     stopped = true;
+    if (index < grouped) {
+      group = null;
+      grouped = 0;
+    }
     List<Turn> rest = turns.subList(index, turns.size());
     List<Turn> failed = List.copyOf(rest);
     rest.clear();

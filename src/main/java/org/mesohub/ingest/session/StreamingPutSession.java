@@ -41,7 +41,10 @@ public final class StreamingPutSession implements PutSession {
   /** Input gathered before a worker reads it, bytes. */
   private static final int PIECE_BYTES = 256 << 10;
 
-  /** The same in a series, whose next file is received only after this one's last piece. */
+  /**
+   * Replaces {@link #PIECE_BYTES} in a series, whose next file is received only after this one's
+   * last piece.
+   */
   private static final int SERIES_PIECE_BYTES = 1 << 20;
 
   /** A put up to this size is read where it arrives: a change of threads costs more, bytes. */
@@ -361,6 +364,9 @@ public final class StreamingPutSession implements PutSession {
   public void cancel() {
     if (over) {
       guard.abandon();
+      if (turn != null) {
+        turn.abandon();
+      }
     } else {
       guard.cancel();
       over = true;

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cli.Cli;
@@ -27,6 +28,8 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.FakeNode;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.placement.Member;
+import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.PutHeader;
 
 /** A put of many files, which share commits, compared with one put after the other. */
@@ -60,7 +63,10 @@ class ManyFilesIT {
   }
 
   private static Run run(String... args) {
-    var out = new ByteArrayOutputStream();
+    return run(new ByteArrayOutputStream(), args);
+  }
+
+  private static Run run(ByteArrayOutputStream out, String... args) {
     var err = new ByteArrayOutputStream();
     Map<String, String> environment = Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port());
     var console =
@@ -179,6 +185,110 @@ class ManyFilesIT {
     assertThat(again.field("putId")).isEqualTo(ids);
     assertThat(again.field("replayed")).filteredOn("true"::equals).hasSize(FILES - 1);
     assertThat(rows("repeated")).filteredOn(row -> row.contains("12.csv")).hasSize(60);
+  }
+
+  @Test
+  void the_printed_command_undoes_the_load_and_nothing_else() throws IOException {
+    write(0, HEADING + hours("S3", 50, 20, -1));
+    put("undone");
+    List<String> before = rows("undone");
+    writeStations();
+    write(20, HEADING + hours("S3", 0, 55, 99));
+    Files.writeString(
+        folder.resolve("10.list.csv"), "station,name,latitude,longitude\nS3,Third,1,2\n");
+
+    Run put = run("put", "--network", "undone", folder.toString());
+    String hint = put.err.substring(put.err.indexOf("mesohub revert ") + "mesohub ".length());
+    assertThat(run("stations", "--network", "undone").out).contains("Third");
+    Run revert = run((hint.strip() + " --yes").split(" "));
+
+    assertThat(revert.code).as(revert.err).isZero();
+    assertThat(revert.out.lines()).hasSizeBetween(3, FILES / 2);
+    assertThat(
+            values(run("get", "--network", "undone", "--from", "2020-01-01", "--format", "ndjson")))
+        .hasSize(before.size())
+        .containsOnly(-1);
+    assertThat(run("stations", "--network", "undone").out).doesNotContain("Third");
+  }
+
+  private static List<Integer> values(Run get) {
+    assertThat(get.code).as(get.err).isZero();
+    return get.objects().stream().map(row -> row.get("air_temperature[Cel]").getAsInt()).toList();
+  }
+
+  @Test
+  void a_node_that_keeps_sources_keeps_each_stored_file(@TempDir Path data) throws IOException {
+    writeStations();
+    write(12, "neither a table nor a report\n");
+    try (var keeping = new NodeFixture(NodeFixture.keepingSources(data))) {
+      String at = "--node=127.0.0.1:" + keeping.port();
+
+      Run put = put("kept", at);
+
+      assertThat(put.code).as(put.err).isEqualTo(ExitCode.PARTIAL);
+      assertThat(put.field("replayed")).hasSize(FILES - 1).doesNotContain("true");
+      Run listed = run("commits", "--network", "kept", "--format", "ndjson", at);
+      assertThat(listed.objects()).hasSize(FILES - 1);
+      for (JsonObject line : listed.objects()) {
+        String source = line.get("source").getAsString();
+        assertThat(run("get", "--object", source, at).out)
+            .isEqualTo(Files.readString(folder.resolve(Path.of(source).getFileName())));
+      }
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void a_series_through_a_follower_outlasts_its_leader(@TempDir Path data) throws Exception {
+    List<Member> members = NodeFixture.three();
+    List<NodeFixture> running =
+        new ArrayList<>(
+            NodeFixture.startAll(
+                members,
+                member ->
+                    new NodeFixture(
+                        NodeFixture.config(
+                            data.resolve(member.id()), new Members(member.id(), members)))));
+    try {
+      NodeFixture leader = NodeFixture.eventually("a leader", () -> leaderOf(running));
+      String at = "--node=127.0.0.1:" + running.get(running.get(0) == leader ? 1 : 0).port();
+      int files = 4 * FILES;
+      for (int i = 0; i < files; i++) {
+        String text = HEADING + hours("S" + i % 8, 0, 60, i);
+        Files.writeString(folder.resolve("%03d.csv".formatted(i)), i == 5 ? "no table\n" : text);
+      }
+      var out =
+          new ByteArrayOutputStream() {
+            @Override
+            public void write(byte[] line) {
+              writeBytes(line);
+              if (toString(StandardCharsets.UTF_8).contains("020.csv") && running.remove(leader)) {
+                leader.close();
+              }
+            }
+          };
+
+      Run put = run(out, "put", "--json", "--retries=20", "--network=n", at, folder.toString());
+
+      assertThat(running).hasSize(2);
+      assertThat(put.code).as(put.err).isEqualTo(ExitCode.PARTIAL);
+      assertThat(put.field("file")).hasSize(files - 1).doesNotHaveDuplicates().isSorted();
+      assertThat(put.field("corrected")).filteredOn(n -> n.contains("60")).hasSize(files - 9);
+      assertThat(run("commits", "--format=ndjson", at).field("putId"))
+          .containsExactlyInAnyOrderElementsOf(put.field("putId"));
+      assertThat(values(run("get", "--from=2020-01-01", "--format=ndjson", at)))
+          .hasSize(8 * 60)
+          .allMatch(value -> value >= files - 8);
+    } finally {
+      NodeFixture.closeAll(running);
+    }
+  }
+
+  private static NodeFixture leaderOf(List<NodeFixture> nodes) {
+    return nodes.stream()
+        .filter(one -> one.status().getNode().equals(one.status().getLeader()))
+        .findFirst()
+        .orElseThrow(AssertionError::new);
   }
 
   @Test

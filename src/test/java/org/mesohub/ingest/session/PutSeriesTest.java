@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.ingest.IngestWorld.Row;
@@ -172,6 +173,23 @@ class PutSeriesTest {
     world.run();
 
     assertThat(world.commits).hasSize(2 * FILES / GROUP_ROWS_MAX);
+  }
+
+  @Test
+  void an_abandoned_series_completes_only_the_commit_in_progress() {
+    for (int parsed : List.of(5, 25)) {
+      var world = new Simulation(1, false);
+      List<PutSeries.Turn> turns = Stream.generate(world.series::join).limit(parsed + 1).toList();
+      IntStream.range(0, parsed).forEach(file -> world.parse(file, turns.get(file)));
+
+      turns.forEach(PutSeries.Turn::abandon);
+      world.timers.forEach(Runnable::run);
+      world.run();
+
+      assertThat(world.commits.stream().flatMap(List::stream))
+          .hasSize(parsed == 5 ? 0 : GROUP_ROWS_MAX / 2);
+      assertThat(world.answered).isEqualTo(parsed);
+    }
   }
 
   @Test

@@ -28,6 +28,9 @@ import org.mesohub.segment.VersionCursor;
 
 /** Puts of several sources in one commit keep their origin, their listing and their revert. */
 class SharedSourcesTest {
+  /** The source of puts that belong to a series. */
+  private static final String OF_SERIES = "series";
+
   private final UndoWorld at = new UndoWorld();
 
   private record Put(String id, String principal, String source, String licence, Row row) {}
@@ -47,7 +50,11 @@ class SharedSourcesTest {
     at.world.committer.exclusively(queued::join);
     List<CompletableFuture<PutOutcome>> outcomes = new ArrayList<>();
     for (Put put : puts) {
-      var options = new PutOptions(null, put.source, put.licence, "", "", false, put.principal);
+      PutOptions options =
+          new PutOptions(null, put.source, put.licence, "", "", false, put.principal)
+              .toBuilder()
+                  .series(put.source.equals(OF_SERIES) ? new PutOptions.Series() : null)
+                  .build();
       var info =
           new PutInfo(put.id, options, null, "t", 0, List.of(), 0, 1, 1, null, PutFindings.NONE);
       outcomes.add(at.world.committer.put(info, new PutRows.Few(IngestWorld.batch(put.row)), null));
@@ -77,6 +84,12 @@ class SharedSourcesTest {
       }
     }
     return all;
+  }
+
+  @Test
+  void a_file_of_a_series_shares_no_commit_with_other_puts() {
+    assertThat(commit(put("A", OF_SERIES), put("B", "b"), put("C", OF_SERIES), put("D", "d")))
+        .containsExactly(1L, 2L, 3L, 2L);
   }
 
   @Test
