@@ -38,6 +38,7 @@ public final class StationPreparation implements Preparer.Step {
   private volatile StationDirectory.@Nullable Origin done;
   private volatile long notBeforeNanos;
   private volatile boolean hasTooManyStations;
+  private volatile boolean isListed;
   private long savedNanos;
 
   public StationPreparation(StationDirectory directory, CachedChunks chunks, LongSupplier nanos) {
@@ -54,6 +55,15 @@ public final class StationPreparation implements Preparer.Step {
         && nanos.getAsLong() - notBeforeNanos >= 0
         && !StationDirectory.Origin.of(at).equals(done)
         && at.rows() >= ROWS_MIN;
+  }
+
+  /** Whether the list of all stations is known to be cheap enough to request without need. */
+  public boolean isAffordable(CatalogueState at) {
+    return isListed || (at.rows() < ROWS_MIN && hasShortLists(at));
+  }
+
+  private static boolean hasShortLists(CatalogueState at) {
+    return StationRegister.entriesMax(at) <= StationDirectory.STATIONS_MAX;
   }
 
   @Override
@@ -74,9 +84,11 @@ public final class StationPreparation implements Preparer.Step {
       hasTooManyStations =
           !directory.stored().prepare(at, () -> nanos.getAsLong() - start >= SLICE.toNanos());
       // Station lists may describe far more stations than have rows.
-      if (!hasTooManyStations && StationRegister.entriesMax(at) <= StationDirectory.STATIONS_MAX) {
+      boolean fits = !hasTooManyStations && hasShortLists(at);
+      if (fits) {
         directory.list(at, Selection.ALL);
       }
+      isListed = fits;
     } catch (CancellationException sliceEnded) {
       checkpoint.run();
       return;

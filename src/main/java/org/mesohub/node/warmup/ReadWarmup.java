@@ -57,6 +57,7 @@ public final class ReadWarmup implements AutoCloseable {
    *
    * @param available whether the node leads, and has no put in progress
    * @param prepared whether no tiles remain to be built
+   * @param mayListStations whether a list of all stations is known to fit into the heap
    * @param clientReads the number of clients' reads so far
    * @param alone whether the cluster has no peers
    * @param open opens a port for a token
@@ -66,6 +67,7 @@ public final class ReadWarmup implements AutoCloseable {
       Supplier<CatalogueState> state,
       BooleanSupplier available,
       BooleanSupplier prepared,
+      BooleanSupplier mayListStations,
       LongSupplier clientReads,
       BooleanSupplier alone,
       Function<String, Future<Port>> open) {}
@@ -93,7 +95,11 @@ public final class ReadWarmup implements AutoCloseable {
 
   private void run() {
     try {
-      awaitIdle(() -> rowsSeen >= settings.rowsMin);
+      // With station lists, every request for positions lists all stations.
+      awaitIdle(
+          () ->
+              rowsSeen >= settings.rowsMin
+                  && (host.state.get().stationPages().isEmpty() || host.mayListStations.getAsBoolean()));
       String token = UUID.randomUUID().toString();
       Port port = await(host.open.apply(token));
       var client = new WarmupClient(host.vertx, port.number, token, host.alone, settings.timeout);
@@ -122,15 +128,17 @@ public final class ReadWarmup implements AutoCloseable {
     }
     for (String template : WarmupRequests.TEMPLATES) { // loads classes while tiles are built
       awaitIdle(() -> true);
-      await(client.send(requests, template, 0).otherwiseEmpty());
+      if (isAffordable(template)) {
+        await(client.send(requests, template, 0).otherwiseEmpty());
+      }
     }
     var failed = new ArrayList<String>();
     long leftNanos = settings.budget.toNanos();
     int round = 1;
     for (; leftNanos > 0 && round <= settings.roundsMax; round++) {
       for (String template : WarmupRequests.TEMPLATES) {
-        if (leftNanos > 0 && !failed.contains(template)) {
-          awaitIdle(host.prepared);
+        awaitIdle(host.prepared);
+        if (leftNanos > 0 && !failed.contains(template) && isAffordable(template)) {
           long begin = System.nanoTime();
           try {
             await(client.send(requests, template, round));
@@ -144,6 +152,11 @@ public final class ReadWarmup implements AutoCloseable {
     }
     LOG.debug("read warm-up finished rounds={} failed={}", round, failed.size());
     return failed;
+  }
+
+  /** The Mesonet API lists all stations. */
+  private boolean isAffordable(String template) {
+    return !template.startsWith("/v2/") || host.mayListStations.getAsBoolean();
   }
 
   private void awaitIdle(BooleanSupplier ready) throws InterruptedException {
