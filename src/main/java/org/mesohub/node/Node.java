@@ -122,6 +122,7 @@ public final class Node {
   private @Nullable Upkeep upkeep;
   private @Nullable TileCache tiles;
   private @Nullable Preparer preparer;
+  private @Nullable StationPreparation stationPreparation;
   private @Nullable Scrub scrub;
   private @Nullable DamageMonitor damage;
   private @Nullable StationMonitor monitor;
@@ -449,7 +450,8 @@ public final class Node {
             () -> engine.retrieval.running() > 0);
     var created = new Preparer(engine.catalogue::rows, engine.pins, activity, System::nanoTime);
     created.add(started(tiles).preparation());
-    created.add(new StationPreparation(engine.directory, engine.chunks, System::nanoTime));
+    stationPreparation = new StationPreparation(engine.directory, engine.chunks, System::nanoTime);
+    created.add(stationPreparation);
     return created;
   }
 
@@ -662,6 +664,7 @@ public final class Node {
             machine::state,
             () -> (cluster == null || cluster.leadership().isSelf()) && !started(ingest).isBusy(),
             () -> started(preparer).pending() == 0,
+            () -> started(stationPreparation).isAffordable(machine.state()),
             () -> reads.get(ReadProfile.Count.PREPARED) + reads.get(ReadProfile.Count.READS),
             port.federation()::isAlone,
             port::open);

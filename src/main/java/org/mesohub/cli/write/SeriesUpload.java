@@ -2,7 +2,6 @@ package org.mesohub.cli.write;
 
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
-import io.vertx.grpc.common.ServiceMethod;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,13 +25,6 @@ import org.mesohub.proto.v1.PutResponse;
 
 /** One {@code PutFiles} call, which sends files without waiting for their responses. Blocks. */
 final class SeriesUpload {
-  private static final ServiceMethod<PutResponse, PutRequest> METHOD =
-      ServiceMethod.client(
-          ObservationServiceGrpcClient.Put.serviceName(),
-          "PutFiles",
-          ObservationServiceGrpcClient.Put.encoder(),
-          ObservationServiceGrpcClient.Put.decoder());
-
   /** A file of the series. */
   interface Input {
     Path path();
@@ -86,7 +78,9 @@ final class SeriesUpload {
 
   private boolean run() throws IOException {
     GrpcClientRequest<PutRequest, PutResponse> request =
-        client.await(client.<PutRequest, PutResponse>open(METHOD), client.silenceMax());
+        client.await(
+            client.<PutRequest, PutResponse>open(ObservationServiceGrpcClient.PutFiles),
+            client.silenceMax());
     request.response().onComplete(this::listen, failure -> end(false));
     try (var stream = new RequestStream<>(client, request, ended, PutUpload.PIECES_IN_FLIGHT_MAX)) {
       for (Input file : files) {

@@ -99,7 +99,8 @@ public final class ReadWarmup implements AutoCloseable {
       awaitIdle(
           () ->
               rowsSeen >= settings.rowsMin
-                  && (host.state.get().stationPages().isEmpty() || host.mayListStations.getAsBoolean()));
+                  && (host.state.get().stationPages().isEmpty()
+                      || host.mayListStations.getAsBoolean()));
       String token = UUID.randomUUID().toString();
       Port port = await(host.open.apply(token));
       var client = new WarmupClient(host.vertx, port.number, token, host.alone, settings.timeout);
