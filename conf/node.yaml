@@ -140,7 +140,7 @@ cache:
   memory: 64 MiB
   # Largest cached response, at least 1 MiB. Responses above 900 KB are cached on their second request.
   answerMax: 64 MiB
-  # Disk space for station-major tiles, which speed up queries over many days; at most a quarter of the free space. 0 B disables them.
+  # Disk space for station-major tiles, which speed up queries over many days; at most a quarter of the space left. 0 B disables them.
   tiles: 16 GiB
 
 compaction:
