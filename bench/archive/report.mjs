@@ -109,7 +109,7 @@ const generated = outcomes.filter(({ query }) => query.generated);
 
 /**
  * @param {string} title
- * @param {typeof outcomes} shown
+ * @param {{row: string[]}[]} shown
  */
 function printTimes(title, shown) {
   printHeading(`${title}: first / warm, ms`, ...systems.map((system) => system.title), "first ÷ DuckDB", "warm ÷ the faster peer", "responses");

@@ -36,6 +36,7 @@ class BuildersTest {
           Map.entry(HostPort.class, new HostPort("127.0.0.1", 7)),
           Map.entry(PublicTls.class, new PublicTls(Path.of("certificate"), Path.of("key"))),
           Map.entry(PutOptions.Token.class, new PutOptions.Token("client", 7)),
+          Map.entry(PutOptions.Series.class, new PutOptions.Series()),
           Map.entry(VersionRead.class, VersionRead.UNFILTERED),
           Map.entry(RuleMode.class, RuleMode.RAW));
 

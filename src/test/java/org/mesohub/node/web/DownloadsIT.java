@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -40,6 +41,10 @@ class DownloadsIT {
     clusters.close();
   }
 
+  private static HttpHeaders untimed(Reply reply) {
+    return HttpHeaders.of(reply.headers().map(), (name, value) -> !name.equals("server-timing"));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {TABLE + "parquet" + ONE, TABLE + "nc" + ONE, TABLE + "arrow" + ONE, PLOT})
   void aBinaryFileHasALengthAndRanges(String path) {
@@ -47,7 +52,7 @@ class DownloadsIT {
     int length = whole.bytes().length;
     String tag = whole.header("etag");
     assertThat(whole.header("content-length")).isEqualTo("" + length);
-    assertThat(http.head(path).headers()).isEqualTo(whole.headers());
+    assertThat(untimed(http.head(path))).isEqualTo(untimed(whole));
     Reply part = http.get(path, "range", "bytes=3-99", "if-range", tag).expect(206);
     assertThat(part.bytes()).isEqualTo(Arrays.copyOfRange(whole.bytes(), 3, 100));
     assertThat(part.header("content-range")).isEqualTo("bytes 3-99/" + length);
