@@ -29,7 +29,7 @@ public sealed interface ScanHint {
   }
 
   /** This hint without its {@link Filtered#tests}. */
-  @Internal
+  @Internal(shared = true)
   default ScanHint unfiltered() {
     return this instanceof Filtered filtered ? filtered.rows() : this;
   }
