@@ -69,7 +69,7 @@ list_files() {
   if [ "$data" = inmet ]; then
     find -L "${folder:-$work/files}" -type f -iname '*.csv' -printf '%f\t%p\0' | LC_ALL=C sort -z | cut -z -f2
   else
-    find "$work/files" -type f -print0 | sort -z
+    find -L "$work/files" -type f -print0 | sort -z
   fi
 }
 
