@@ -10,11 +10,13 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
+import io.vertx.grpc.client.GrpcClientOptions;
 import io.vertx.grpc.common.ServiceMethod;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.mesohub.grpc.BatchCodec;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
@@ -40,7 +42,9 @@ final class WarmupClient {
   WarmupClient(Vertx vertx, int port, String token, BooleanSupplier alone, Duration timeout) {
     this.timeoutMillis = timeout.toMillis();
     this.http = vertx.createHttpClient();
-    this.grpc = GrpcClient.client(vertx);
+    this.grpc =
+        GrpcClient.client(
+            vertx, new GrpcClientOptions().setMaxMessageSize(BatchCodec.MESSAGE_BYTES_MAX));
     this.node = SocketAddress.inetSocketAddress(port, "127.0.0.1");
     this.token = token;
     this.alone = alone;
@@ -91,6 +95,8 @@ final class WarmupClient {
               addHeaders(request.headers(), round);
               return request
                   .send()
+                  // The future reports a failure; without a handler, Vert.x logs it as an error.
+                  .map(response -> response.exceptionHandler(failure -> {}))
                   .compose(
                       response ->
                           response.statusCode() == 200 || response.statusCode() == 404
