@@ -145,7 +145,10 @@ public final class ReadWarmup implements AutoCloseable {
             await(client.send(requests, template, round));
           } catch (ExecutionException e) {
             LOG.debug("warm-up request failed request={} cause={}", template, e.getMessage());
-            failed.add(template);
+            // Later rounds have other variables, and a refusal of one says nothing of the next.
+            if (round == 1 || System.nanoTime() - begin >= settings.timeout.toNanos()) {
+              failed.add(template);
+            }
           }
           leftNanos -= System.nanoTime() - begin;
         }
