@@ -124,7 +124,9 @@ public final class ReadWarmup implements AutoCloseable {
     var rows = new TreeMap<Day, Long>();
     host.state.get().days().forEach((day, entry) -> rows.put(day, entry.rows()));
     var requests = new WarmupRequests(rows);
-    if (!requests.learn(await(client.json(requests.sampleRequest())))) {
+    // The first attempt runs in the interpreter, and may time out on a large store.
+    String sample = requests.sampleRequest();
+    if (!requests.learn(await(client.json(sample).recover(slow -> client.json(sample))))) {
       return WarmupRequests.TEMPLATES;
     }
     for (String template : WarmupRequests.TEMPLATES) { // loads classes while tiles are built
