@@ -41,6 +41,7 @@ final class DictionaryTable {
   final Map<String, Column> mesowestColumns = new HashMap<>();
   final List<Column> mesowest;
   private final Map<String, Map<String, Named>> bySource = new LinkedHashMap<>();
+  private final Map<String, Named> byLowerCase = new HashMap<>();
   private final Map<String, ValueRange> ranges = new HashMap<>();
   private final Map<String, String[]> systemUnits = new HashMap<>();
   final Map<String, String> usualLevels = new HashMap<>();
@@ -53,6 +54,9 @@ final class DictionaryTable {
       if (!line.isBlank() && !line.startsWith("#")) {
         add(line.split("\t", -1));
       }
+    }
+    for (Map<String, Named> names : bySource.values()) {
+      names.forEach((name, named) -> byLowerCase.putIfAbsent(name.toLowerCase(Locale.ROOT), named));
     }
     names(MESOWEST)
         .forEach(
@@ -107,15 +111,7 @@ final class DictionaryTable {
         return Optional.of(found);
       }
     }
-    String folded = name.toLowerCase(Locale.ROOT);
-    for (Map<String, Named> names : bySource.values()) {
-      for (Map.Entry<String, Named> entry : names.entrySet()) {
-        if (entry.getKey().toLowerCase(Locale.ROOT).equals(folded)) {
-          return Optional.of(entry.getValue());
-        }
-      }
-    }
-    return Optional.empty();
+    return Optional.ofNullable(byLowerCase.get(name.toLowerCase(Locale.ROOT)));
   }
 
   Optional<Named> namedBy(String source, String name) {

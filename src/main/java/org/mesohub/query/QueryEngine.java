@@ -634,7 +634,7 @@ public final class QueryEngine {
       Function<KeyScope, QueryPlan> plans =
           part -> !backwards && part.equals(keys.scope()) ? plan : planner.plan(at, part);
       var search =
-          new LatestSearch(
+          new LatestKeySearch(
               at,
               keys.scope(),
               predicate.isTrue()
@@ -650,13 +650,14 @@ public final class QueryEngine {
     return found;
   }
 
-  private static LatestSearch.Scan lastRows(ScanContext keys, Function<KeyScope, QueryPlan> plans) {
+  private static LatestKeySearch.Scan lastRows(
+      ScanContext keys, Function<KeyScope, QueryPlan> plans) {
     var scan = new LatestKeyScan(keys);
     return part -> scan.find(plans.apply(part));
   }
 
   /** Reads tiles for the long parts that a search reaches when a match is rare. */
-  private LatestSearch.Scan lastMatches(
+  private LatestKeySearch.Scan lastMatches(
       CatalogueState at,
       long commit,
       Selection selection,

@@ -22,10 +22,10 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.statistics.series.PeriodResult;
+import org.mesohub.statistics.series.PeriodStore;
 import org.mesohub.statistics.series.Series;
 import org.mesohub.statistics.series.SeriesInput;
 import org.mesohub.statistics.series.SharedWorkspace;
-import org.mesohub.statistics.series.SummaryStore;
 import org.mesohub.statistics.time.Periods;
 import org.mesohub.statistics.time.ZoneChoice;
 
@@ -38,7 +38,7 @@ final class Partition {
 
   private final StatisticsRequest request;
   private final SharedWorkspace workspace;
-  private final SummaryStore store;
+  private final PeriodStore store;
   private final List<SeriesInput> inputs;
   private final RemovedValues removed;
   private final AdjustedPeriods adjusted;
@@ -66,7 +66,7 @@ final class Partition {
     this.request = request;
     this.facts = facts;
     this.workspace = workspace;
-    this.store = new SummaryStore(workspace);
+    this.store = new PeriodStore(workspace);
     var byName = new LinkedHashMap<List<String>, SeriesInput>();
     for (Subject subject : request.subjects()) {
       Stream.concat(Stream.of(subject), subject.namesake().stream())

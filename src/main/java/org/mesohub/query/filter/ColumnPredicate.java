@@ -24,6 +24,11 @@ sealed interface ColumnPredicate {
   /** Sets {@code hit} where a value is present and satisfies. */
   void mark(ColumnVector cells, int rows, boolean[] hit);
 
+  /** Whether trailing zeros of a decimal make no difference. */
+  default boolean ignoresDigits() {
+    return false;
+  }
+
   /** A test in a unit that compares traces as results show them in that unit. */
   static ColumnPredicate withTraces(Converted test, String unit) {
     Trace stored = Trace.of(test.column());
@@ -59,6 +64,11 @@ sealed interface ColumnPredicate {
   /** Decimals against decimals of the same unit, exactly. */
   record Exact(Column column, Comparison comparison) implements ColumnPredicate {
     @Override
+    public boolean ignoresDigits() {
+      return true;
+    }
+
+    @Override
     public boolean mayMatch(double min, double max) {
       return comparison.mayMatch(min, max);
     }
@@ -75,7 +85,9 @@ sealed interface ColumnPredicate {
           int s = states[row];
           if (s >= 0) {
             long u = unscaled[row];
-            hit[row] |= u >= from[s] && u <= to[s];
+            if (u >= from[s] && u <= to[s]) {
+              hit[row] = true;
+            }
           }
         }
         return;
@@ -195,6 +207,11 @@ sealed interface ColumnPredicate {
    * the value.
    */
   record Substitute(ColumnPredicate test, List<Column> preferred) implements ColumnPredicate {
+    @Override
+    public boolean ignoresDigits() {
+      return test.ignoresDigits();
+    }
+
     @Override
     public Column column() {
       return test.column();

@@ -23,6 +23,7 @@ import org.mesohub.query.VersionRead;
 import org.mesohub.query.result.ColumnarRows;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.Review;
+import org.mesohub.query.result.SelectionVector;
 import org.mesohub.query.result.ValueChecks;
 import org.mesohub.station.Renames;
 
@@ -198,7 +199,11 @@ public record RowPredicate(
     for (List<ColumnPredicate> tests : clauses) {
       Arrays.fill(hit, false);
       for (ColumnPredicate test : tests) {
-        ColumnVector vector = checked(cells, coverage, test.column(), rows);
+        // Conversions and adjustments round by the digits of a value; nothing else depends on them.
+        ColumnVector vector =
+            test.ignoresDigits() && coverage.isEmpty()
+                ? checked(cells.numbers(test.column()), cells, coverage, rows)
+                : checked(cells.column(test.column()), cells, coverage, rows);
         if (vector == null) {
           continue;
         }
@@ -208,9 +213,7 @@ public record RowPredicate(
           test.mark(vector, rows, hit);
         }
       }
-      for (int row = 0; row < rows; row++) {
-        keep[row] &= hit[row];
-      }
+      SelectionVector.intersect(keep, hit, rows);
     }
   }
 
@@ -238,7 +241,7 @@ public record RowPredicate(
     int[] left = IntStream.range(0, rows).filter(row -> own[row] && !hit[row]).toArray();
     for (int i = 0; i < test.preferred().size() && left.length > 0; i++) {
       Column column = test.preferred().get(i);
-      ColumnVector preferred = checked(cells, coverage, column, rows);
+      ColumnVector preferred = checked(cells.column(column), cells, coverage, rows);
       if (preferred != null) {
         byte[] states = preferred.states();
         left =
@@ -253,8 +256,7 @@ public record RowPredicate(
   }
 
   private @Nullable ColumnVector checked(
-      ColumnarRows cells, Coverage coverage, Column column, int rows) {
-    ColumnVector vector = cells.column(column);
+      @Nullable ColumnVector vector, ColumnarRows cells, Coverage coverage, int rows) {
     return vector == null || review.isIdentity()
         ? vector
         : ValueChecks.reviewed(review, coverage, cells, vector, rows);

@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
  * rows.
  */
 public final class SelectionVector {
+  /** Stretches without a selected row are skipped by a vectorized comparison with this. */
+  private static final boolean[] NONE = new boolean[64];
+
   private SelectionVector() {}
 
   /** Positions where {@code keep} holds; null when it does everywhere. */
@@ -17,11 +20,26 @@ public final class SelectionVector {
     }
     var picks = new int[rows];
     int count = 0;
-    for (int row = 0; row < rows; row++) {
-      picks[count] = row;
-      count += keep[row] ? 1 : 0;
+    for (int from = 0; from < rows; from += NONE.length) {
+      int to = Math.min(rows, from + NONE.length);
+      int first = Arrays.mismatch(keep, from, to, NONE, 0, to - from);
+      for (int row = first < 0 ? to : from + first; row < to; row++) {
+        picks[count] = row;
+        count += keep[row] ? 1 : 0;
+      }
     }
     return count == rows ? null : Arrays.copyOf(picks, count);
+  }
+
+  /** Clears {@code keep} where {@code also} does not hold. */
+  public static void intersect(boolean[] keep, boolean[] also, int rows) {
+    if (rows > 0 && keep[0] && Arrays.equals(keep, 0, rows - 1, keep, 1, rows)) {
+      System.arraycopy(also, 0, keep, 0, rows);
+      return;
+    }
+    for (int row = 0; row < rows; row++) {
+      keep[row] &= also[row];
+    }
   }
 
   public static int[] gather(int[] values, int[] picks) {

@@ -116,7 +116,7 @@ final class AmountInput implements SeriesInput {
   }
 
   @Override
-  public @Nullable Series open(int from, int to, Supplier<Periods> periods, SummaryStore store) {
+  public @Nullable Series open(int from, int to, Supplier<Periods> periods, PeriodStore store) {
     return reports.unitOfFirst(from, to) == null
         ? null
         : new AmountSeries(this, periods.get(), store);

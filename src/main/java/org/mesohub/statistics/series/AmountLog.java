@@ -17,7 +17,7 @@ final class AmountLog implements Amounts {
   private static final TimeRange UNUSED = new TimeRange(0, 0);
 
   private final int kind;
-  private final SummaryStore.Log log;
+  private final PeriodStore.Log log;
 
   /** For each run: its start, the length of its amounts, and their number. */
   private final long[] runs = new long[3 * RUNS_MAX];
@@ -26,7 +26,7 @@ final class AmountLog implements Amounts {
   private int size;
   private long lastEnd;
 
-  AmountLog(int kind, SummaryStore.Log log) {
+  AmountLog(int kind, PeriodStore.Log log) {
     this.kind = kind;
     this.log = log;
   }

@@ -31,9 +31,9 @@ final class AmountSeries implements Series {
   private final AmountInput input;
   private final List<Column> kinds;
   private final Periods periods;
-  private final SummaryStore store;
+  private final PeriodStore store;
   private final @Nullable Channel[] channels;
-  private final SummaryStore.Log log;
+  private final PeriodStore.Log log;
 
   /** Null if there are several kinds. */
   private final @Nullable PeriodTotals direct;
@@ -94,7 +94,7 @@ final class AmountSeries implements Series {
     }
   }
 
-  AmountSeries(AmountInput input, Periods periods, SummaryStore store) {
+  AmountSeries(AmountInput input, Periods periods, PeriodStore store) {
     this.input = input;
     this.kinds = input.reports.kinds();
     this.periods = periods;

@@ -13,14 +13,14 @@ final class ReportMaxima {
 
   private final long interval;
   private final Periods periods;
-  private final SummaryStore.Log log;
+  private final PeriodStore.Log log;
   private TimeRange period = new TimeRange(0, Long.MIN_VALUE);
   private double max = Double.NaN;
   private long maxTime;
   private @Nullable Supplier<@Nullable Summary> finished;
   private @Nullable Summary ahead;
 
-  ReportMaxima(long intervalMicros, Periods periods, SummaryStore.Log log) {
+  ReportMaxima(long intervalMicros, Periods periods, PeriodStore.Log log) {
     this.interval = intervalMicros;
     this.periods = periods;
     this.log = log;

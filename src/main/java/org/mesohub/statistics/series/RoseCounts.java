@@ -138,6 +138,35 @@ final class RoseCounts {
     reports++;
   }
 
+  /**
+   * Adds reports while their directions are whole degrees, and skips calms without a branch. Adds
+   * none to a rose with speed classes.
+   *
+   * @return the first report that was not taken
+   */
+  int addWholeDegrees(double[] directions, double[] values, int from, int to) {
+    int[] group = whole.group;
+    int[] into = grouped;
+    int added = 0;
+    int i = from;
+    for (int end = classes > 1 ? from : to; i < end; i++) {
+      int degree = (int) directions[i];
+      if (degree != directions[i] || degree < 0 || degree >= group.length) {
+        break;
+      }
+      long magnitude = Double.doubleToRawLongBits(values[i]) & Long.MAX_VALUE;
+      int moving = (int) (-magnitude >>> (Long.SIZE - 1));
+      into[group[degree]] += moving;
+      added += moving;
+    }
+    reports += added;
+    return i;
+  }
+
+  long reports() {
+    return reports;
+  }
+
   private void add(int[] slots, int speedClass, int count) {
     for (int slot : slots) {
       counts[slot * classes + speedClass] += count;

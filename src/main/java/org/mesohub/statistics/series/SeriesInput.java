@@ -46,5 +46,5 @@ public interface SeriesInput {
   }
 
   /** Starts the series of a station; null if these rows of it have no value. */
-  @Nullable Series open(int from, int to, Supplier<Periods> periods, SummaryStore store);
+  @Nullable Series open(int from, int to, Supplier<Periods> periods, PeriodStore store);
 }

@@ -164,7 +164,7 @@ final class ValueInput implements SeriesInput {
   }
 
   @Override
-  public @Nullable Series open(int from, int to, Supplier<Periods> periods, SummaryStore store) {
+  public @Nullable Series open(int from, int to, Supplier<Periods> periods, PeriodStore store) {
     String stored = cells.unitOfFirst(from, to);
     if (stored == null && subject.kind() == Subject.Kind.DIRECTION && hasCalm(from, to)) {
       stored = cells.column().unit();

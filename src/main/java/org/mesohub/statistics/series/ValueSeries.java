@@ -32,7 +32,7 @@ final class ValueSeries implements Series {
   private final String unit;
   private final Units.Conversion conversion;
   private final Periods periods;
-  private final SummaryStore.Log log;
+  private final PeriodStore.Log log;
 
   /** From the time of a row back to the instant that decides its period. */
   private final long shift;
@@ -64,7 +64,7 @@ final class ValueSeries implements Series {
    * @param dated whether each value is that of a whole date
    */
   ValueSeries(
-      ValueInput input, String storedUnit, Periods periods, SummaryStore.Log log, boolean dated) {
+      ValueInput input, String storedUnit, Periods periods, PeriodStore.Log log, boolean dated) {
     StatisticsRequest request = input.request;
     Column column = input.cells.column();
     long interval = column.intervalSeconds() * Micros.SECOND;

@@ -35,7 +35,18 @@ final class WindVectors {
   /** Speeds, whose companions are directions. */
   void add(Samples speeds, Units.Conversion conversion) {
     for (int i = speeds.from; i < speeds.to; i++) {
-      add(speeds.companions[i], conversion.apply(speeds.values[i]));
+      if (rose != null && !needsSums) {
+        long before = rose.reports();
+        int end = rose.addWholeDegrees(speeds.companions, speeds.values, i, speeds.to);
+        long moving = rose.reports() - before;
+        directions += moving;
+        calms += end - i - moving;
+        vectors += end - i - moving;
+        i = end;
+      }
+      if (i < speeds.to) {
+        add(speeds.companions[i], conversion.apply(speeds.values[i]));
+      }
     }
   }
 

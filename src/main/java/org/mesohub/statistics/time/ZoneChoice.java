@@ -23,6 +23,9 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
 
   /** Parses {@code station}, {@code solar} and a zone, or several in this order. */
   public static ZoneChoice parse(String text) {
+    if (text.equals("UTC")) {
+      return UTC;
+    }
     var parts = new ArrayDeque<>(List.of(text.strip().split(" *, *", -1)));
     boolean listed = "station".equals(parts.peek()) && parts.remove("station");
     boolean solar = "solar".equals(parts.peek()) && parts.remove("solar");

@@ -11,6 +11,7 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
@@ -18,6 +19,7 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.GaugeRules;
+import org.mesohub.query.ScanHint;
 import org.mesohub.segment.Origin;
 import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.precipitation.Amounts;
@@ -125,6 +127,16 @@ final class Inputs {
       variables.add(Day.TABLE_DATE.variable());
     }
     return variables;
+  }
+
+  /** For rows that are held by station. Only extremes of a day or more are inputs. */
+  static ScanHint hint(MesonetRequest request) {
+    List<String> asked = List.copyOf(request.wanted().asked());
+    return request.product().inputs() == Kind.SPEEDS
+            && !asked.isEmpty()
+            && asked.stream().noneMatch(IntervalExtremes::includes)
+        ? ScanHint.Order.STATIONS_WITHOUT_SHORT_EXTREMES
+        : ScanHint.BY_STATION;
   }
 
   /** Totals and statistics keep the rows of a daily table on their dates. */

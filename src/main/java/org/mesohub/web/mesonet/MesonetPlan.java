@@ -172,7 +172,7 @@ public final class MesonetPlan {
     Query query = request.query(of(request, stations));
     boolean isHeld = !request.isAnyAge() && !isOneDay(request.readRange()) && !query.history();
     return new Step(
-        isHeld ? query.hinting(ScanHint.BY_STATION) : query, request.isAnyAge(), completes);
+        isHeld ? query.hinting(Inputs.hint(request)) : query, request.isAnyAge(), completes);
   }
 
   private static List<Step> steps(MesonetRequest request, Group group, List<Sensor.Wanted> each) {

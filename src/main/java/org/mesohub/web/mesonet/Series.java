@@ -146,7 +146,7 @@ final class Series {
   ColumnVector.Decimals vector(int sensor, int checks) {
     byte[] passed = Arrays.copyOf(states[sensor], rows);
     long[] digits = Arrays.copyOf(unscaled[sensor], rows);
-    for (int row = 0; row < rows; row++) {
+    for (int row = 0; failures[sensor] != null && row < rows; row++) {
       if ((failures(sensor, row) & checks) != 0) {
         passed[row] = CellState.MISSING;
         digits[row] = 0;
@@ -258,6 +258,9 @@ final class Series {
   }
 
   private void move(int from, int to) {
+    if (from == to) {
+      return;
+    }
     time[to] = time[from];
     sources.set(to, sources.get(from));
     for (int i = 0; i < states.length; i++) {
@@ -367,11 +370,16 @@ final class Series {
 
   /** The distinct intervals of some of a sensor's values. */
   int[] intervalsSeconds(int sensor, IntPredicate counts) {
-    IntStream some = IntStream.range(0, rows).filter(counts);
-    return (intervals[sensor] == null ? some.limit(1) : some)
-        .map(row -> intervalSeconds(sensor, row))
-        .distinct()
-        .toArray();
+    int[] distinct = {};
+    for (int row = 0, last = -1; row < rows; row++) {
+      int seconds = intervalSeconds(sensor, row);
+      if (seconds != last && counts.test(row)) {
+        last = seconds;
+        distinct =
+            IntStream.concat(IntStream.of(distinct), IntStream.of(seconds)).distinct().toArray();
+      }
+    }
+    return distinct;
   }
 
   /** The interval over which a value was measured; 0 for an instant. */

@@ -22,7 +22,7 @@ import org.mesohub.segment.Manifest;
 import org.mesohub.segment.RowKey;
 
 /** Searches for latest rows that plan days backwards. */
-class LatestSearchTest {
+class LatestKeySearchTest {
   private static StationSelector selector(StationKey station) {
     return new StationSelector(station.network(), station.station());
   }

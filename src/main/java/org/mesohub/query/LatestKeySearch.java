@@ -21,7 +21,7 @@ import org.mesohub.query.plan.KeyScope;
  * @param isPlain whether every row matches
  * @param stations the summaries of at least the scope's stations; null if they are not at hand
  */
-record LatestSearch(
+record LatestKeySearch(
     CatalogueState at,
     KeyScope scope,
     Scan scan,

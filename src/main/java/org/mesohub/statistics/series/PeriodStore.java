@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The finished periods of all series, in one buffer each. When these are full they are appended to
  * a file, each with a link to its predecessor, so the heap holds one link per series.
  */
-public final class SummaryStore {
+public final class PeriodStore {
   private static final int LINK_BYTES = Long.BYTES + Integer.BYTES;
   private static final int WRITE_BYTES = 256 << 10;
 
@@ -24,7 +24,7 @@ public final class SummaryStore {
     static final Extent NONE = new Extent(0, 0);
   }
 
-  public SummaryStore(SharedWorkspace workspace) {
+  public PeriodStore(SharedWorkspace workspace) {
     this.workspace = workspace;
   }
 
