@@ -110,6 +110,7 @@ class ArchitectureTest {
           "query.aggregate",
           "query.derived",
           "query.grid",
+          "statistics.index",
           "statistics.precipitation",
           "web.statistics",
           "recovery.offline",

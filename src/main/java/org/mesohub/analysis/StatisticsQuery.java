@@ -18,15 +18,21 @@ import org.mesohub.api.Reach;
 import org.mesohub.api.SplitRead;
 import org.mesohub.api.StatisticsPart;
 import org.mesohub.api.StatisticsTask;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Query;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.statistics.OverStations;
+import org.mesohub.statistics.Stage;
+import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workspace;
+import org.mesohub.statistics.index.IndexColumn;
+import org.mesohub.statistics.index.IndexRequest;
 
 /**
  * A client's request for statistics. Where each network is at one cluster, the clusters compute
@@ -38,9 +44,26 @@ public final class StatisticsQuery {
   private final Query rows;
   private final @Nullable Split split;
 
+  private final @Nullable Staged staged;
+
   private record Split(SplitRead read, StatisticsTask task) {}
 
-  private StatisticsQuery(StatisticsPlan plan, Query rows, @Nullable Split split) {
+  /**
+   * What is made of the statistics.
+   *
+   * @param variant everything beside them that this depends on
+   * @param listPeers the outcomes of the clusters that were asked for its stations
+   */
+  private record Staged(
+      Supplier<Stage> stage,
+      List<Statistic> columns,
+      List<IndexColumn> indices,
+      String variant,
+      List<PeerOutcome> listPeers) {}
+
+  private StatisticsQuery(
+      StatisticsPlan plan, Query rows, @Nullable Split split, @Nullable Staged staged) {
+    this.staged = staged;
     this.plan = plan;
     this.rows = rows;
     this.split = split;
@@ -49,12 +72,75 @@ public final class StatisticsQuery {
   /** Resolves the names of the variables, which changes {@code options}. */
   public static Future<StatisticsQuery> of(
       NodeApi node, StatisticsOptions options, long nowMicros) {
+    if (!options.indices.isEmpty()) {
+      return Future.succeededFuture()
+          .compose(start -> indices(node, new IndexRequest(options, nowMicros), nowMicros));
+    }
+    if (!OverStations.isRequested(options.by)) {
+      return plain(node, options, nowMicros);
+    }
+    // Stations can be pooled only in one unit.
+    options.units = options.units.isEmpty() ? "metric" : options.units;
+    return plain(node, options, nowMicros)
+        .map(
+            query -> {
+              Supplier<OverStations> stage = () -> new OverStations(query.request(), options.by);
+              return query.with(
+                  new Staged(stage::get, stage.get().columns(), List.of(), options.by, List.of()));
+            });
+  }
+
+  private static Future<StatisticsQuery> plain(
+      NodeApi node, StatisticsOptions options, long nowMicros) {
     return StatisticsPlan.of(node, options, nowMicros)
         .compose(
             plan ->
                 plan.resolve(plan.request().selection())
                     .compose(
-                        rows -> new StatisticsQuery(plan, rows, null).split(options, nowMicros)));
+                        rows ->
+                            new StatisticsQuery(plan, rows, null, null).split(options, nowMicros)));
+  }
+
+  private static Future<StatisticsQuery> indices(
+      NodeApi node, IndexRequest request, long nowMicros) {
+    StatisticsOptions daily = request.statistics();
+    return SelectedStations.of(node, daily.selection, daily.asOfCommit)
+        .compose(
+            listed -> {
+              List<IndexRequest.Site> sites =
+                  listed.items().stream()
+                      .filter(one -> one.info().rows() > 0)
+                      .map(StatisticsQuery::site)
+                      .toList();
+              if (listed.peers().stream().noneMatch(PeerOutcome::isIncomplete)) {
+                request.check(sites);
+              }
+              String variant =
+                  DependentRead.hash(
+                      Stream.concat(
+                          Stream.of(request.cacheKey()),
+                          sites.stream().map(one -> List.of(one.key(), one.timeline()))));
+              var staged =
+                  new Staged(
+                      () -> request.stage(sites),
+                      request.statisticColumns(),
+                      request.columns(),
+                      variant,
+                      listed.peers());
+              return plain(node, daily, nowMicros).map(query -> query.with(staged));
+            });
+  }
+
+  private static IndexRequest.Site site(SelectedStations.Entry entry) {
+    NodeApi.StationInfo info = entry.info();
+    var rows = new TimeRange(info.firstMicros(), info.lastMicros() + 1);
+    return new IndexRequest.Site(info.key(), entry.timeline(), rows, info.variables());
+  }
+
+  /** Only a read of the rows reports that the list of stations was incomplete. */
+  private StatisticsQuery with(Staged made) {
+    boolean isComplete = made.listPeers.stream().noneMatch(PeerOutcome::isIncomplete);
+    return new StatisticsQuery(plan, rows, isComplete ? split : null, made);
   }
 
   private Future<StatisticsQuery> split(StatisticsOptions options, long nowMicros) {
@@ -66,7 +152,9 @@ public final class StatisticsQuery {
                 read.isEmpty()
                     ? Future.succeededFuture(this)
                     : task(options, nowMicros)
-                        .map(task -> new StatisticsQuery(plan, rows, new Split(read.get(), task))))
+                        .map(
+                            task ->
+                                new StatisticsQuery(plan, rows, new Split(read.get(), task), null)))
         // The read of the rows reports a failure.
         .otherwise(this);
   }
@@ -83,12 +171,30 @@ public final class StatisticsQuery {
         .map(stations -> new StatisticsTask(options, nowMicros, untilNow, hash, stations));
   }
 
+  /** Of indices, the request for their daily statistics. */
   public StatisticsRequest request() {
     return plan.request();
   }
 
+  /** The columns of the result's values. */
+  public List<Statistic> columns() {
+    return staged == null ? request().columns() : staged.columns;
+  }
+
+  /** Empty unless the result has indices. */
+  public List<IndexColumn> indexColumns() {
+    return staged == null ? List.of() : staged.indices;
+  }
+
   /** The read of all rows, for {@link #open}. Its name is that of the statistics. */
   public Future<PreparedRead> prepare() {
+    Staged made = staged;
+    return made == null
+        ? prepareRows()
+        : prepareRows().map(read -> new DependentRead(read, made.variant, made.listPeers, null));
+  }
+
+  private Future<PreparedRead> prepareRows() {
     if (split == null) {
       return plan.prepare(rows);
     }
@@ -114,7 +220,8 @@ public final class StatisticsQuery {
         split == null
             ? null
             : new MergedStatistics(
-                vertx, plan.node().reaching(Reach.LOCAL), split.read, split.task, workspaces));
+                vertx, plan.node().reaching(Reach.LOCAL), split.read, split.task, workspaces),
+        staged == null ? null : new StagedRows(vertx, staged.stage.get(), workspaces.get()));
   }
 
   /**
@@ -153,19 +260,26 @@ public final class StatisticsQuery {
   public final class Result {
     private final StatisticsStream fromRows;
     private final @Nullable MergedStatistics merged;
+    private final @Nullable StagedRows stage;
 
     /** Completes with the summary of {@link #merged}, or with null to aggregate rows. */
     private @Nullable Future<@Nullable StatisticsPart> begun;
 
     private volatile boolean closed;
 
-    private Result(StatisticsStream fromRows, @Nullable MergedStatistics merged) {
+    private Result(
+        StatisticsStream fromRows, @Nullable MergedStatistics merged, @Nullable StagedRows stage) {
+      this.stage = stage;
       this.fromRows = fromRows;
       this.merged = merged;
     }
 
     /** Encodes the next rows on a worker; at the end there are none. */
     public <T> Future<T> next(Function<List<StatisticsRow>, T> encode) {
+      return stage == null ? nextStatistics(encode) : stage.next(this::nextStatistics, encode);
+    }
+
+    private <T> Future<T> nextStatistics(Function<List<StatisticsRow>, T> encode) {
       MergedStatistics parts = merged;
       if (parts == null) {
         return fromRows.next(encode);
@@ -214,6 +328,9 @@ public final class StatisticsQuery {
     public void close() {
       closed = true;
       fromRows.close();
+      if (stage != null) {
+        stage.close();
+      }
       if (merged != null) {
         merged.close();
       }

@@ -39,6 +39,7 @@ import org.mesohub.cli.read.StationsCommand;
 import org.mesohub.cli.station.AdjustCommand;
 import org.mesohub.cli.station.FlagCommand;
 import org.mesohub.cli.station.StationCommand;
+import org.mesohub.cli.statistics.IndicesCommand;
 import org.mesohub.cli.statistics.StatsCommand;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
@@ -64,7 +65,7 @@ public final class Cli {
 
   /** Commands whose time is mostly start-up, and which connect through {@code connect} alone. */
   private static final Set<String> SHORT_READS =
-      Set.of("get", "latest", "stats", "status", "days", "stations");
+      Set.of("get", "latest", "stats", "indices", "status", "days", "stations");
 
   private Cli() {}
 
@@ -80,6 +81,7 @@ public final class Cli {
     commands.put("revert", RevertCommand::new);
     commands.put("latest", LatestCommand::new);
     commands.put("stats", StatsCommand::new);
+    commands.put("indices", IndicesCommand::new);
     commands.put("stations", StationsCommand::new);
     commands.put("overview", OverviewCommand::new);
     commands.put("alerts", AlertsCommand::new);

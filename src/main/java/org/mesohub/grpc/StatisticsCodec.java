@@ -43,6 +43,13 @@ public final class StatisticsCodec {
     options.cap = request.getCap();
     options.sectors = request.getSectors();
     options.speeds = request.getSpeedsList();
+    options.by = request.getBy();
+    options.indices = request.getIndicesList();
+    options.basePeriod = request.getBasePeriod();
+    options.departure = request.getDeparture();
+    options.accumulate = request.getAccumulate();
+    options.maxMissing = request.getMaxMissing();
+    options.windHeight = request.getWindHeightM();
     return options;
   }
 

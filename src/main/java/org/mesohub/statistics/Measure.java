@@ -33,7 +33,9 @@ public enum Measure {
   /** Each value weighs as much as the time until the next. */
   TIME_WEIGHTED_MEAN,
   /** The length of the time whose amount {@link #MAX} is. */
-  MAX_HOURS;
+  MAX_HOURS,
+  /** The hours from 32 to 45 °F. */
+  CHILL_HOURS;
 
   /** Whether its values are microseconds since 1970. */
   public boolean isTime() {
@@ -77,6 +79,7 @@ public enum Measure {
       case SUM -> amount || kind == Subject.Kind.UNKNOWN;
       case TRACE, MAX_HOURS -> amount;
       case HDD, CDD, GDD -> extremes || kind == Subject.Kind.TEMPERATURE;
+      case CHILL_HOURS -> kind == Subject.Kind.TEMPERATURE;
       case VECTOR_DIRECTION, CALMS, ROSE -> direction || kind == Subject.Kind.WIND_SPEED;
       case VECTOR_SPEED -> kind == Subject.Kind.WIND_SPEED;
     };

@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.series.Digits;
-import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Periods;
 
 /** Averages each statistic of a recurring period over the years, and finds its records. */
@@ -27,7 +26,7 @@ final class Normals {
           new Statistic("record_max_time", Measure.MAX_TIME, 0),
           new Statistic("years", Measure.COUNT, 0));
 
-  private static final Comparator<String> LABEL_ORDER =
+  static final Comparator<String> LABEL_ORDER =
       Comparator.<String>comparingInt(Periods.SEASONS::indexOf)
           .thenComparing(Comparator.naturalOrder());
 
@@ -53,12 +52,6 @@ final class Normals {
     this.counts = new int[width];
   }
 
-  static boolean supports(Every every) {
-    return every.equals(Every.DAY)
-        || every.unit() == Every.Unit.SEASON
-        || (every.unit() == Every.Unit.MONTHS && 12 % every.count() == 0);
-  }
-
   static List<Statistic> inputs(List<Statistic> requested) {
     return Stream.concat(requested.stream(), EXTREMES.stream()).toList();
   }
@@ -74,7 +67,7 @@ final class Normals {
     var byLabel = new HashMap<String, Normals>();
     rows.forEachRemaining(
         row -> {
-          String label = row.period().length() > 4 ? row.period().substring(5) : "year";
+          String label = Periods.withoutYear(row.period());
           byLabel.computeIfAbsent(label, absent -> new Normals(row)).add(row, minCoverage);
         });
     return byLabel.entrySet().stream()

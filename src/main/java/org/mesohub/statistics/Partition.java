@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.statistics.series.DailyCycle;
 import org.mesohub.statistics.series.PeriodResult;
 import org.mesohub.statistics.series.PeriodStore;
 import org.mesohub.statistics.series.Series;
@@ -129,7 +130,10 @@ final class Partition {
       inputs.get(i).select(from, to);
       Series series = all[i];
       if (series == null) {
-        series = inputs.get(i).open(from, to, () -> periods(station), store);
+        series =
+            request.timing().isDailyCycle()
+                ? DailyCycle.open(inputs.get(i), from, to, () -> periods(station), store)
+                : inputs.get(i).open(from, to, () -> periods(station), store);
         all[i] = series;
       } else {
         stateBytes -= series.bytes();
@@ -248,7 +252,11 @@ final class Partition {
       PeriodResult one = results.get();
       return one != null && adjusted.has(station, input, one.period())
           ? new PeriodResult(
-              one.period(), one.values(), one.coverage(), AdjustedPeriods.marked(one.basis()))
+              one.period(),
+              one.values(),
+              one.coverage(),
+              AdjustedPeriods.marked(one.basis()),
+              one.label())
           : one;
     };
   }

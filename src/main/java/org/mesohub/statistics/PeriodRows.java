@@ -65,12 +65,12 @@ final class PeriodRows implements Iterator<StatisticsRow> {
     }
     PeriodResult result = ahead;
     if (result == null || (listsEmpty && time < result.period().fromMicros())) {
-      return row(periods.at(time), nothing, 0, "");
+      return row(periods.at(time), "", nothing, 0, "");
     }
     advance();
     double[] values =
         result.coverage() < minCoverage ? countOnly(result.values()) : result.values();
-    return row(result.period(), values, result.coverage(), result.basis());
+    return row(result.period(), result.label(), values, result.coverage(), result.basis());
   }
 
   private double[] countOnly(double[] values) {
@@ -79,11 +79,12 @@ final class PeriodRows implements Iterator<StatisticsRow> {
         .toArray();
   }
 
-  private StatisticsRow row(TimeRange period, double[] values, double coverage, String basis) {
+  private StatisticsRow row(
+      TimeRange period, String label, double[] values, double coverage, String basis) {
     time = period.toMicros();
     return new StatisticsRow(
         station,
-        periods.label(period),
+        label.isEmpty() ? periods.label(period) : label,
         periods.zone().getId(),
         period,
         variable,

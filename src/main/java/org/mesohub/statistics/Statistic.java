@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.mesohub.Internal;
 import org.mesohub.query.InvalidQueryException;
 
 /**
@@ -14,6 +15,11 @@ import org.mesohub.query.InvalidQueryException;
  * @param argument the percentage of a percentile, or the cell of a wind rose
  */
 public record Statistic(String name, Measure measure, double argument) {
+  /** The suffix of the column with the cap of degree days. */
+  @Internal public static final String CAP = "_cap";
+
+  static final String BASE = "_base";
+
   private static final Pattern PERCENTILE = Pattern.compile("p(100|[0-9]{1,2}(\\.[0-9]{1,4})?)");
   private static final Map<String, String> ALIASES =
       Map.of(
@@ -37,6 +43,18 @@ public record Statistic(String name, Measure measure, double argument) {
           "time_weighted_mean",
           "time_mean",
           "time_weighted_mean");
+
+  /** Whether it is the base or the cap of degree days, and not their number. */
+  @Internal
+  public boolean isParameter() {
+    return measure.isDegreeDays() && isExplanation(name);
+  }
+
+  /** Whether a column comes unasked, to explain another. */
+  @Internal(shared = true)
+  public static boolean isExplanation(String name) {
+    return name.endsWith(BASE) || name.endsWith(CAP) || name.equals(Measure.MAX_HOURS.word());
+  }
 
   static Statistic of(Measure measure) {
     return new Statistic(measure.word(), measure, 0);

@@ -52,4 +52,32 @@ public final class StatisticsOptions {
   /** Whether flags and adjustments are ignored. */
   @Internal(shared = true)
   public boolean raw;
+
+  /** {@code network} or {@code all} to aggregate over stations. */
+  @Internal(shared = true)
+  public String by = "";
+
+  /** With any, the result has these indices instead of statistics; the next options need them. */
+  @Internal(shared = true)
+  public List<String> indices = List.of();
+
+  /** The years of normals and percentiles, as in {@code 1991-2020}. */
+  @Internal(shared = true)
+  public String basePeriod = "";
+
+  /** Whether each index comes with its normal and the difference. */
+  @Internal(shared = true)
+  public boolean departure;
+
+  /** Whether each period counts from the start of the range or of its year. */
+  @Internal(shared = true)
+  public boolean accumulate;
+
+  /** The days that a month and a year may lack, as in {@code 3,15}. */
+  @Internal(shared = true)
+  public String maxMissing = "";
+
+  /** Metres; 0 for the recorded height. */
+  @Internal(shared = true)
+  public double windHeight;
 }

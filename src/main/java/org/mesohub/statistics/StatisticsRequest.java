@@ -79,6 +79,8 @@ public final class StatisticsRequest {
         OptionParser.subjects(options.variables, named, !options.selection.where().isEmpty());
     asOfCommit = options.asOfCommit;
     normals = options.normals;
+    base = Threshold.parse("base", options.base);
+    cap = Threshold.parse("cap", options.cap);
     statistics =
         explained(
             named.isEmpty() ? OptionParser.statistics(defaults(subjects, normals), rose) : named);
@@ -92,22 +94,40 @@ public final class StatisticsRequest {
         OptionParser.minCoverage(
             options.minCoverage,
             normals,
-            has(one -> one == Measure.SUM || one == Measure.DAYS || one.isDegreeDays()));
+            has(
+                one ->
+                    one == Measure.SUM
+                        || one == Measure.DAYS
+                        || one == Measure.CHILL_HOURS
+                        || one.isDegreeDays()));
     cadence = OptionParser.cadence(options.cadence);
     empty = options.empty;
-    base = Threshold.parse("base", options.base);
-    cap = Threshold.parse("cap", options.cap);
+    refuse(
+        !options.basePeriod.isEmpty()
+            || options.departure
+            || options.accumulate
+            || !options.maxMissing.isEmpty()
+            || options.windHeight != 0,
+        "base-period, departure, accumulate, max-missing and wind-height apply only to indices; leave them out");
     checkMeaning();
     checkCombination();
   }
 
-  /** The greatest amount comes with the time in which it fell. */
+  /** The greatest amount comes with the time in which it fell, and degree days with their base. */
   private List<Statistic> explained(List<Statistic> requested) {
-    return has(Subject.Kind.AMOUNT) && requested.contains(Statistic.of(Measure.MAX))
-        ? Stream.concat(requested.stream(), Stream.of(Statistic.of(Measure.MAX_HOURS)))
-            .distinct()
-            .toList()
-        : requested;
+    var all = new LinkedHashSet<>(requested);
+    if (has(Subject.Kind.AMOUNT) && requested.contains(Statistic.of(Measure.MAX))) {
+      all.add(Statistic.of(Measure.MAX_HOURS));
+    }
+    for (Statistic one : requested) {
+      if (one.measure().isDegreeDays()) {
+        all.add(new Statistic(one.name() + Statistic.BASE, one.measure(), 0));
+      }
+      if (one.measure() == Measure.GDD && cap != null) {
+        all.add(new Statistic(one.name() + Statistic.CAP, one.measure(), 0));
+      }
+    }
+    return List.copyOf(all);
   }
 
   private static List<String> defaults(List<Subject> subjects, boolean normals) {
@@ -148,7 +168,7 @@ public final class StatisticsRequest {
     Every every = timing.every();
     refuse(quality == Quality.MARK, "qc: statistics cannot mark values; use remove or keep");
     refuse(
-        normals && (timing.fromStart() || !Normals.supports(every)),
+        normals && (timing.fromStart() || !every.recursEachYear()),
         "normals: periods must recur each year; use every day, month, season or year");
     refuse(
         normals
@@ -158,6 +178,17 @@ public final class StatisticsRequest {
     refuse(
         normals && !selection.where().isEmpty(),
         "where: a normal would omit the years without a match; leave out normals, and average the result");
+    if (timing.isDailyCycle()) {
+      refuse(
+          empty
+              || has(
+                  one ->
+                      one.isDaily()
+                          || one == Measure.TIME_WEIGHTED_MEAN
+                          || one == Measure.CHILL_HOURS),
+          "every: hour-of-day has no empty periods, statistics of days or times between values; leave them out");
+      requireExtremes(has(Subject.Kind.AMOUNT) ? statistics : List.of(), "hour-of-day");
+    }
     refuse(normals && empty, "empty: does not apply to normals; their column years shows gaps");
     refuse(
         has(Measure::isDaily) && every.unit() == Every.Unit.SECONDS,
@@ -180,7 +211,25 @@ public final class StatisticsRequest {
         "speeds: needs the variable wind and the statistic rose");
   }
 
-  private static void refuse(boolean wrong, String message) {
+  /** The time of an extreme can be pooled only with the extreme. */
+  static void requireExtremes(List<Statistic> columns, String option) {
+    for (int i = 0; i < columns.size(); i++) {
+      refuse(
+          Pool.describesExtreme(columns.get(i).measure()) && Pool.extremeOf(columns, i) < 0,
+          "stat: with %s, %s needs its extreme; add min or max"
+              .formatted(option, columns.get(i).name()));
+    }
+  }
+
+  /** The share of a period that a mean or a sum needs, by an option {@code min-coverage}. */
+  @Internal
+  public static double coverageForNormals(String option, boolean sums) {
+    return OptionParser.minCoverage(option, true, sums);
+  }
+
+  /** Throws {@link InvalidQueryException} if a request is wrong. */
+  @Internal
+  public static void refuse(boolean wrong, String message) {
     if (wrong) {
       throw new InvalidQueryException(message);
     }

@@ -106,6 +106,18 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
     return variable.unit().equals("Cel") ? Kind.TEMPERATURE : Kind.NUMBER;
   }
 
+  /** Whether the values of a variable add up over time. */
+  @Internal
+  public static boolean isAmount(String id) {
+    return isPrecipitation(id) || OTHER_AMOUNTS.contains(id) || SUMMABLE.containsKey(id);
+  }
+
+  /** Whether a variable is one of the kinds of precipitation reports. */
+  @Internal
+  public static boolean isPrecipitation(String id) {
+    return Reports.VARIABLES.contains(id);
+  }
+
   /** This variable as totals, if it is an amount that is otherwise a plain number. */
   Optional<Subject> summed() {
     return SUMMABLE.containsKey(variable)

@@ -1,5 +1,6 @@
 package org.mesohub.statistics;
 
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,12 @@ import org.mesohub.query.InvalidQueryException;
 public record Threshold(double value, String unit) {
   private static final double BARE_MAX = 40;
   private static final Pattern FORM = Pattern.compile("(-?[0-9]{1,3}(?:\\.[0-9]+)?) *(.*)");
+
+  /** Throws {@link InvalidQueryException}. */
+  @Internal
+  public static Threshold of(String text) {
+    return Objects.requireNonNull(parse("index", text));
+  }
 
   /** Null for an empty text. Throws {@link InvalidQueryException}. */
   static @Nullable Threshold parse(String name, String text) {

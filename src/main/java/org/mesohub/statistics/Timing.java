@@ -3,6 +3,7 @@ package org.mesohub.statistics;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.time.Bound;
 import org.mesohub.statistics.time.Every;
@@ -15,9 +16,11 @@ import org.mesohub.statistics.time.ZoneChoice;
  *
  * @param fromStart whether periods count from {@code from}
  * @param zoneStated whether the request names a zone
+ * @param isDailyCycle whether the whole range is divided by the hour of the day
  * @param now where the future begins; Long.MAX_VALUE to measure every period whole
  */
-record Timing(
+@Internal
+public record Timing(
     Bound from,
     Bound to,
     TimeRange within,
@@ -26,10 +29,16 @@ record Timing(
     LocalTime dayStart,
     boolean fromStart,
     boolean zoneStated,
+    boolean isDailyCycle,
     long now) {
   private static final TimeRange NONE = new TimeRange(0, 0);
 
-  Periods in(ZoneId chosen) {
+  /** Throws {@link org.mesohub.query.InvalidQueryException}. */
+  public static Timing of(StatisticsOptions options, long nowMicros) {
+    return OptionParser.timing(options, nowMicros);
+  }
+
+  public Periods in(ZoneId chosen) {
     return in(chosen, false);
   }
 
@@ -47,7 +56,8 @@ record Timing(
   Timing measuredUntil(long nowMicros) {
     long step = (every.seconds() < 3_600 ? 1 : 15) * Micros.MINUTE;
     long rounded = nowMicros - Math.floorMod(nowMicros, step);
-    return new Timing(from, to, within, every, zone, dayStart, fromStart, zoneStated, rounded);
+    return new Timing(
+        from, to, within, every, zone, dayStart, fromStart, zoneStated, isDailyCycle, rounded);
   }
 
   /** Contains the rows of every period in progress; empty if no period can be. */
@@ -69,7 +79,7 @@ record Timing(
   }
 
   /** Contains the range of every station. */
-  TimeRange widest() {
+  public TimeRange widest() {
     ZoneId fixed = zone.fixed();
     return fixed == null || zone.dependsOnStation()
         ? range(ZoneOffset.MAX, ZoneOffset.MIN)

@@ -2,9 +2,6 @@ package org.mesohub.cli.statistics;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import org.mesohub.cli.option.SelectionOptions;
-import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StatsRequest;
 import picocli.CommandLine.Option;
 
@@ -15,24 +12,15 @@ final class StatsOptions {
       paramLabel = "NAME",
       split = ",",
       description =
-          "min, max, mean, count, sum, std, median, p90, min_time, max_time, first_time, last_time, mean_min, mean_max, days, hdd, cdd, gdd, trace, vector_speed, vector_direction, calms, rose (default: by variable).")
+          "min, max, mean, count, sum, std, median, p90, min_time, max_time, first_time, last_time, mean_min, mean_max, days, hdd, cdd, gdd, chill_hours, trace, vector_speed, vector_direction, calms, rose (default: by variable).")
   List<String> statistics = new ArrayList<>();
 
   @Option(
       names = "--every",
       paramLabel = "PERIOD",
       description =
-          "hour, day (the default), week, month, season, year, all, or a duration such as 10min or 5d.")
+          "hour, day (the default), week, month, season, year, all, hour-of-day, or a duration such as 10min or 5d.")
   String every = "";
-
-  @Option(
-      names = "--day-starts",
-      paramLabel = "HH:MM",
-      description = "Local time at which a day begins (default: 00:00).")
-  String dayStarts = "";
-
-  @Option(names = "--from-start", description = "Count periods from --from, as for water years.")
-  boolean fromStart;
 
   @Option(
       names = "--min-coverage",
@@ -40,12 +28,6 @@ final class StatsOptions {
       description =
           "Drop periods with less data, as in 0.8 (default: 0; with --normals 0.8, for sums 0.95).")
   String minCoverage = "";
-
-  @Option(
-      names = "--cadence",
-      paramLabel = "DURATION",
-      description = "Expected time between reports, for the coverage (default: detected).")
-  String cadence = "";
 
   @Option(names = "--empty", description = "Also list periods without values.")
   boolean empty;
@@ -81,36 +63,24 @@ final class StatsOptions {
       description = "Limits between the speed classes of the wind rose, in the unit of the result.")
   List<Double> speeds = new ArrayList<>();
 
-  /**
-   * @param rows the shared options but for the range
-   * @param keys the range, which the node resolves in each station's zone
-   */
-  StatsRequest request(QueryRequest rows, SelectionOptions keys) {
-    return StatsRequest.newBuilder()
-        .setSelection(rows.getSelection())
-        .addAllVariables(rows.getVariablesList())
-        .setUnits(rows.getUnits())
-        .setQuality(rows.getQuality())
-        .setDerive(rows.getDerive())
-        .setRaw(rows.getRaw())
-        .setMaxStalenessMs(rows.getMaxStalenessMs())
-        .setAsOfCommit(rows.getAsOfCommit())
-        .setScope(rows.getScope())
-        .setZone(keys.zone)
-        .setLocalFrom(Objects.requireNonNullElse(keys.from, ""))
-        .setLocalTo(Objects.requireNonNullElse(keys.to, ""))
+  @Option(
+      names = "--by",
+      paramLabel = "GROUP",
+      description =
+          "station (the default), or network or all to aggregate over stations, each with equal weight.")
+  String by = "";
+
+  StatsRequest.Builder addTo(StatsRequest.Builder request) {
+    return request
         .addAllStatistics(statistics)
         .setEvery(every)
-        .setDayStarts(dayStarts)
-        .setFromStart(fromStart)
         .setMinCoverage(minCoverage)
-        .setCadence(cadence)
         .setEmpty(empty)
         .setNormals(normals)
         .setBase(base)
         .setCap(cap)
         .setSectors(sectors)
         .addAllSpeeds(speeds)
-        .build();
+        .setBy(by);
   }
 }

@@ -25,9 +25,14 @@ final class TerminalTable implements TableWriter {
   private static final Set<String> HIDDEN = Set.of("start", "end");
 
   private final List<String> names;
+  private final Set<String> indices;
   private boolean begun;
 
-  TerminalTable(List<TableColumn> columns) {
+  /**
+   * @param indices columns that keep their spelling, and are shown even if they have no value
+   */
+  TerminalTable(List<TableColumn> columns, Set<String> indices) {
+    this.indices = indices;
     this.names = columns.stream().map(TableColumn::name).toList();
   }
 
@@ -44,12 +49,18 @@ final class TerminalTable implements TableWriter {
     List<Integer> shown =
         IntStream.range(0, names.size())
             .filter(c -> !HIDDEN.contains(names.get(c)))
-            .filter(c -> IntStream.range(0, rows.count()).anyMatch(rows.cells().get(c)::has))
+            .filter(
+                c ->
+                    indices.contains(names.get(c))
+                        || IntStream.range(0, rows.count()).anyMatch(rows.cells().get(c)::has))
             .boxed()
             .toList();
     var table = new TextTable(true);
     table.row(
-        shown.stream().map(c -> names.get(c).toUpperCase(Locale.ROOT)).toArray(String[]::new));
+        shown.stream()
+            .map(names::get)
+            .map(name -> indices.contains(name) ? name : name.toUpperCase(Locale.ROOT))
+            .toArray(String[]::new));
     for (int row = 0; row < rows.count(); row++) {
       int at = row;
       table.row(shown.stream().map(c -> cell(rows, c, at)).toArray(String[]::new));
@@ -60,11 +71,15 @@ final class TerminalTable implements TableWriter {
 
   private String cell(Rows rows, int column, int row) {
     Cells cells = rows.cells().get(column);
+    if (!cells.has(row) && indices.contains(names.get(column))) {
+      return "?";
+    }
     if (!cells.has(row) || cells instanceof Cells.Texts) {
       return cells.text(row);
     }
     if (cells instanceof Cells.Times times) {
-      ZoneId zone = ZoneId.of(rows.cells().get(names.indexOf("zone")).text(row));
+      String own = rows.cells().get(names.indexOf("zone")).text(row);
+      ZoneId zone = ZoneId.of(own.isEmpty() ? "UTC" : own);
       return CLOCK.format(Instant.ofEpochMilli(times.micros()[row] / 1_000).atZone(zone));
     }
     var number = BigDecimal.valueOf(cells.number(row));

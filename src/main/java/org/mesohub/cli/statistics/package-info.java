@@ -1,4 +1,4 @@
-/** The command {@code stats}. See {@link StatsCommand}. */
+/** The commands {@code stats} and {@code indices}. See {@link StatsRead}. */
 @NullMarked
 package org.mesohub.cli.statistics;
 

@@ -35,7 +35,7 @@ record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
         () ->
             new StatsPages(
                 query.open(vertx, read, () -> guard.workspace(caller)),
-                query.request().columns(),
+                query.columns(),
                 query.request().query().asOfCommit());
     PreparedRead.AnswerName name = read.name();
     return name == null || !name.lasting() || ReadCalls.bypassesCache(call)

@@ -11,29 +11,40 @@ import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.statistics.StatisticsParams;
 import org.mesohub.web.statistics.StatisticsTable;
 import org.mesohub.web.table.TableWriter;
 
-/** Serves {@code /stats.FORMAT}. */
+/** Serves {@code /stats.FORMAT} and {@code /indices.FORMAT}. */
 public final class StatisticsRoutes {
   public static final HttpInterface<StatisticsRoutes> INTERFACE =
       new HttpInterface<>(
           "stats",
-          "/stats.csv?...   statistics by station and period",
+          "/stats.csv?...   statistics by station and period; /indices.csv?... climate indices",
           StatisticsParams::parse,
           ErrorFormat.TEXT,
           Audience.CLIENTS,
           (vertx, web, caches) -> new StatisticsRoutes(),
           List.of(
-              Endpoint.get("/stats", (routes, e) -> routes.serve(e, "csv")),
+              Endpoint.get("/stats", (routes, e) -> routes.serve(e, "csv", false)),
               Endpoint.get(
-                  "/stats.:format", (routes, e) -> routes.serve(e, e.pathParam("format")))));
+                  "/stats.:format", (routes, e) -> routes.serve(e, e.pathParam("format"), false)),
+              Endpoint.get("/indices", (routes, e) -> routes.serve(e, "csv", true)),
+              Endpoint.get(
+                  "/indices.:format",
+                  (routes, e) -> routes.serve(e, e.pathParam("format"), true))));
 
-  private void serve(Exchange exchange, String format) {
+  private void serve(Exchange exchange, String format, boolean ofIndices) {
     StatisticsOptions options = StatisticsParams.options(exchange.params());
+    if (ofIndices == options.indices.isEmpty()) {
+      throw new InvalidQueryException(
+          ofIndices
+              ? "index: name the indices, as in index=FD,CDD,Rx5day or index=all"
+              : "index: does not apply to /stats; request /indices." + format);
+    }
     FormulaGuard guard = exchange.formulaGuard();
     // No key: the name of the query's read covers the request, the clock and the stations.
     exchange.serve(
@@ -49,8 +60,10 @@ public final class StatisticsRoutes {
   private static Future<Content> content(
       Exchange exchange, StatisticsQuery query, String format, FormulaGuard guard) {
     var table =
-        new StatisticsTable(
-            query.request().columns().stream().map(StatisticsTable.Heading::of).toList());
+        query.indexColumns().isEmpty()
+            ? new StatisticsTable(
+                query.columns().stream().map(StatisticsTable.Heading::of).toList())
+            : StatisticsTable.ofIndices(query.indexColumns());
     return Content.of(
         PreparedReads.of(query::prepare),
         (reads, encoder) -> {

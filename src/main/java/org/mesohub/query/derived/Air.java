@@ -80,6 +80,7 @@ final class Air {
           Formulas.wetBulb(
               temperature, humidity(), or(pressure(), Formulas.standardPressure(elevation)));
       case HEAT_INDEX -> Formulas.heatIndex(temperature, humidity());
+      case VAPOUR_PRESSURE_DEFICIT -> Formulas.deficit(temperature, humidity()) / 1_000;
       case WIND_CHILL -> Formulas.windChill(temperature, speed);
       case SEA_LEVEL_PRESSURE -> pressure() * Formulas.reduction(temperature, elevation);
       case ALTIMETER -> Formulas.altimeter(pressure(), elevation);

@@ -25,7 +25,8 @@ public enum Derived {
   STATION_PRESSURE("surface_air_pressure", "Pa"),
   EASTWARD_WIND("eastward_wind", "m/s"),
   NORTHWARD_WIND("northward_wind", "m/s"),
-  CARDINAL_DIRECTION("wind_cardinal_direction", "");
+  CARDINAL_DIRECTION("wind_cardinal_direction", ""),
+  VAPOUR_PRESSURE_DEFICIT("water_vapor_saturation_deficit_in_air", "kPa");
 
   private final String variable;
   private final String unit;
@@ -41,10 +42,10 @@ public enum Derived {
     return Stream.of(values()).filter(one -> one.variable.equals(id)).findFirst();
   }
 
-  /** Those among the variables of a query; all if it names none. */
+  /** Those among the variables of a query; if it names none, all but the deficit. */
   public static List<Derived> among(List<String> names) {
     return names.isEmpty()
-        ? List.of(values())
+        ? Stream.of(values()).filter(one -> one != VAPOUR_PRESSURE_DEFICIT).toList()
         : names.stream().flatMap(name -> named(name).stream()).distinct().toList();
   }
 
@@ -103,7 +104,7 @@ public enum Derived {
 
   Set<Input> inputs() {
     return switch (this) {
-      case DEW_POINT, HUMIDITY, HEAT_INDEX ->
+      case DEW_POINT, HUMIDITY, HEAT_INDEX, VAPOUR_PRESSURE_DEFICIT ->
           EnumSet.of(Input.TEMPERATURE, Input.DEW_POINT, Input.HUMIDITY);
       case WET_BULB -> EnumSet.complementOf(EnumSet.of(Input.SPEED, Input.DIRECTION));
       case WIND_CHILL -> EnumSet.of(Input.TEMPERATURE, Input.SPEED);

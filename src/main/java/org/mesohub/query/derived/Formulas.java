@@ -32,6 +32,10 @@ final class Formulas {
         : Math.min(100, 100 * saturation(dewPoint) / saturation(temperature));
   }
 
+  static double deficit(double temperature, double humidity) {
+    return saturation(temperature) * (1 - Math.min(humidity, 100) / 100);
+  }
+
   /** Solves the psychrometer equation of WMO-No. 8 by Newton's method. */
   static double wetBulb(double temperature, double humidity, double pressure) {
     double vapour = Math.min(humidity, 100) / 100 * saturation(temperature);

@@ -24,6 +24,7 @@ public final class CommonNames {
     add("dew_point dewpt", "dew_point_temperature");
     add("humidity rh", "relative_humidity");
     add("wet_bulb", "wet_bulb_temperature");
+    add("vpd", "water_vapor_saturation_deficit_in_air");
     add("wind", "wind_speed", "wind_from_direction", "wind_speed_of_gust");
     add("wind_dir", "wind_from_direction");
     add("gusts", "wind_speed_of_gust");

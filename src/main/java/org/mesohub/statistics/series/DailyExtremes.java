@@ -2,16 +2,15 @@ package org.mesohub.statistics.series;
 
 import org.mesohub.observation.Units;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.statistics.DegreeDays;
 import org.mesohub.statistics.Measure;
+import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Threshold;
 import org.mesohub.statistics.time.Periods;
 
 /** The statistics of one period that are computed from each day's minimum and maximum. */
 final class DailyExtremes {
-  /** Degrees Celsius; a higher base without a unit is more likely in degrees Fahrenheit. */
-  private static final double BASE_MAX = 30;
-
   /** Which properties of a day a single report gives. A sample gives none. */
   record Single(boolean minimum, boolean maximum, boolean mean) {}
 
@@ -49,8 +48,8 @@ final class DailyExtremes {
     this.periods = periods;
     this.conversion = conversion;
     this.single = single;
-    this.heatingBase = request.base(Measure.HDD).in(unit, BASE_MAX);
-    this.growingBase = request.base(Measure.GDD).in(unit, BASE_MAX);
+    this.heatingBase = request.base(Measure.HDD).in(unit, DegreeDays.BASE_MAX);
+    this.growingBase = request.base(Measure.GDD).in(unit, DegreeDays.BASE_MAX);
     Threshold limit = request.cap();
     this.cap = limit == null ? Double.NaN : limit.in(unit);
     if (cap <= growingBase) {
@@ -106,19 +105,18 @@ final class DailyExtremes {
     }
     if (!Double.isNaN(middle) && (several || single.mean)) {
       meanDays++;
-      heating += Math.max(0, heatingBase - middle);
-      cooling += Math.max(0, middle - heatingBase);
-      boolean capsExtremes = !Double.isNaN(cap + low + high);
-      growing +=
-          Math.max(
-              0,
-              (capsExtremes ? (clamped(low) + clamped(high)) / 2 : clamped(middle)) - growingBase);
+      heating += DegreeDays.below(heatingBase, middle);
+      cooling += DegreeDays.above(heatingBase, Double.NaN, low, middle, high);
+      growing += DegreeDays.above(growingBase, cap, low, middle, high);
     }
   }
 
-  /** The modified method limits both extremes to the range from base to cap. */
-  private double clamped(double temperature) {
-    return Double.isNaN(cap) ? temperature : Math.max(growingBase, Math.min(cap, temperature));
+  /** The base or the cap of degree days. */
+  double parameter(Statistic statistic) {
+    if (statistic.name().endsWith(Statistic.CAP)) {
+      return cap;
+    }
+    return statistic.measure() == Measure.GDD ? growingBase : heatingBase;
   }
 
   /** At the end of the period. */

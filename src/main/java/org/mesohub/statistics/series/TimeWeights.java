@@ -35,6 +35,13 @@ final class TimeWeights {
         : (sum + lastValue * (double) lastWeight) / (weights + (double) lastWeight);
   }
 
+  /** The sum of each value times its hours; NaN for values that are too far apart for that. */
+  double hours(long spanMicros) {
+    return count < 2 || spanMicros > FIRST_MAX * (count - 1)
+        ? Double.NaN
+        : (sum + lastValue * (double) lastWeight) / Micros.HOUR;
+  }
+
   void clear() {
     count = 0;
     lastWeight = 0;

@@ -42,6 +42,7 @@ final class ValueSeries implements Series {
   private final @Nullable DailyExtremes days;
   private final @Nullable WindVectors wind;
   private final @Nullable TimeWeights weights;
+  private final @Nullable TimeWeights chill;
   private final @Nullable SummaryExtremes summaries;
 
   /** Whether a value stands for much more than a period, so that it is no total of one. */
@@ -79,6 +80,9 @@ final class ValueSeries implements Series {
     this.times = new ReportTimes(request.cadence(), interval);
     this.scalars = new Scalars(request, column.variable(), storedUnit, unit);
     this.weights = request.has(one -> one == Measure.TIME_WEIGHTED_MEAN) ? new TimeWeights() : null;
+    boolean chills = kind == Subject.Kind.TEMPERATURE && Units.convertible(storedUnit, "K");
+    this.chill =
+        chills && request.has(one -> one == Measure.CHILL_HOURS) ? new TimeWeights() : null;
     boolean both = kind == Subject.Kind.DAILY_EXTREMES;
     boolean summarized = input.holdsMeans || (dated && !input.reported.isEmpty());
     this.summaries = summarized ? new SummaryExtremes() : null;
@@ -174,7 +178,11 @@ final class ValueSeries implements Series {
     samples.read(time, cells, from, to);
     // A trace keeps its code in the extremes of a period, and is zero in those of a day.
     hasKeys = needsExtremes && (days == null || !scalars.hasTraces()) && samples.readKeys();
-    if ((needsExtremes && !hasKeys) || scalars.needsValues() || weights != null || wind != null) {
+    if ((needsExtremes && !hasKeys)
+        || scalars.needsValues()
+        || weights != null
+        || chill != null
+        || wind != null) {
       samples.readValues();
     }
     if (wind != null) {
@@ -201,8 +209,19 @@ final class ValueSeries implements Series {
     for (int i = samples.from; weights != null && i < samples.to; i++) {
       weights.add(samples.times[i], scalars.measured(samples.values[i]));
     }
+    if (chill != null) {
+      addChill(chill, samples);
+    }
     if (wind != null) {
       wind.add(samples, conversion);
+    }
+  }
+
+  private void addChill(TimeWeights hours, Samples samples) {
+    double from = Digits.round(Units.convert(32, "[degF]", storedUnit));
+    double to = Digits.round(Units.convert(45, "[degF]", storedUnit));
+    for (int i = samples.from; i < samples.to; i++) {
+      hours.add(samples.times[i], samples.values[i] >= from && samples.values[i] <= to ? 1 : 0);
     }
   }
 
@@ -320,6 +339,9 @@ final class ValueSeries implements Series {
     if (weights != null) {
       weights.clear();
     }
+    if (chill != null) {
+      chill.clear();
+    }
     derived = false;
     scalars.clear();
     if (days != null) {
@@ -352,8 +374,11 @@ final class ValueSeries implements Series {
     if (wind != null && (measure.isWind() || kind == Subject.Kind.DIRECTION)) {
       return wind.value(statistic);
     }
+    if (measure == Measure.CHILL_HOURS) {
+      return chill == null ? Double.NaN : chill.hours(times.last() - times.first());
+    }
     if (days != null && measure.isDaily()) {
-      return days.value(measure);
+      return statistic.isParameter() ? days.parameter(statistic) : days.value(measure);
     }
     if (weights != null && measure == Measure.TIME_WEIGHTED_MEAN) {
       return conversion.apply(weights.mean());

@@ -11,6 +11,8 @@ public record Every(Unit unit, long count) {
   public static final Every DAY = new Every(Unit.DAYS, 1);
   public static final Every MONTH = new Every(Unit.MONTHS, 1);
 
+  public static final Every YEAR = new Every(Unit.MONTHS, 12);
+
   private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,5})? *([a-z]+?)s?");
   private static final long SECONDS_MAX = 400 * 366 * 86_400L;
 
@@ -35,7 +37,7 @@ public record Every(Unit unit, long count) {
     }
     if (every == null || every.seconds() > SECONDS_MAX) {
       throw new InvalidQueryException(
-          "every: '%s' is not a period; use hour, day, week, month, season, year, all, or a duration such as 10min, 6h, 5d or 3months"
+          "every: '%s' is not a period; use hour, day, week, month, season, year, all, hour-of-day, or a duration such as 10min, 6h, 5d or 3months"
               .formatted(text));
     }
     if (every.seconds() < 60) {
@@ -65,6 +67,11 @@ public record Every(Unit unit, long count) {
     return seconds % 86_400 == 0
         ? new Every(Unit.DAYS, seconds / 86_400)
         : new Every(Unit.SECONDS, seconds);
+  }
+
+  /** Whether every year has the same periods. */
+  public boolean recursEachYear() {
+    return equals(DAY) || unit == Unit.SEASON || (unit == Unit.MONTHS && 12 % count == 0);
   }
 
   /** The approximate length. */

@@ -95,6 +95,23 @@ public final class Periods {
     return day(start(dayStart.isAfter(LocalTime.NOON) ? date.minusDays(1) : date));
   }
 
+  /** The day that starts on a date, given in days since 1970. */
+  public TimeRange dayStartingOn(long epochDay) {
+    LocalDate date = LocalDate.ofEpochDay(epochDay);
+    return new TimeRange(start(date), start(date.plusDays(1)));
+  }
+
+  /** The hours of the same range and zone. */
+  public Periods hourly() {
+    return new Periods(new Every(Every.Unit.SECONDS, 3_600), zone, LocalTime.MIDNIGHT, range, false)
+        .asRequested(zoneStated, now);
+  }
+
+  /** The {@link #label} of a period that recurs each year: {@code 03-16}, {@code DJF}. */
+  public static String withoutYear(String label) {
+    return label.length() > 4 ? label.substring(5) : "year";
+  }
+
   private boolean fitsCalendar() {
     return switch (every.unit()) {
       case SECONDS -> 86_400 % every.count() == 0;

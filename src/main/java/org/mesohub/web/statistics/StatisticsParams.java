@@ -14,13 +14,18 @@ import org.mesohub.query.WhereParser;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.web.Params;
 
-/** The parameters of {@code /stats}, which are named as the options of the command. */
+/**
+ * The parameters of {@code /stats} and {@code /indices}, which are named as the options of the
+ * command.
+ */
 public final class StatisticsParams {
-  private static final Set<String> LISTS = Set.of("station", "network", "var", "stat", "where");
+  private static final Set<String> LISTS =
+      Set.of("station", "network", "var", "stat", "where", "index");
   private static final Set<String> NAMES =
       Set.of(
           ("station network bbox where from to var stat every zone day-starts from-start units qc"
                   + " derive min-coverage cadence empty normals base cap sectors speeds"
+                  + " by index base-period departure accumulate max-missing wind-height"
                   + " raw as-of scope partial token formulaguard")
               .split(" ", -1));
 
@@ -63,6 +68,14 @@ public final class StatisticsParams {
     options.sectors = Integer.parseInt(params.choice("sectors", "16", "4", "8", "12", "36"));
     options.speeds =
         params.list("speeds").stream().map(text -> Params.number("speeds", text)).toList();
+    options.by = params.get("by");
+    options.indices = params.list("index");
+    options.basePeriod = params.get("base-period");
+    options.departure = params.isSet("departure");
+    options.accumulate = params.isSet("accumulate");
+    options.maxMissing = params.get("max-missing");
+    options.windHeight =
+        params.has("wind-height") ? Params.number("wind-height", params.get("wind-height")) : 0;
     return options;
   }
 

@@ -5,19 +5,18 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.index.IndexColumn;
 import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
 
 /** Statistics as a table, with the same columns in every format and on the command line. */
 public final class StatisticsTable {
-  /** Comes unasked with {@code max}, and so last, where it moves no other column. */
-  private static final String MAX_HOURS = "max_hours";
-
   private final List<Field> fields = new ArrayList<>();
 
   /** A column of statistics. */
@@ -29,10 +28,31 @@ public final class StatisticsTable {
 
   private record Field(TableColumn column, Function<List<StatisticsRow>, Cells> cells) {}
 
-  public StatisticsTable(List<Heading> statistics) {
+  private StatisticsTable() {
     text("network", row -> row.station().network());
     text("station", row -> row.station().station());
     text("period", StatisticsRow::period);
+  }
+
+  /** The table of indices, which has a column for each. */
+  @Internal(shared = true)
+  public static StatisticsTable ofIndices(List<IndexColumn> indices) {
+    var table = new StatisticsTable();
+    for (int i = 0; i < indices.size(); i++) {
+      int at = i;
+      IndexColumn index = indices.get(i);
+      if (index.kind() == IndexColumn.Kind.NUMBER) {
+        table.number(index.name(), row -> row.values()[at]);
+      } else {
+        table.text(index.name(), row -> index.dateText(row.values()[at]));
+      }
+    }
+    table.addTrailing();
+    return table;
+  }
+
+  public StatisticsTable(List<Heading> statistics) {
+    this();
     text("variable", StatisticsRow::variable);
     text("unit", StatisticsRow::unit);
     for (int i = 0; i < statistics.size(); i++) {
@@ -41,19 +61,26 @@ public final class StatisticsTable {
         time(
             statistics.get(i).name,
             row -> Double.isNaN(row.values()[at]) ? Cells.Times.MISSING : (long) row.values()[at]);
-      } else if (!statistics.get(i).name.equals(MAX_HOURS)) {
+      } else if (!Statistic.isExplanation(statistics.get(i).name)) {
         number(statistics.get(i).name, row -> row.values()[at]);
       }
     }
+    addTrailing();
+    // Columns that come unasked are last, where they move no other.
+    for (int i = 0; i < statistics.size(); i++) {
+      int at = i;
+      if (Statistic.isExplanation(statistics.get(i).name)) {
+        number(statistics.get(i).name, row -> row.values()[at]);
+      }
+    }
+  }
+
+  private void addTrailing() {
     number("coverage", StatisticsRow::coverage);
     text("basis", StatisticsRow::basis);
     time("start", row -> row.range().fromMicros());
     time("end", row -> row.range().toMicros());
     text("zone", StatisticsRow::zone);
-    int hours = statistics.indexOf(new Heading(MAX_HOURS, false));
-    if (hours >= 0) {
-      number(MAX_HOURS, row -> row.values()[hours]);
-    }
   }
 
   public List<TableColumn> columns() {

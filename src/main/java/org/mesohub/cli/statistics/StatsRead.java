@@ -1,0 +1,228 @@
+package org.mesohub.cli.statistics;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.client.CallException;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.cli.option.ExplainOption;
+import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.option.TimeArgument;
+import org.mesohub.cli.read.ReadNotices;
+import org.mesohub.cli.read.ReadOptions;
+import org.mesohub.cli.read.ResultContents;
+import org.mesohub.cli.read.ResultFormat;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.format.ByteBuilder;
+import org.mesohub.grpc.StatisticsCodec;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.Quality;
+import org.mesohub.proto.v1.QueryEnd;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.StatsHeader;
+import org.mesohub.proto.v1.StatsRequest;
+import org.mesohub.proto.v1.StatsResponse;
+import org.mesohub.query.derived.Derived;
+import org.mesohub.statistics.OverStations;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.index.IndexColumn;
+import org.mesohub.web.statistics.StatisticsFormats;
+import org.mesohub.web.statistics.StatisticsTable;
+import org.mesohub.web.table.TableWriter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options and the call that {@code stats} and {@code indices} share. */
+final class StatsRead {
+  private final Console console;
+
+  @Mixin ReadOptions read = new ReadOptions();
+  @Mixin ExplainOption explain = new ExplainOption();
+
+  @Option(
+      names = "--day-starts",
+      paramLabel = "HH:MM",
+      description = "Local time at which a day begins (default: 00:00).")
+  String dayStarts = "";
+
+  @Option(names = "--from-start", description = "Count periods from --from, as for water years.")
+  boolean fromStart;
+
+  @Option(
+      names = "--cadence",
+      paramLabel = "DURATION",
+      description = "Expected time between reports, for the coverage (default: detected).")
+  String cadence = "";
+
+  StatsRead(Console console) {
+    this.console = console;
+  }
+
+  private QueryRequest rows() {
+    return read.queryOfAllTimes()
+        .setUnits(read.filter.units(""))
+        .setQuality(read.filter.summaryQuality(Quality.QUALITY_REMOVE))
+        .build();
+  }
+
+  /** The node resolves the range in each station's zone. */
+  StatsRequest.Builder request() {
+    QueryRequest rows = rows();
+    SelectionOptions keys = read.filter.keys;
+    return StatsRequest.newBuilder()
+        .setSelection(rows.getSelection())
+        .addAllVariables(rows.getVariablesList())
+        .setUnits(rows.getUnits())
+        .setQuality(rows.getQuality())
+        .setDerive(rows.getDerive())
+        .setRaw(rows.getRaw())
+        .setMaxStalenessMs(rows.getMaxStalenessMs())
+        .setAsOfCommit(rows.getAsOfCommit())
+        .setScope(rows.getScope())
+        .setZone(keys.zone)
+        .setLocalFrom(Objects.requireNonNullElse(keys.from, ""))
+        .setLocalTo(Objects.requireNonNullElse(keys.to, ""))
+        .setDayStarts(dayStarts)
+        .setFromStart(fromStart)
+        .setCadence(cadence);
+  }
+
+  /**
+   * Writes the result, and returns the exit code.
+   *
+   * @param indices the columns of a request for indices; empty for statistics
+   * @param unexplained why the result may be empty although rows match
+   */
+  int run(StatsRequest request, List<IndexColumn> indices, String unexplained) {
+    ResultFormat format = read.output.summaryFormat(console);
+    var contents = new ResultContents(rows());
+    QueryRequest tested = withImpliedDerive(rows());
+    try (NodeClient client = read.connect(console, tested);
+        var messages = ResponseReader.open(client, ObservationServiceGrpcClient.Stats, request)) {
+      QueryEnd end =
+          read.output.write(
+              console,
+              contents::rows,
+              out -> write(messages, request, indices, format, contents, out));
+      explain.print(console, messages.serverTiming());
+      // Pooled rows do not name the stations that have contributed.
+      QueryRequest named =
+          OverStations.isRequested(request.getBy()) && contents.rows() > 0
+              ? tested.toBuilder().clearSelection().build()
+              : tested;
+      return notices(client, named).print(end, contents, unexplained);
+    }
+  }
+
+  /** Statistics derive what no instrument measures even without {@code --derive}. */
+  private static QueryRequest withImpliedDerive(QueryRequest rows) {
+    boolean implied =
+        rows.getSelection().getWhereList().stream()
+            .flatMap(condition -> Derived.named(condition.getVariable()).stream())
+            .anyMatch(derived -> !derived.isMeasured());
+    return implied ? rows.toBuilder().setDerive(true).build() : rows;
+  }
+
+  /** Notices take the range in UTC where each station has its own zone. */
+  private ReadNotices notices(NodeClient client, QueryRequest rows) {
+    SelectionOptions keys = read.filter.keys;
+    ZoneId zone = ZoneOffset.UTC;
+    QueryRequest.Builder ranged = rows.toBuilder();
+    try {
+      zone = keys.zone();
+    } catch (CliException perStation) {
+      // The node has accepted the zone.
+    }
+    long now = SelectionOptions.nowMicros();
+    ranged
+        .getSelectionBuilder()
+        .setFromUs(bound(keys.from, TimeRange.TIME_MIN_MICROS, zone, now))
+        .setToUs(bound(keys.to, TimeRange.TIME_END_MICROS, zone, now));
+    return new ReadNotices(console, client, ranged.build(), zone, read.output.quiet);
+  }
+
+  private static long bound(@Nullable String text, long unbounded, ZoneId zone, long nowMicros) {
+    return text == null || text.isEmpty()
+        ? unbounded
+        : TimeArgument.bound("time", text, zone, nowMicros);
+  }
+
+  private QueryEnd write(
+      ResponseReader<StatsResponse> messages,
+      StatsRequest request,
+      List<IndexColumn> indices,
+      ResultFormat format,
+      ResultContents contents,
+      OutputStream out)
+      throws IOException {
+    StatsHeader header = next(messages).getHeader();
+    ReadOptions.requireCommit(read.filter.asOf(), header.getAsOfCommit());
+    if (OverStations.isRequested(request.getBy())
+        && header.getColumnsList().stream()
+            .noneMatch(one -> one.getName().equals(OverStations.STATIONS.name()))) {
+      throw new CliException(
+          ExitCode.REFUSED, "--by: the node's release does not support it; upgrade it");
+    }
+    List<String> names = indices.stream().map(IndexColumn::name).toList();
+    if (!names.isEmpty()
+        && !names.equals(
+            header.getColumnsList().stream().map(StatsHeader.Column::getName).toList())) {
+      throw new CliException(
+          ExitCode.REFUSED,
+          "--index: the node has other columns for these indices; use a client of its release");
+    }
+    var table =
+        !indices.isEmpty()
+            ? StatisticsTable.ofIndices(indices)
+            : new StatisticsTable(
+                header.getColumnsList().stream()
+                    .map(
+                        column -> new StatisticsTable.Heading(column.getName(), column.getIsTime()))
+                    .toList());
+    TableWriter writer =
+        format == ResultFormat.table
+            ? new TerminalTable(table.columns(), Set.copyOf(names))
+            : StatisticsFormats.writer(format.name(), table.columns(), read.output.guard());
+    var text = new ByteBuilder(1 << 16);
+    writer.head(text);
+    StatsResponse message = next(messages);
+    for (; !message.hasEnd(); message = next(messages)) {
+      List<StatisticsRow> rows =
+          message.getRows().getRowsList().stream().map(StatisticsCodec::read).toList();
+      writer.rows(table.rows(rows), text);
+      out.write(text.array(), 0, text.size());
+      text.clear();
+      rows.forEach(row -> contents.add(row.station(), row.variable()));
+    }
+    writer.tail(text, Map.of());
+    out.write(text.array(), 0, text.size());
+    messages.next(); // the status; closing before it would cancel the call
+    if (header.getRemovedValues() > 0 && !read.output.quiet) {
+      console.message(
+          (read.filter.summaryQuality(Quality.QUALITY_REMOVE) == Quality.QUALITY_KEEP
+                  ? "flags removed %d bad %s; --raw ignores flags and adjustments"
+                  : "quality checks removed %d %s; --qc keep leaves all values in, except those flagged as bad")
+              .formatted(
+                  header.getRemovedValues(), header.getRemovedValues() == 1 ? "value" : "values"));
+    }
+    return message.getEnd();
+  }
+
+  private static StatsResponse next(ResponseReader<StatsResponse> messages) {
+    StatsResponse message = messages.next();
+    if (message == null) {
+      throw CallException.lost("the response ended before its last message; try again");
+    }
+    return message;
+  }
+}

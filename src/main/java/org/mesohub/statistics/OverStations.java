@@ -1,0 +1,154 @@
+package org.mesohub.statistics;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Compass;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.statistics.series.Digits;
+import org.mesohub.statistics.time.Every;
+
+/** Pools the statistics of the stations of each network, or of all, and counts those stations. */
+@Internal(shared = true)
+public final class OverStations implements Stage {
+  /** The last column of the result. */
+  public static final Statistic STATIONS = new Statistic("stations", Measure.COUNT, 0);
+
+  private static final int GROUP_BYTES = 300;
+  private static final int COLUMN_BYTES = 20;
+
+  private final List<Statistic> pooled;
+  private final boolean byNetwork;
+  private final boolean byInstant;
+  private final Comparator<Group> order;
+  private final Map<Series, Map<Object, Group>> series = new LinkedHashMap<>();
+  private long groups;
+
+  private record Series(String network, String variable, String unit) {}
+
+  private final class Group {
+    final Pool pool;
+    final String period;
+    String zone;
+    TimeRange range;
+    String basis;
+    double coverage;
+    int stations;
+
+    Group(StatisticsRow first) {
+      boolean isDirection =
+          first.variable().contains("_from_direction")
+              || Compass.isDirection(Column.decimal(first.variable(), 0, first.unit()));
+      pool = new Pool(pooled, false, isDirection);
+      period = first.period();
+      zone = first.zone();
+      range = first.range();
+      basis = first.basis();
+    }
+
+    void add(StatisticsRow row) {
+      pool.add(row.values());
+      zone = zone.equals(row.zone()) ? zone : "";
+      range =
+          new TimeRange(
+              Math.min(range.fromMicros(), row.range().fromMicros()),
+              Math.max(range.toMicros(), row.range().toMicros()));
+      if (!basis.equals(row.basis())) {
+        String[] words = (basis + " " + row.basis()).strip().split(" ", -1);
+        basis = String.join(" ", Stream.of(words).distinct().toList());
+      }
+      coverage += row.coverage();
+      stations++;
+    }
+
+    StatisticsRow row(Series of) {
+      double[] values = Arrays.copyOf(pool.result(), pooled.size() + 1);
+      values[pooled.size()] = stations;
+      return new StatisticsRow(
+          new StationKey(of.network, ""),
+          period,
+          zone,
+          range,
+          of.variable,
+          of.unit,
+          values,
+          Digits.share(coverage / stations),
+          basis);
+    }
+  }
+
+  /** Throws {@link InvalidQueryException} for a request that cannot be pooled. */
+  public OverStations(StatisticsRequest request, String by) {
+    this.pooled = request.columns();
+    this.byNetwork = by.equals("network");
+    this.byInstant = request.timing().every().unit() == Every.Unit.SECONDS;
+    this.order =
+        request.isNormals() || request.timing().isDailyCycle()
+            ? Comparator.comparing(group -> group.period, Normals.LABEL_ORDER)
+            : Comparator.comparingLong(group -> group.range.fromMicros());
+    StatisticsRequest.refuse(
+        !byNetwork && !by.equals("all"), "by: '" + by + "' is not station, network or all");
+    StatisticsRequest.refuse(
+        request.listsEmpty(), "empty: does not apply with by; the column stations shows gaps");
+    StatisticsRequest.requireExtremes(pooled, "by");
+  }
+
+  /** Whether an option {@code by} asks for this stage. */
+  public static boolean isRequested(String by) {
+    return !by.isEmpty() && !by.equals("station");
+  }
+
+  public List<Statistic> columns() {
+    return Stream.concat(pooled.stream(), Stream.of(STATIONS)).toList();
+  }
+
+  @Override
+  public Iterator<StatisticsRow> add(List<StatisticsRow> rows) {
+    for (StatisticsRow row : rows) {
+      if (hasValue(row)) {
+        var key = new Series(byNetwork ? row.station().network() : "", row.variable(), row.unit());
+        Map<Object, Group> own = series.computeIfAbsent(key, absent -> new HashMap<>());
+        groups -= own.size();
+        // Stations in different zones share their hours, but have days of their own.
+        own.computeIfAbsent(byInstant ? row.range() : row.period(), absent -> new Group(row))
+            .add(row);
+        groups += own.size();
+      }
+    }
+    return rows.isEmpty() ? result() : Collections.emptyIterator();
+  }
+
+  private boolean hasValue(StatisticsRow row) {
+    boolean onlyCounts = pooled.stream().allMatch(one -> one.measure() == Measure.COUNT);
+    return IntStream.range(0, pooled.size())
+        .filter(i -> onlyCounts || pooled.get(i).measure() != Measure.COUNT)
+        .anyMatch(i -> !Double.isNaN(row.values()[i]));
+  }
+
+  private Iterator<StatisticsRow> result() {
+    return series.keySet().stream()
+        .sorted(Comparator.comparing(Series::network))
+        .flatMap(
+            key ->
+                series.getOrDefault(key, Map.of()).values().stream()
+                    .sorted(order)
+                    .map(group -> group.row(key)))
+        .iterator();
+  }
+
+  @Override
+  public long bytes() {
+    return groups * (GROUP_BYTES + (long) COLUMN_BYTES * pooled.size());
+  }
+}

@@ -1,0 +1,166 @@
+package org.mesohub.statistics.index;
+
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.mesohub.statistics.series.Digits;
+
+/**
+ * Compares days with percentiles of a base period, as ETCCDI defines them: of Hyndman and Fan's
+ * type 8, and for temperatures from five days around each calendar day. 29 February is not sampled,
+ * and has the percentile of the 28th.
+ */
+final class BasePercentiles {
+  private static final int DAYS = 365;
+  private static final int WINDOW = 5;
+  private static final double WET = 1;
+
+  private final Criterion criterion;
+
+  /** For each base year, the values of its window, ascending. */
+  private final double[][] windows;
+
+  /** Those of all years, ascending. */
+  private final double[] all;
+
+  private final double percentile;
+
+  private BasePercentiles(Criterion criterion, double[] sampled, int dayOfYear) {
+    this.criterion = criterion;
+    this.windows = new double[sampled.length / DAYS][];
+    var values = new double[windows.length * WINDOW];
+    int count = 0;
+    for (int year = 0; year < windows.length; year++) {
+      int start = count;
+      int centre = year * DAYS + dayOfYear;
+      int end = Math.min(sampled.length, centre + WINDOW / 2 + 1);
+      for (int at = Math.max(0, centre - WINDOW / 2); at < end; at++) {
+        if (!Double.isNaN(sampled[at])) {
+          values[count++] = sampled[at];
+        }
+      }
+      windows[year] = Arrays.copyOfRange(values, start, count);
+      Arrays.sort(windows[year]);
+    }
+    this.all = Arrays.copyOf(values, count);
+    Arrays.sort(all);
+    // The windows of the first and the last day lack the two days beyond the base period.
+    this.percentile =
+        BasePeriod.suffices(count + WINDOW / 2, values.length)
+            ? percentile(all.length, rank -> all[rank], criterion.threshold())
+            : Double.NaN;
+  }
+
+  /** Against one percentile of the days with at least 1 mm. */
+  static Daily ofWetDays(Daily amounts, Criterion criterion, BasePeriod base) {
+    Span days = base.days();
+    double[] wet =
+        IntStream.range(days.from(), days.to())
+            .mapToDouble(amounts::get)
+            .filter(amount -> amount >= WET)
+            .sorted()
+            .toArray();
+    boolean isKnown =
+        wet.length > 0 && BasePeriod.suffices(days.length() - amounts.missing(days), days.length());
+    return criterion.against(
+        amounts,
+        isKnown ? percentile(wet.length, rank -> wet[rank], criterion.threshold()) : Double.NaN);
+  }
+
+  static Daily ofCalendarDays(
+      Daily values, Criterion criterion, BasePeriod base, boolean bootstrap) {
+    var sampled = new double[base.years() * DAYS];
+    for (int year = 0; year < base.years(); year++) {
+      Span days = Span.ofYears(base.first() + year, base.first() + year);
+      for (int at = days.length() - 1; at >= 0; at--) { // 28 February overwrites the 29th
+        sampled[year * DAYS + calendarDay(at, days)] = values.get(days.from() + at);
+      }
+    }
+    var byDay = new BasePercentiles[DAYS];
+    Arrays.setAll(byDay, day -> new BasePercentiles(criterion, sampled, day));
+    var hits = new Daily(values.span);
+    for (int day = hits.span.from(); day < hits.span.to(); ) {
+      int year = LocalDate.ofEpochDay(day).getYear();
+      Span days = Span.ofYears(year, year);
+      int resampled = bootstrap && year <= base.last() ? year - base.first() : -1;
+      for (; day < Math.min(days.to(), hits.span.to()); day++) {
+        BasePercentiles own = byDay[calendarDay(day - days.from(), days)];
+        if (values.has(day) && !Double.isNaN(own.percentile)) {
+          hits.offer(day, own.share(values.get(day), resampled), 0);
+        }
+      }
+    }
+    return hits;
+  }
+
+  private static int calendarDay(int dayOfYear, Span year) {
+    return year.length() > DAYS && dayOfYear >= 31 + 28 ? dayOfYear - 1 : dayOfYear;
+  }
+
+  /**
+   * A year of the base period is compared with the percentiles in which each other year replaces it
+   * (Zhang et al. 2005), or its exceedances would be rarer than those of later years.
+   *
+   * @param year its position in the base period; negative for no such comparison
+   */
+  private double share(double value, int year) {
+    // Exchanging one window moves the percentile by less than this many ranks.
+    int reach = WINDOW + 2;
+    int rank = (int) position(all.length, criterion.threshold());
+    boolean isFar =
+        (rank >= reach && value < all[rank - reach])
+            || (rank + reach < all.length && value > all[rank + reach]);
+    if (year < 0 || isFar) {
+      return criterion.holds(value, percentile) ? 1 : 0;
+    }
+    double[] rest = without(all, windows[year]);
+    int met = 0;
+    for (int other = 0; other < windows.length; other++) {
+      double[] added = windows[other];
+      int count = rest.length + added.length;
+      if (other != year && count > 0) {
+        double limit = percentile(count, at -> ranked(rest, added, at), criterion.threshold());
+        met += criterion.holds(value, limit) ? 1 : 0;
+      }
+    }
+    return (double) met / (windows.length - 1);
+  }
+
+  private static double[] without(double[] all, double[] some) {
+    var rest = new double[all.length - some.length];
+    for (int i = 0, removed = 0; i < all.length; i++) {
+      if (removed < some.length && all[i] == some[removed]) {
+        removed++;
+      } else {
+        rest[i - removed] = all[i];
+      }
+    }
+    return rest;
+  }
+
+  /** The value of a rank, from 0, among those of a long and a short ascending array. */
+  private static double ranked(double[] many, double[] few, int rank) {
+    int below = 0;
+    while (below < few.length
+        && below <= rank
+        && (rank - below >= many.length || few[below] < many[rank - below])) {
+      below++;
+    }
+    double ofMany = below <= rank ? many[rank - below] : Double.NEGATIVE_INFINITY;
+    return below == 0 ? ofMany : Math.max(ofMany, few[below - 1]);
+  }
+
+  private static double position(int count, double percent) {
+    return Math.max(0, Math.min(count - 1, (count + 1.0 / 3) * percent / 100 - 2.0 / 3));
+  }
+
+  /** Rounded as the values are, so that a tie stays one. */
+  private static double percentile(int count, IntToDoubleFunction ascending, double percent) {
+    double position = position(count, percent);
+    int rank = (int) position;
+    double lower = ascending.applyAsDouble(rank);
+    double upper = ascending.applyAsDouble(Math.min(count - 1, rank + 1));
+    return Digits.round(lower + (position - rank) * (upper - lower));
+  }
+}

@@ -1,0 +1,56 @@
+package org.mesohub.statistics.index;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The condition that an index puts on the days of its element.
+ *
+ * @param sign one of {@code < <= > >=}
+ * @param threshold in the element's unit, or a percentage
+ * @param isPercentile whether the threshold is that percentile of the base period
+ */
+record Criterion(String sign, double threshold, boolean isPercentile) {
+  /** Neither number may be NaN. */
+  boolean holds(double value, double limit) {
+    return value == limit ? sign.length() == 2 : (value < limit) == (sign.charAt(0) == '<');
+  }
+
+  /**
+   * For each day 1 if it meets a criterion, and 0 if not; without a criterion, 1 for each known
+   * day.
+   *
+   * @param bootstrap whether a day of the base period gets the share of its resampled percentiles
+   *     that it meets
+   */
+  static Daily hits(
+      @Nullable Criterion criterion, Element element, StationDays days, boolean bootstrap) {
+    String name = element.name() + " " + Objects.toString(criterion) + " " + bootstrap;
+    return days.memo(
+        name,
+        same -> {
+          Daily values = element.of(days);
+          if (criterion != null && criterion.isPercentile) {
+            return element.kind() == Element.Kind.AMOUNT
+                ? BasePercentiles.ofWetDays(values, criterion, days.request.base)
+                : BasePercentiles.ofCalendarDays(values, criterion, days.request.base, bootstrap);
+          }
+          return criterion == null ? known(values) : criterion.against(values, criterion.threshold);
+        });
+  }
+
+  private static Daily known(Daily values) {
+    return new Criterion(">", 0, false).against(values, Double.NEGATIVE_INFINITY);
+  }
+
+  /** All days are unknown if the limit is NaN. */
+  Daily against(Daily values, double limit) {
+    var hits = new Daily(values.span);
+    for (int day = hits.span.from(); day < hits.span.to() && !Double.isNaN(limit); day++) {
+      if (values.has(day)) {
+        hits.offer(day, holds(values.get(day), limit) ? 1 : 0, 0);
+      }
+    }
+    return hits;
+  }
+}

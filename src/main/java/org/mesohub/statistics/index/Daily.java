@@ -1,0 +1,76 @@
+package org.mesohub.statistics.index;
+
+import java.util.Arrays;
+
+/**
+ * One number for each day of a station, or for each hour; NaN where it is unknown.
+ *
+ * <p>Each has marks: bits for the words of the result's basis, which {@link StationDays} assigns.
+ */
+final class Daily {
+  /** The known days lie within it. */
+  final Span span;
+
+  private final double[] values;
+  private final long[] marks;
+
+  Daily(Span span) {
+    this.span = span;
+    this.values = new double[span.length()];
+    this.marks = new long[span.length()];
+    Arrays.fill(values, Double.NaN);
+  }
+
+  double get(int day) {
+    int at = day - span.from();
+    return at >= 0 && at < values.length ? values[at] : Double.NaN;
+  }
+
+  boolean has(int day) {
+    return !Double.isNaN(get(day));
+  }
+
+  long marks(int day) {
+    int at = day - span.from();
+    return at >= 0 && at < marks.length ? marks[at] : 0;
+  }
+
+  long marks(Span days) {
+    long all = 0;
+    for (int day = days.from(); day < days.to(); day++) {
+      all |= marks(day);
+    }
+    return all;
+  }
+
+  /** Sets a day that has no value yet; does nothing for NaN. */
+  void offer(int day, double value, long ofValue) {
+    int at = day - span.from();
+    if (Double.isNaN(values[at]) && !Double.isNaN(value)) {
+      values[at] = value;
+      marks[at] = ofValue;
+    }
+  }
+
+  /** Says why a day has no value. */
+  void mark(int day, long reason) {
+    marks[day - span.from()] |= reason;
+  }
+
+  int missing(Span days) {
+    int missing = 0;
+    for (int day = days.from(); day < days.to(); day++) {
+      missing += has(day) ? 0 : 1;
+    }
+    return missing;
+  }
+
+  int longestGap(Span days) {
+    int longest = 0;
+    for (int day = days.from(), gap = 0; day < days.to(); day++) {
+      gap = has(day) ? 0 : gap + 1;
+      longest = Math.max(longest, gap);
+    }
+    return longest;
+  }
+}

@@ -1,0 +1,315 @@
+package org.mesohub.statistics.index;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.UnitSystem;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.VariableNames;
+import org.mesohub.statistics.DegreeDays;
+import org.mesohub.statistics.Measure;
+import org.mesohub.statistics.Subject;
+import org.mesohub.statistics.Threshold;
+import org.mesohub.statistics.series.Digits;
+
+/**
+ * A quantity that has one value a day.
+ *
+ * @param unit of its values; empty if it is not known
+ * @param englishUnit in which {@code units=english} shows them
+ * @param needs each is a list of variables, one of which a station must have
+ * @param measures the statistics of those variables that it reads
+ */
+record Element(
+    String name,
+    Kind kind,
+    String unit,
+    String englishUnit,
+    List<List<String>> needs,
+    Set<Measure> measures,
+    Function<StationDays, Daily> compute) {
+
+  enum Kind {
+    /** Averaged over a period. */
+    LEVEL,
+    /** A difference of temperatures, which converts without an offset. */
+    DIFFERENCE,
+    /** Added over a period. */
+    AMOUNT
+  }
+
+  static final String TEMPERATURE = "air_temperature";
+  static final List<String> HIGHS = List.of(TEMPERATURE + "_maximum", TEMPERATURE);
+  static final List<String> LOWS = List.of(TEMPERATURE + "_minimum", TEMPERATURE);
+  static final String CELSIUS = "Cel";
+  static final String FAHRENHEIT = "[degF]";
+  static final String INCH = "[in_i]";
+
+  /** Fewer samples miss the extremes of a day by too much. */
+  private static final int SAMPLES_MIN = 6;
+
+  private static final long DAY_SECONDS_MIN = 23 * 3_600;
+
+  /** Other heights, such as that of a grass minimum, give other quantities. */
+  static final Predicate<Track> IN_SCREEN =
+      track -> Double.isNaN(track.level) || (track.level >= 1 && track.level <= 3);
+
+  private static final Set<Measure> EXTREMES = Set.of(Measure.MIN, Measure.MAX, Measure.MEAN);
+
+  static final Element TX =
+      temperature("TX", Kind.LEVEL, List.of(HIGHS), days -> extreme(days, HIGHS, Measure.MAX));
+  static final Element TN =
+      temperature("TN", Kind.LEVEL, List.of(LOWS), days -> extreme(days, LOWS, Measure.MIN));
+  static final Element TM = temperature("TM", Kind.LEVEL, List.of(HIGHS, LOWS), Element::midrange);
+
+  private static final Map<String, Element> NAMED =
+      Stream.concat(
+              Stream.of(
+                  TX,
+                  TN,
+                  TM,
+                  temperature("DTR", Kind.DIFFERENCE, TM.needs, Element::range),
+                  ofVariable("RR", Subject.PRECIPITATION, "", Measure.SUM, "mm", INCH),
+                  new Element(
+                      "Chill",
+                      Kind.AMOUNT,
+                      "h",
+                      "h",
+                      List.of(List.of(TEMPERATURE)),
+                      Set.of(Measure.CHILL_HOURS),
+                      days ->
+                          days.read(
+                              TEMPERATURE, "", IN_SCREEN, days.statistic(Measure.CHILL_HOURS)))),
+              Evaporation.ELEMENTS.stream())
+          .collect(Collectors.toMap(one -> one.name.toLowerCase(Locale.ROOT), one -> one));
+
+  private static final String DEGREES = "(-?[0-9]{1,3}(?:\\.[0-9]{1,3})?[CF]?)";
+  private static final Pattern DEGREE_DAYS =
+      Pattern.compile("(?i)(GDD|HDD|CDDcold)(?:" + DEGREES + "(?:-" + DEGREES + ")?)?");
+  private static final Pattern VARIABLE = Pattern.compile("(\\w+?)(?:\\.(min|max|mean|sum))?");
+
+  /** For messages. */
+  static final String NAMES =
+      "TX, TN, TM, DTR, RR, GDD, HDD, CDDcold, Chill, ET0, ETos, ETrs, VPD, or a variable such as wind_speed.max";
+
+  /**
+   * Null for a name that is neither an element nor a variable of the dictionary, unless it has a
+   * statistic. Throws {@link InvalidQueryException}.
+   */
+  static @Nullable Element parse(String text, boolean english) {
+    Element named = NAMED.get(text.toLowerCase(Locale.ROOT));
+    Matcher degrees = DEGREE_DAYS.matcher(text);
+    Matcher variable = VARIABLE.matcher(text);
+    if (named != null) {
+      return named;
+    }
+    if (degrees.matches()) {
+      return degreeDays(degrees, english);
+    }
+    return variable.matches() ? variable(text, variable.group(1), variable.group(2)) : null;
+  }
+
+  Daily of(StationDays days) {
+    return days.memo(name, compute);
+  }
+
+  /** Converts a value, or a mean or total of values, to {@link #englishUnit}. */
+  double toEnglish(double value) {
+    double offset = kind == Kind.LEVEL ? 0 : Units.convert(0, unit, englishUnit);
+    return Units.convert(value, unit, englishUnit) - offset;
+  }
+
+  /** Converts a threshold in another unit. */
+  double from(double value, String other) {
+    double offset = kind == Kind.LEVEL ? 0 : Units.convert(0, other, unit);
+    return Digits.round(Units.convert(value, other, unit) - offset);
+  }
+
+  private static Element temperature(
+      String name, Kind kind, List<List<String>> needs, Function<StationDays, Daily> compute) {
+    return new Element(name, kind, CELSIUS, FAHRENHEIT, needs, EXTREMES, compute);
+  }
+
+  /**
+   * The reported extreme of the day, else that of the reported extremes of up to an hour, else that
+   * of the samples. Extremes of six or twelve hours do not follow local days.
+   *
+   * @param variables the reported extreme, then the sampled variable
+   */
+  static Daily extreme(StationDays days, List<String> variables, Measure measure) {
+    String unit = VariableDictionary.variable(variables.get(1)).orElseThrow().unit();
+    StationDays.Reading value = days.statistic(measure);
+    int count = days.request.position(Measure.COUNT);
+    Daily reported =
+        days.read(
+            variables.get(0),
+            unit,
+            IN_SCREEN.and(
+                one -> one.intervalSeconds <= 3_600 || one.intervalSeconds >= DAY_SECONDS_MIN),
+            value);
+    return days.fill(
+        reported,
+        variables.get(1),
+        unit,
+        IN_SCREEN,
+        (track, entry) ->
+            track.value(entry, count) >= SAMPLES_MIN ? value.of(track, entry) : Double.NaN);
+  }
+
+  /** A reported daily mean stands in where an extreme is missing. */
+  private static Daily midrange(StationDays days) {
+    return days.fill(
+        ofExtremes(days, 0.5, 0.5),
+        TEMPERATURE,
+        CELSIUS,
+        IN_SCREEN.and(one -> one.intervalSeconds >= DAY_SECONDS_MIN),
+        days.statistic(Measure.MEAN));
+  }
+
+  private static Daily range(StationDays days) {
+    return ofExtremes(days, -1, 1);
+  }
+
+  private static Daily ofExtremes(StationDays days, double lowWeight, double highWeight) {
+    Daily lows = TN.of(days);
+    Daily highs = TX.of(days);
+    var result = new Daily(days.span());
+    for (int day = result.span.from(); day < result.span.to(); day++) {
+      double value = lowWeight * lows.get(day) + highWeight * highs.get(day);
+      result.offer(day, Digits.round(value), lows.marks(day) | highs.marks(day));
+    }
+    return result;
+  }
+
+  /** They are in the unit of their base, which their name states. */
+  private static Element degreeDays(Matcher parts, boolean english) {
+    String type = parts.group(1).toUpperCase(Locale.ROOT).replace("COLD", "cold");
+    boolean growing = type.equals("GDD");
+    String usual = english ? (growing ? "50F" : "65F") : (growing ? "10C" : "18C");
+    String written = parts.group(2) == null ? usual : parts.group(2).toUpperCase(Locale.ROOT);
+    boolean fahrenheit = written.endsWith("F") || (english && !written.endsWith("C"));
+    String unit = fahrenheit ? FAHRENHEIT : CELSIUS;
+    double base = Threshold.of(written).in(unit, DegreeDays.BASE_MAX);
+    double cap = parts.group(3) == null ? Double.NaN : Threshold.of(parts.group(3)).in(unit);
+    if (parts.group(3) != null && (!growing || cap <= base)) {
+      throw new InvalidQueryException(
+          "index: only GDD has a cap, and it must be above the base, as in GDD50F-86F");
+    }
+    String letter = fahrenheit ? "F" : "C";
+    String name =
+        type + plain(base) + letter + (Double.isNaN(cap) ? "" : "-" + plain(cap) + letter);
+    Units.Conversion in = Units.conversion(CELSIUS, unit);
+    return new Element(
+        name,
+        Kind.AMOUNT,
+        unit,
+        unit,
+        TM.needs,
+        EXTREMES,
+        days -> {
+          Daily means = TM.of(days);
+          Daily lows = TN.of(days);
+          Daily highs = TX.of(days);
+          var result = new Daily(days.span());
+          for (int day = result.span.from(); day < result.span.to(); day++) {
+            double mean = in.apply(means.get(day));
+            double value =
+                type.equals("HDD")
+                    ? DegreeDays.below(base, mean)
+                    : DegreeDays.above(
+                        base, cap, in.apply(lows.get(day)), mean, in.apply(highs.get(day)));
+            // Coarser than the extremes, whose conversion has rounded them.
+            result.offer(day, Math.rint(value * 1e4) / 1e4, means.marks(day));
+          }
+          return result;
+        });
+  }
+
+  static String plain(double number) {
+    return BigDecimal.valueOf(Math.rint(number * 1e3) / 1e3).stripTrailingZeros().toPlainString();
+  }
+
+  private static @Nullable Element variable(String text, String name, @Nullable String statistic) {
+    Matcher suffixed = Track.NAME.matcher(name);
+    String series = "";
+    String id = id(name);
+    if (id == null && suffixed.matches() && id(suffixed.group(1)) != null) {
+      id = id(suffixed.group(1));
+      series = id + name.substring(suffixed.end(1));
+    }
+    if (id == null && statistic == null) {
+      return null;
+    }
+    id = id == null ? name : id;
+    boolean isAmount = Subject.isAmount(id);
+    Measure measure =
+        statistic == null
+            ? (isAmount ? Measure.SUM : Measure.MEAN)
+            : Measure.valueOf(statistic.toUpperCase(Locale.ROOT));
+    var known = VariableDictionary.variable(id);
+    if (id.endsWith("_from_direction")
+        || (known.isPresent() && isAmount != (measure == Measure.SUM))) {
+      throw new InvalidQueryException(
+          "index: %s has no daily %s; %s"
+              .formatted(
+                  name,
+                  measure.name().toLowerCase(Locale.ROOT),
+                  id.endsWith("_from_direction")
+                      ? "use stats for directions"
+                      : isAmount ? "use its sum" : "use its min, max or mean"));
+    }
+    return ofVariable(
+        text,
+        id,
+        series,
+        measure,
+        known.map(one -> VariableDictionary.unit(one, UnitSystem.METRIC)).orElse(""),
+        known.map(one -> VariableDictionary.unit(one, UnitSystem.ENGLISH)).orElse(""));
+  }
+
+  private static @Nullable String id(String name) {
+    return VariableDictionary.named(name)
+        .map(named -> named.variable().id())
+        .or(() -> VariableNames.common(name).stream().findFirst())
+        .orElse(null);
+  }
+
+  /**
+   * @param series the name of one level, sensor or interval; empty for the usual one
+   */
+  private static Element ofVariable(
+      String name, String id, String series, Measure measure, String unit, String englishUnit) {
+    String subject = Subject.isPrecipitation(id) ? Subject.PRECIPITATION : id;
+    boolean isExtreme = measure == Measure.MIN || measure == Measure.MAX;
+    List<String> reported = isExtreme && series.isEmpty() ? Subject.extremes(id) : List.of();
+    String suffix = measure == Measure.MIN ? "_minimum" : "_maximum";
+    List<String> variables =
+        reported.contains(id + suffix) ? List.of(id + suffix, id) : List.of(subject);
+    return new Element(
+        name,
+        measure == Measure.SUM ? Kind.AMOUNT : Kind.LEVEL,
+        unit,
+        englishUnit,
+        List.of(variables),
+        Set.of(measure),
+        days ->
+            variables.size() > 1
+                ? extreme(days, variables, measure)
+                : days.read(
+                    subject,
+                    unit,
+                    track -> series.isEmpty() || track.name.equals(series),
+                    days.statistic(measure)));
+  }
+}

@@ -1,0 +1,399 @@
+package org.mesohub.statistics.index;
+
+import static org.mesohub.statistics.StatisticsRequest.refuse;
+
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.UnitSystem;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Selection;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.query.UnitChoice;
+import org.mesohub.query.derived.Derived;
+import org.mesohub.station.Period;
+import org.mesohub.statistics.Measure;
+import org.mesohub.statistics.Stage;
+import org.mesohub.statistics.Statistic;
+import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.Subject;
+import org.mesohub.statistics.Timing;
+import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.statistics.time.Every;
+import org.mesohub.statistics.time.Micros;
+
+/** A validated request for indices. */
+@Internal(shared = true)
+public final class IndexRequest {
+  /** Indices are defined on local days. */
+  public static final String DEFAULT_ZONE = "station,solar,UTC";
+
+  private static final long YEAR = 366 * Micros.DAY;
+
+  /**
+   * A selected station.
+   *
+   * @param rows from its first row to its last
+   * @param variables those that it has values of at any time
+   */
+  @Internal(shared = true)
+  public record Site(
+      StationKey key, StationTimeline timeline, TimeRange rows, List<String> variables) {}
+
+  final List<Index> indices;
+  final Timing timing;
+  final BasePeriod base;
+  final MissingDays missingDays;
+
+  /** Rounded down, so that results can be cached. */
+  final long nowMicros;
+
+  /** Metres; NaN if the request states none. */
+  final double windHeight;
+
+  final boolean isEnglish;
+  final boolean isHourly;
+  final boolean isYearly;
+
+  /** Whether the range is the one period. */
+  final boolean isWhole;
+
+  final boolean isNormals;
+  final boolean hasDepartures;
+  final boolean accumulates;
+
+  /** Those of the daily statistics. */
+  final List<String> variables;
+
+  private final List<Measure> measures;
+  private final StatisticsOptions options;
+
+  /** Fills in the defaults of the options. Throws {@link InvalidQueryException}. */
+  public IndexRequest(StatisticsOptions options, long nowMicros) {
+    this.options = options;
+    options.every = options.every.isEmpty() ? "year" : options.every;
+    options.zone = options.zone.isEmpty() ? DEFAULT_ZONE : options.zone;
+    this.timing = Timing.of(options, nowMicros);
+    this.nowMicros = nowMicros - Math.floorMod(nowMicros, 15 * Micros.MINUTE);
+    Every every = timing.every();
+    this.isHourly = every.unit() == Every.Unit.SECONDS;
+    this.isWhole = every.unit() == Every.Unit.ALL;
+    this.accumulates = options.accumulate;
+    this.isYearly = every.equals(Every.YEAR) && !accumulates;
+    this.isNormals = options.normals;
+    this.hasDepartures = options.departure;
+    this.isEnglish = isEnglish(options.units);
+    this.base = BasePeriod.parse(options.basePeriod);
+    this.missingDays = MissingDays.parse(options.maxMissing);
+    this.windHeight = options.windHeight == 0 ? Double.NaN : options.windHeight;
+    this.indices = indices(options.indices);
+    this.variables =
+        elements().flatMap(one -> one.needs().stream()).flatMap(List::stream).distinct().toList();
+    this.measures =
+        Stream.concat(elements().flatMap(one -> one.measures().stream()), Stream.of(Measure.COUNT))
+            .distinct()
+            .sorted()
+            .toList();
+    checkOptions();
+    checkPeriods(every);
+  }
+
+  private static boolean isEnglish(String units) {
+    UnitChoice choice = UnitChoice.parse(units.isEmpty() ? "metric" : units);
+    refuse(
+        !choice.byVariable().isEmpty()
+            || (choice.system() != UnitSystem.METRIC && choice.system() != UnitSystem.ENGLISH),
+        "units: indices are in metric or english units; choose one of these");
+    return choice.system() == UnitSystem.ENGLISH;
+  }
+
+  private List<Index> indices(List<String> texts) {
+    refuse(
+        texts.isEmpty() || texts.size() > StatisticsRequest.NAMES_MAX,
+        "index: name 1 to 100 indices, such as FD,CDD,Rx5day, or all");
+    var all = new ArrayList<Index>();
+    var names =
+        new HashSet<>(
+            List.of("network", "station", "period", "coverage", "basis", "start", "end", "zone"));
+    for (String text : texts) {
+      for (Index index : Index.parse(text, isEnglish)) {
+        boolean isAnnual = index.operation() == Operation.SEASON;
+        refuse(
+            isAnnual && !isYearly && !Index.isCore(text),
+            "index: " + index.name() + " needs whole years; use every year, without accumulate");
+        if ((isYearly || !isAnnual) && !all.contains(index)) {
+          refuse(
+              !names.add(index.name()),
+              "index: two columns are named " + index.name() + "; name one as in hot=count(TX>30)");
+          all.add(index);
+        }
+      }
+    }
+    return List.copyOf(all);
+  }
+
+  private Stream<Element> elements() {
+    return indices.stream().map(Index::element);
+  }
+
+  private void checkOptions() {
+    refuse(
+        !options.variables.isEmpty()
+            || !options.statistics.isEmpty()
+            || !options.selection.where().isEmpty(),
+        "index: var, stat and where do not apply; write the index as in count(wind_speed.max>15)");
+    refuse(
+        !options.base.isEmpty() || !options.cap.isEmpty(),
+        "base, cap: write them in the index, as in GDD50F-86F");
+    refuse(
+        !options.by.isEmpty() || options.empty || options.sectors != 0 || !options.speeds.isEmpty(),
+        "index: by, empty, sectors and speeds apply only to stats; leave them out");
+    refuse(
+        !options.basePeriod.isEmpty() && !needsBase(),
+        "base-period: needs normals, departure or an index with a percentile");
+    refuse(
+        options.windHeight != 0
+            && !(windHeight >= Evaporation.WIND_HEIGHT_MIN && windHeight <= 100 && needsSite()),
+        "wind-height: needs ET0, ETos or ETrs, and lies between 0.5 and 100 metres");
+  }
+
+  private void checkPeriods(Every every) {
+    refuse(timing.isDailyCycle(), "every: hour-of-day applies only to stats; use day or longer");
+    refuse(
+        isHourly
+            && (every.count() != 3_600
+                || needsBase()
+                || accumulates
+                || options.fromStart
+                || !elements().allMatch(Evaporation.ELEMENTS::contains)),
+        "every: indices need whole days; only ET0, ETos, ETrs and VPD also take hour, without normals or accumulate");
+    refuse(
+        isNormals
+            && (hasDepartures
+                || accumulates
+                || !timing.within().equals(TimeRange.ALL)
+                || !options.from.isEmpty()
+                || !options.to.isEmpty()),
+        "normals: their years are set by base-period, as in 1991-2020; for the normals of a range, leave out normals and use departure");
+    refuse(
+        isNormals && (options.fromStart || !every.recursEachYear()),
+        "normals: periods must recur each year; use every day, month, season or year");
+    refuse(
+        accumulates && (isWhole || every.seconds() > Every.YEAR.seconds()),
+        "accumulate: totals restart each year; use every day, week or month");
+    var periods = timing.in(ZoneOffset.UTC);
+    long step = isHourly ? Micros.HOUR : Micros.DAY;
+    long end = Math.min(periods.range().toMicros(), nowMicros);
+    refuse(
+        periods.hasStart() && (end - periods.range().fromMicros()) / step > StationDays.STEPS_MAX,
+        "from: the range is longer than %s years; shorten it".formatted(isHourly ? "41" : "1,000"));
+  }
+
+  boolean needsBase() {
+    return isNormals || hasDepartures || indices.stream().anyMatch(Index::needsBase);
+  }
+
+  private boolean needsSite() {
+    return elements().anyMatch(Evaporation::needsSite);
+  }
+
+  /** The position of a statistic in the daily rows. */
+  int position(Measure measure) {
+    return measures.indexOf(measure);
+  }
+
+  /** The share of a day that a statistic needs. */
+  double coverageMin(Measure measure) {
+    return StatisticsRequest.coverageForNormals(
+        options.minCoverage, measure == Measure.SUM || measure == Measure.CHILL_HOURS);
+  }
+
+  /** The request for the statistics that the {@link #stage} takes. */
+  public StatisticsOptions statistics() {
+    var daily = new StatisticsOptions();
+    Selection keys = options.selection;
+    daily.selection =
+        new Selection(read(), keys.stations(), keys.networks(), keys.bbox(), List.of());
+    daily.variables = variables;
+    daily.statistics = measures.stream().map(one -> one.name().toLowerCase(Locale.ROOT)).toList();
+    daily.every = isHourly ? "hour" : "day";
+    daily.zone = options.zone;
+    daily.dayStarts = options.dayStarts;
+    daily.units = "metric";
+    daily.quality = options.quality;
+    daily.derive = options.derive;
+    daily.cadence = options.cadence;
+    daily.asOfCommit = options.asOfCommit;
+    daily.raw = options.raw;
+    return daily;
+  }
+
+  /** Whole periods and the base period, with the days beside them that some index looks at. */
+  private TimeRange read() {
+    long from = timing.widest().fromMicros();
+    long to = timing.widest().toMicros();
+    if (!isWhole) {
+      long period = timing.every().seconds() * Micros.SECOND / 30 * 31;
+      from -= period;
+      to += period;
+    }
+    if (needsBase()) {
+      // A winter of the first year begins in the year before.
+      long first = base.days().from() * Micros.DAY - YEAR;
+      long end = base.days().to() * Micros.DAY;
+      from = isNormals ? first : Math.min(from, first);
+      to = isNormals ? end : Math.max(to, end);
+    }
+    boolean spans = isYearly && has(Set.of(Operation.SPELL, Operation.SPELL_END));
+    int before = indices.stream().mapToInt(Index::days).max().orElse(0) + 3;
+    int after = has(Set.of(Operation.SEASON)) ? 187 : 3;
+    // Whole days, so that the statistics of a range that moves with the clock stay cached.
+    return new TimeRange(
+            spans
+                ? TimeRange.TIME_MIN_MICROS
+                : (Math.floorDiv(from, Micros.DAY) - before) * Micros.DAY,
+            (Math.floorDiv(to, Micros.DAY) + after + 1) * Micros.DAY)
+        .intersect(TimeRange.ALL);
+  }
+
+  private boolean has(Set<Operation> operations) {
+    return indices.stream().map(Index::operation).anyMatch(operations::contains);
+  }
+
+  /** Throws {@link InvalidQueryException} if an index can have a value at none of some stations. */
+  public void check(List<Site> sites) {
+    for (Index index : sites.isEmpty() ? List.<Index>of() : indices) {
+      for (List<String> needed : index.element().needs()) {
+        refuse(
+            sites.stream().noneMatch(site -> needed.stream().anyMatch(id -> has(site, id))),
+            "index: %s needs %s, which %s; choose other stations or indices"
+                .formatted(index.name(), String.join(" or ", needed), lack(sites)));
+      }
+    }
+    if (needsSite()) {
+      require(sites, "a position", "--lat and --lon", period -> period.hasPosition());
+      require(
+          sites,
+          "an elevation",
+          "--elevation",
+          period -> !Double.isNaN(StationTimeline.metres(period)));
+    }
+    if (needsBase() && !sites.isEmpty() && sites.stream().noneMatch(this::spansBase)) {
+      Site longest =
+          sites.stream()
+              .max(Comparator.comparingLong(one -> Micros.length(one.rows)))
+              .orElseThrow();
+      int first = year(longest.rows.fromMicros() + YEAR - 32 * Micros.DAY);
+      int last = year(longest.rows.toMicros() + 32 * Micros.DAY - YEAR);
+      throw new InvalidQueryException(
+          "base-period: normals and percentiles need 80 %% of the years %s, and the longest record, that of %s, is from %d to %d; %s"
+              .formatted(
+                  base,
+                  longest.key,
+                  year(longest.rows.fromMicros()),
+                  year(longest.rows.toMicros() - 1),
+                  last > first
+                      ? "set base-period to " + new BasePeriod(first, last)
+                      : "they need at least two whole years, so leave them out"));
+    }
+  }
+
+  private static String lack(List<Site> sites) {
+    return sites.size() == 1
+        ? "station " + sites.get(0).key + " lacks"
+        : "all " + sites.size() + " stations lack";
+  }
+
+  private static void require(List<Site> sites, String what, String flags, Predicate<Period> has) {
+    refuse(
+        !sites.isEmpty()
+            && sites.stream().flatMap(site -> site.timeline.selected().stream()).noneMatch(has),
+        "index: reference evapotranspiration needs %s, which %s; record it with 'mesohub station set' and %s, or put a station list"
+            .formatted(what, lack(sites), flags));
+  }
+
+  private boolean has(Site site, String variable) {
+    if (variable.equals(Subject.PRECIPITATION)) {
+      return Stream.concat(Reports.VARIABLES.stream(), Stream.of(Reports.METAR))
+          .anyMatch(site.variables::contains);
+    }
+    return site.variables.contains(variable)
+        || Derived.named(variable).filter(one -> options.derive || !one.isMeasured()).isPresent();
+  }
+
+  private boolean spansBase(Site site) {
+    Span days = base.days();
+    var range = new TimeRange(days.from() * Micros.DAY, days.to() * Micros.DAY);
+    long shared = Math.max(0, Micros.length(range.intersect(site.rows)));
+    return BasePeriod.suffices(shared + 7 * Micros.DAY, Micros.length(range));
+  }
+
+  private static int year(long micros) {
+    return Micros.local(micros, ZoneOffset.UTC).getYear();
+  }
+
+  public Stage stage(List<Site> sites) {
+    return new IndexStage(
+        this, sites.stream().collect(Collectors.toMap(Site::key, Site::timeline)));
+  }
+
+  /** The columns of the rows of the {@link #stage}. */
+  public List<IndexColumn> columns() {
+    var columns = new ArrayList<IndexColumn>();
+    for (Index index : indices) {
+      boolean isDate = index.operation().result == Operation.Result.DATE;
+      String unit = unit(index);
+      var normal = isDate ? IndexColumn.Kind.CALENDAR_DAY : IndexColumn.Kind.NUMBER;
+      columns.add(
+          new IndexColumn(
+              index.name(), unit, isDate && !isNormals ? IndexColumn.Kind.DATE : normal));
+      if (hasDepartures) {
+        columns.add(new IndexColumn(index.name() + "_normal", unit, normal));
+        columns.add(
+            new IndexColumn(
+                index.name() + "_departure", isDate ? "d" : unit, IndexColumn.Kind.NUMBER));
+      }
+    }
+    return columns;
+  }
+
+  private String unit(Index index) {
+    return switch (index.operation().result) {
+      case VALUE -> isEnglish ? index.element().englishUnit() : index.element().unit();
+      case DAYS -> isHourly ? "h" : "d";
+      case PERCENT -> "%";
+      case DATE -> "";
+    };
+  }
+
+  /** The {@link #columns} as those of statistics: plain numbers. */
+  public List<Statistic> statisticColumns() {
+    return columns().stream().map(one -> new Statistic(one.name(), Measure.MEAN, 0)).toList();
+  }
+
+  /** Everything that a result depends on beside the statistics and the stations. */
+  public String cacheKey() {
+    boolean isPast = read().toMicros() < nowMicros;
+    return List.of(
+            options.indices,
+            timing,
+            base,
+            missingDays,
+            windHeight,
+            options.minCoverage,
+            List.of(isEnglish, isNormals, hasDepartures, accumulates),
+            isPast ? 0 : nowMicros)
+        .toString();
+  }
+}

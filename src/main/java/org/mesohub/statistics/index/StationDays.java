@@ -1,0 +1,203 @@
+package org.mesohub.statistics.index;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.statistics.Measure;
+import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.series.Digits;
+import org.mesohub.statistics.time.Micros;
+import org.mesohub.statistics.time.Periods;
+
+/** The daily statistics of one station, from which its elements are made; or the hourly ones. */
+final class StationDays {
+  /** 1,000 years of days, or 41 of hours. */
+  static final int STEPS_MAX = 366_000;
+
+  /** Of the statistics' bases, these words are passed on. */
+  private static final List<String> NOTED = List.of("derived", "adjusted");
+
+  /** The value of an entry of a series, in the series' unit; NaN to leave the day to others. */
+  interface Reading {
+    double of(Track track, int entry);
+  }
+
+  final StationKey key;
+  final IndexRequest request;
+  final StationTimeline timeline;
+
+  /** The periods of the result. */
+  final Periods periods;
+
+  private final List<Track> tracks = new ArrayList<>();
+  private final Map<String, Daily> computed = new HashMap<>();
+  private final List<String> words = new ArrayList<>();
+  private int first = Integer.MAX_VALUE;
+  private int last = Integer.MIN_VALUE;
+
+  StationDays(StationKey key, IndexRequest request, StationTimeline timeline, Periods periods) {
+    this.key = key;
+    this.request = request;
+    this.timeline = timeline;
+    this.periods = periods;
+  }
+
+  /** Rows come series by series. That of a day in progress is left out. */
+  void add(StatisticsRow row) {
+    if (row.range().toMicros() > request.nowMicros) {
+      return;
+    }
+    Track track = tracks.isEmpty() ? null : tracks.get(tracks.size() - 1);
+    if (track == null || !track.name.equals(row.variable()) || !track.unit.equals(row.unit())) {
+      track = new Track(row, request.variables);
+      tracks.add(track);
+    }
+    int step = step(row.range().fromMicros());
+    track.add(step, row);
+    first = Math.min(first, step);
+    last = Math.max(last, step);
+    if (last - first >= STEPS_MAX) {
+      throw InvalidQueryException.tooLarge(
+          "station %s has values over more than %s; narrow the range with from and to"
+              .formatted(key, request.isHourly ? "41 years" : "1,000 years"));
+    }
+  }
+
+  /** From the first day with any statistics to the last. */
+  Span span() {
+    return tracks.isEmpty() ? new Span(0, 0) : new Span(first, last + 1);
+  }
+
+  /** The day or hour of a time. */
+  int step(long micros) {
+    return (int)
+        (request.isHourly
+            ? Math.floorDiv(periods.at(micros).fromMicros(), Micros.HOUR)
+            : periods.date(micros).toEpochDay());
+  }
+
+  TimeRange range(int step) {
+    return request.isHourly
+        ? periods.at((step + 1L) * Micros.HOUR - 1)
+        : periods.dayStartingOn(step);
+  }
+
+  /** Computes something of this station once. */
+  Daily memo(String name, Function<StationDays, Daily> compute) {
+    Daily known = computed.get(name);
+    if (known == null) {
+      known = compute.apply(this);
+      computed.put(name, known);
+    }
+    return known;
+  }
+
+  /** A statistic of the entries that have enough coverage. */
+  Reading statistic(Measure measure) {
+    int position = request.position(measure);
+    double needed = request.coverageMin(measure);
+    return (track, entry) ->
+        track.coverage(entry) >= needed ? track.value(entry, position) : Double.NaN;
+  }
+
+  /** As {@link #fill}, into a new series. */
+  Daily read(String variable, String unit, Predicate<Track> usable, Reading reading) {
+    return fill(new Daily(span()), variable, unit, usable, reading);
+  }
+
+  /**
+   * Fills the unknown days from the usable series of a variable. Only those of the {@link #primary}
+   * level and sensor count, the longest interval first.
+   *
+   * @param unit of the result; empty for that of the series
+   */
+  Daily fill(Daily into, String variable, String unit, Predicate<Track> usable, Reading reading) {
+    Track primary = primary(variable, unit, usable);
+    List<Track> used =
+        candidates(variable, unit, usable).stream()
+            .filter(one -> primary != null && Double.compare(one.level, primary.level) == 0)
+            .filter(one -> primary != null && one.sensor == primary.sensor)
+            .sorted(Comparator.comparingLong(one -> -one.intervalSeconds))
+            .toList();
+    for (Track track : used) {
+      Units.Conversion conversion =
+          Units.conversion(track.unit, unit.isEmpty() ? track.unit : unit);
+      String basis = null;
+      long marks = 0;
+      for (int entry = 0; entry < track.size(); entry++) {
+        if (!track.basis(entry).equals(basis)) {
+          basis = track.basis(entry);
+          marks = marks(track.name, basis);
+        }
+        double value = reading.of(track, entry);
+        value = conversion.isIdentity() ? value : Digits.round(conversion.apply(value));
+        into.offer(track.step(entry), value, marks);
+      }
+    }
+    return into;
+  }
+
+  /** The series nearest to the variable's usual height, and of its sensors the first. */
+  @Nullable Track primary(String variable, String unit, Predicate<Track> usable) {
+    String height = VariableDictionary.usualLevel(variable);
+    double usual = height.isEmpty() ? 0 : Double.parseDouble(height);
+    return candidates(variable, unit, usable).stream()
+        .min(
+            Comparator.<Track>comparingDouble(
+                    one -> Double.isNaN(one.level) ? -1 : Math.abs(one.level - usual))
+                .thenComparingInt(one -> one.sensor))
+        .orElse(null);
+  }
+
+  private List<Track> candidates(String variable, String unit, Predicate<Track> usable) {
+    long longest = request.isHourly ? 3_600 : 25 * 3_600;
+    return tracks.stream()
+        .filter(one -> one.variable.equals(variable) && one.intervalSeconds <= longest)
+        .filter(one -> unit.isEmpty() || Units.convertible(one.unit, unit))
+        .filter(usable)
+        .toList();
+  }
+
+  private long marks(String series, String basis) {
+    long marks = mark(series);
+    for (String word : NOTED) {
+      marks |= basis.contains(word) ? mark(word) : 0;
+    }
+    return marks;
+  }
+
+  /** The bit of a word of the basis. Words beyond 63 share the last, which reads "others". */
+  long mark(String word) {
+    if (!words.contains(word) && words.size() < Long.SIZE) {
+      words.add(words.size() < Long.SIZE - 1 ? word : "others");
+    }
+    return 1L << (words.contains(word) ? words.indexOf(word) : Long.SIZE - 1);
+  }
+
+  String basis(long marks) {
+    return IntStream.range(0, words.size())
+        .filter(bit -> (marks >>> bit & 1) != 0)
+        .mapToObj(words::get)
+        .sorted(Comparator.comparing(NOTED::contains))
+        .collect(Collectors.joining(" "));
+  }
+
+  /** With the elements and conditions that will be computed. */
+  long bytes() {
+    long series = 4L + 2L * request.indices.size();
+    return tracks.stream().mapToLong(Track::bytes).sum() + 16 * series * span().length();
+  }
+}

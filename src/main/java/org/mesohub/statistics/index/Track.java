@@ -1,0 +1,94 @@
+package org.mesohub.statistics.index;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.mesohub.observation.TimeExpression;
+import org.mesohub.statistics.StatisticsRow;
+
+/** The daily or hourly statistics of one series, as the aggregation returned them. */
+final class Track {
+  /** The interval, level and sensor that {@code VariableNames.of} appends to a variable. */
+  static final Pattern NAME =
+      Pattern.compile(
+          "(.+?)(?:_([0-9]{1,9}(?:s|min|h|d)))?(?:_(m?[0-9]+(?:p[0-9]+)?)m)?(?:_([0-9]{1,3}))?");
+
+  final String name;
+  final String unit;
+  final String variable;
+  final long intervalSeconds;
+
+  /** Metres; NaN at the usual height. */
+  final double level;
+
+  final int sensor;
+
+  private final int width;
+  private int[] steps = new int[64];
+
+  /** For each entry its statistics, then its coverage. */
+  private double[] cells;
+
+  private final List<String> bases = new ArrayList<>();
+  private int size;
+
+  /**
+   * @param requested the variables of the request, whose names may end like an interval or a sensor
+   */
+  Track(StatisticsRow first, List<String> requested) {
+    name = first.variable();
+    unit = first.unit();
+    Matcher parts = NAME.matcher(name);
+    boolean plain = requested.contains(name) || !parts.matches();
+    variable = plain ? name : parts.group(1);
+    String interval = plain ? null : parts.group(2);
+    String metres = plain ? null : parts.group(3);
+    intervalSeconds =
+        interval == null ? 0 : TimeExpression.seconds(interval.replace("min", "m")).orElse(0);
+    level =
+        metres == null
+            ? Double.NaN
+            : Double.parseDouble(metres.replace('m', '-').replace('p', '.'));
+    sensor = plain || parts.group(4) == null ? 1 : Integer.parseInt(parts.group(4));
+    width = first.values().length + 1;
+    cells = new double[steps.length * width];
+  }
+
+  void add(int step, StatisticsRow row) {
+    if (size == steps.length) {
+      steps = Arrays.copyOf(steps, 2 * size);
+      cells = Arrays.copyOf(cells, 2 * size * width);
+    }
+    steps[size] = step;
+    System.arraycopy(row.values(), 0, cells, size * width, width - 1);
+    cells[++size * width - 1] = row.coverage();
+    boolean repeats = size > 1 && bases.get(size - 2).equals(row.basis());
+    bases.add(repeats ? bases.get(size - 2) : row.basis());
+  }
+
+  int size() {
+    return size;
+  }
+
+  int step(int entry) {
+    return steps[entry];
+  }
+
+  double value(int entry, int statistic) {
+    return cells[entry * width + statistic];
+  }
+
+  double coverage(int entry) {
+    return value(entry, width - 1);
+  }
+
+  String basis(int entry) {
+    return bases.get(entry);
+  }
+
+  long bytes() {
+    return (long) Double.BYTES * (cells.length + steps.length);
+  }
+}

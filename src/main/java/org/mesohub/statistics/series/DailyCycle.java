@@ -1,0 +1,192 @@
+package org.mesohub.statistics.series;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.aggregate.RunBounds;
+import org.mesohub.statistics.Pool;
+import org.mesohub.statistics.time.Micros;
+import org.mesohub.statistics.time.Periods;
+
+/**
+ * A series with one result for each local hour of the day. Values go to a series of their hour;
+ * amounts are totalled by the hour first. The coverage is the share of the days that have the hour.
+ */
+public abstract class DailyCycle implements Series {
+  private static final int HOURS = 24;
+
+  final Periods whole;
+  final Periods hours;
+
+  /** By hour of the day, the hours with data. */
+  final double[] covered = new double[HOURS];
+
+  private long first = Long.MAX_VALUE;
+  private long last = Long.MIN_VALUE;
+
+  private DailyCycle(Periods whole) {
+    this.whole = whole;
+    this.hours = whole.hourly();
+  }
+
+  /**
+   * As {@link SeriesInput#open}; also null for values that stand for more than an hour.
+   *
+   * @param whole one period over the requested range
+   */
+  public static @Nullable Series open(
+      SeriesInput input, int from, int to, Supplier<Periods> whole, PeriodStore store) {
+    if (input instanceof ValueInput values) {
+      String unit = values.cells.unitOfFirst(from, to);
+      return unit == null || values.cells.column().intervalSeconds() * Micros.SECOND > Micros.HOUR
+          ? null
+          : new Values(values, unit, whole.get(), store);
+    }
+    Series hourly = input.open(from, to, () -> whole.get().hourly(), store);
+    return hourly == null ? null : new Amounts((AmountInput) input, hourly, whole.get());
+  }
+
+  /** The result of an hour of the day; null if it has none. After {@link #complete}. */
+  abstract @Nullable PeriodResult result(int hour);
+
+  void complete() {}
+
+  /** Counts an hour that has data, and returns its hour of the day. */
+  final int cover(TimeRange period, double share) {
+    int hour = Micros.local(period.fromMicros(), whole.zone()).getHour();
+    covered[hour] += share;
+    if (share > 0) {
+      first = Math.min(first, period.fromMicros());
+      last = Math.max(last, period.toMicros());
+    }
+    return hour;
+  }
+
+  @Override
+  public final Supplier<@Nullable PeriodResult> finish() {
+    complete();
+    var results = new ArrayDeque<PeriodResult>();
+    TimeRange range = whole.closed(whole.range(), first, last);
+    for (int hour = 0; hour < HOURS; hour++) {
+      PeriodResult one = covered[hour] > 0 ? result(hour) : null;
+      if (one != null) {
+        double share = Digits.share(covered[hour] / occurrences(range, hour));
+        String label = (hour < 10 ? "0" : "") + hour + ":00";
+        results.add(new PeriodResult(range, one.values(), share, one.basis(), label));
+      }
+    }
+    return results::poll;
+  }
+
+  private long occurrences(TimeRange range, int hour) {
+    long all = (whole.elapsed(range, last, 0) + Micros.HOUR - 1) / Micros.HOUR;
+    int start = Micros.local(range.fromMicros(), whole.zone()).getHour();
+    return Math.max(1, (all + HOURS - 1 - Math.floorMod(hour - start, HOURS)) / HOURS);
+  }
+
+  private static final class Values extends DailyCycle {
+    private final ValueInput input;
+    private final String storedUnit;
+    private final ValueSeries[] series = new ValueSeries[HOURS];
+
+    /** From the time of a row back to the instant that decides its hour. */
+    private final long shift;
+
+    private long counted = Long.MIN_VALUE;
+    private long bytes;
+
+    Values(ValueInput input, String storedUnit, Periods whole, PeriodStore store) {
+      super(whole);
+      this.input = input;
+      this.storedUnit = storedUnit;
+      this.shift = -Micros.anchor(-input.cells.column().intervalSeconds() * Micros.SECOND, 0);
+      Arrays.setAll(
+          series, hour -> new ValueSeries(input, storedUnit, whole, store.new Log(), false));
+    }
+
+    @Override
+    public void add(int from, int to) {
+      long[] times = input.cells.times();
+      ColumnVector cells = input.cells.in(storedUnit);
+      for (int row = from, end; row < to; row = end) {
+        TimeRange period = hours.at(times[row] - shift);
+        end = RunBounds.after(times, row + 1, to, period.toMicros() + shift - 1);
+        boolean has = false;
+        for (int i = row; i < end; i++) {
+          has |= cells.isPresent(i) && whole.range().contains(times[i] - shift);
+        }
+        boolean isNew = has && period.fromMicros() != counted;
+        counted = isNew ? period.fromMicros() : counted;
+        series[cover(period, isNew ? 1 : 0)].add(row, end);
+      }
+      bytes = Arrays.stream(series).mapToLong(Series::bytes).sum();
+    }
+
+    @Override
+    @Nullable PeriodResult result(int hour) {
+      return series[hour].finish().get();
+    }
+
+    @Override
+    public long bytes() {
+      return bytes;
+    }
+
+    @Override
+    public String unit() {
+      return series[0].unit();
+    }
+  }
+
+  private static final class Amounts extends DailyCycle {
+    private final Series hourly;
+    private final Pool[] pools = new Pool[HOURS];
+    private final @Nullable String[] bases = new String[HOURS];
+
+    Amounts(AmountInput input, Series hourly, Periods whole) {
+      super(whole);
+      this.hourly = hourly;
+      Arrays.setAll(pools, hour -> new Pool(input.request.computed(), true, false));
+    }
+
+    @Override
+    public void add(int from, int to) {
+      hourly.add(from, to);
+    }
+
+    @Override
+    public void end() {
+      hourly.end();
+    }
+
+    @Override
+    void complete() {
+      Supplier<@Nullable PeriodResult> totals = hourly.finish();
+      for (PeriodResult one = totals.get(); one != null; one = totals.get()) {
+        int hour = cover(one.period(), one.coverage());
+        pools[hour].add(one.values());
+        bases[hour] = one.basis();
+      }
+    }
+
+    @Override
+    PeriodResult result(int hour) {
+      return new PeriodResult(
+          whole.range(), pools[hour].result(), 0, Objects.requireNonNull(bases[hour]));
+    }
+
+    @Override
+    public long bytes() {
+      return hourly.bytes() + 200L * HOURS;
+    }
+
+    @Override
+    public String unit() {
+      return hourly.unit();
+    }
+  }
+}
