@@ -7,7 +7,7 @@
 #   QUESTIONS (36) random ones, from SEED (1)          WARMUP (2) runs of each after the first, and RUNS (5) timed ones
 #   HEAP (2g) of the node                              JAR: another jar of the product
 #   PEERS (duckdb clickhouse)                          FILES (1 at scale 1): 0 skips the load from single files
-#   LIVE (1): 0 skips the queries beside a feed
+#   LIVE (1): 0 skips the queries beside a feed        INDICES (1 at scale 1): 0 skips the climate indices
 # Rows, stores and load times are cached in bench/out/archive/NAME: remove a system's folder there to load it again.
 set -euo pipefail
 folder=${1:+$(realpath "$1")}
@@ -122,6 +122,14 @@ time_latest() {
   sort -n "$work/results"/latest-[1-5].ms | sed -n 3p >"$work/results/latest.ms"
 }
 
+# Adds one station with 30 hourly years, in a network of its own.
+time_indices() {
+  mesohub generate -q --mesonet --stations 1 --days 10958 --to 2021 -o "$work/scratch/climate"
+  mesohub put -q "$work/scratch/climate/weather-60min.csv" >/dev/null
+  await_preparation
+  measure indices mesohub
+}
+
 [ -f "$MESOHUB_JAR" ] || mvn -q -Pfast package -DskipTests
 MESOHUB_NODE=127.0.0.1:$(java bench/FreePort.java)
 export MESOHUB_NODE
@@ -147,6 +155,7 @@ sleep "$IDLE_SECONDS"
 measure query mesohub
 time_latest
 [ "${LIVE:-1}" = 0 ] || measure live mesohub
+[ "${INDICES:-$((scale == 1))}" = 0 ] || time_indices
 stop_node
 rm -r "$work/scratch"
 node bench/archive/report.mjs "$data" "$work" | tee "bench/out/archive-$name.md"

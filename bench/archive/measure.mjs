@@ -1,9 +1,9 @@
 // One step of bench/archive.sh for one system. Times and responses go to WORK/results.
-// node bench/archive/measure.mjs facts|load|query|live SYSTEM DATA WORK PACKAGES
+// node bench/archive/measure.mjs facts|load|query|live|indices SYSTEM DATA WORK PACKAGES
 import { mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
-import { dataSet, facts, schema } from "./data.mjs";
+import { DAY_MS, dataSet, facts, schema } from "./data.mjs";
 import { feed } from "./feed.mjs";
 import { queries } from "./queries.mjs";
 import { SYSTEMS, Unavailable } from "./systems.mjs";
@@ -120,6 +120,24 @@ const ACTIONS = {
     const quiet = await cycle(system, list, QUIET_SECONDS);
     const [live] = await Promise.all([cycle(system, list, LIVE_SECONDS), feed(node, set, LIVE_SECONDS)]);
     save(join(results, "live.json"), live.map((millis, index) => millis / quiet[index]));
+  },
+  async indices(system) {
+    const set = dataSet(data, work);
+    const year = (/** @type {number} */ millis) => new Date(millis).getUTCFullYear();
+    const base = `${year(set.from)}-${year(set.to - DAY_MS)}`;
+    const urls = [
+      "/indices.csv?index=all&network=demo",
+      `/indices.csv?index=all&network=${set.network}&base-period=${base}`,
+      `/stats.csv?var=air_temperature&stat=mean&every=month&network=${set.network}`,
+    ];
+    const warm = [];
+    // Percentiles need two years.
+    for (const url of set.to - set.from < 730 * DAY_MS ? urls.slice(0, 1) : urls) {
+      const run = () => system.run({ ...queries(set)[0], url });
+      await repeat(run, 2 * Number(process.env.WARMUP), 5 * WARMUP_MS);
+      warm.push(await repeat(run, Number(process.env.RUNS), TIMED_MS));
+    }
+    save(join(results, "indices.json"), warm);
   },
 };
 

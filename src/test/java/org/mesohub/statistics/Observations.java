@@ -19,6 +19,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.statistics.index.IndexRequest;
 import org.mesohub.web.statistics.StatisticsParams;
 
 /** Rows for tests, aggregated in batches of any size and with any buffer. */
@@ -29,6 +30,7 @@ final class Observations {
 
   final List<Row> rows = new ArrayList<>();
   final List<StationFacts> stations = new ArrayList<>();
+  final List<IndexRequest.Site> sites = new ArrayList<>();
   int batchRows = 50;
   int pageRows = 7;
   long bufferBytes = 1 << 20;
@@ -69,8 +71,31 @@ final class Observations {
   }
 
   List<StatisticsRow> run(String query) {
-    var request =
-        new StatisticsRequest(StatisticsParams.options(StatisticsParams.parse(query)), nowMicros);
+    StatisticsOptions options = StatisticsParams.options(StatisticsParams.parse(query));
+    if (!options.indices.isEmpty()) {
+      var indices = new IndexRequest(options, nowMicros);
+      indices.check(sites);
+      return staged(
+          indices.stage(sites), run(new StatisticsRequest(indices.statistics(), nowMicros)));
+    }
+    var request = new StatisticsRequest(options, nowMicros);
+    return options.by.isEmpty()
+        ? run(request)
+        : staged(new OverStations(request, options.by), run(request));
+  }
+
+  private List<StatisticsRow> staged(Stage stage, List<StatisticsRow> rows) {
+    var result = new ArrayList<StatisticsRow>();
+    for (int from = 0; from < rows.size(); from += 100) {
+      stage
+          .add(rows.subList(from, Math.min(rows.size(), from + 100)))
+          .forEachRemaining(result::add);
+    }
+    stage.add(List.of()).forEachRemaining(result::add);
+    return result;
+  }
+
+  private List<StatisticsRow> run(StatisticsRequest request) {
     TimeRange range = request.query().selection().range();
     var merged =
         new TreeMap<Row, Map<Column, String>>(
