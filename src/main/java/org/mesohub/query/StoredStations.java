@@ -44,7 +44,7 @@ public final class StoredStations {
   /** Chunks that are requested ahead of the one being read. */
   private static final int PREFETCHED = 4;
 
-  /** Most rows that {@link #ifSummed} decodes. */
+  /** Most rows that {@link #ifSummed} decodes, unless an eighth of all is more. */
   private static final int UNSUMMED_ROWS_MAX = 2 * ChunkLimits.ROWS_MAX;
 
   private static final KeyScope ALL = KeyScope.of(TimeRange.ALL);
@@ -139,7 +139,9 @@ public final class StoredStations {
     KeyScope scope = KeyScope.of(selection);
     try {
       List<Entry> entries = listing.of(state, scope, RETHROW);
-      return totalOf(entries) == null && unsummedRows(entries) > UNSUMMED_ROWS_MAX
+      // Without the summaries, the search for a station that has no such row reads every chunk.
+      long rowsMax = Math.max(UNSUMMED_ROWS_MAX, state.rows() / 8);
+      return totalOf(entries) == null && unsummedRows(entries) > rowsMax
           ? null
           : select(state, entries, scope, RETHROW).values();
     } catch (RuntimeException unreadable) {

@@ -1,5 +1,7 @@
 package org.mesohub.retrieval;
 
+import org.mesohub.catalog.DayEntry;
+import org.jspecify.annotations.Nullable;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Scheduler;
@@ -55,6 +57,25 @@ public final class StationDirectory {
   /** The list of all stations of a state, for as long as nothing that it depends on changes. */
   private final Cache<Origin, List<StationInfo>> lists =
       Caffeine.newBuilder().maximumSize(1).executor(Runnable::run).build();
+
+  private volatile @Nullable Listing last;
+
+  private record Listing(
+      Origin origin, long commit, Map<Day, DayEntry> days, List<StationInfo> stations) {
+    /** Whether a state differs from the listed one at most in how its rows are stored. */
+    boolean hasRowsOf(CatalogueState state) {
+      Origin other = Origin.of(state);
+      return origin.equals(other)
+          || (commit == state.commit()
+              && origin.equals(new Origin(origin.days, other.tombstones, other.pages, other.edits))
+              && days.size() == state.days().size()
+              && days.entrySet().stream().allMatch(day -> isSame(day.getValue(), state.days().get(day.getKey()))));
+    }
+
+    private static boolean isSame(DayEntry day, @Nullable DayEntry other) {
+      return other != null && day.version() == other.version() && day.rows() == other.rows();
+    }
+  }
 
   /** What a list is made of, compared by identity: a new state shares what did not change. */
   record Origin(Object days, Object tombstones, Object pages, Object edits) {
@@ -116,9 +137,22 @@ public final class StationDirectory {
    * count. For all of them the same list until something changes.
    */
   public List<StationInfo> list(CatalogueState state, Selection selection) {
-    return selection.equals(Selection.ALL)
-        ? lists.get(Origin.of(state), origin -> read(state, selection))
-        : read(state, selection);
+    if (!selection.equals(Selection.ALL)) {
+      return read(state, selection);
+    }
+    // Compacting an archive takes many steps, and changes only the numbers of row versions.
+    Listing known = last;
+    return known != null && state.rows() >= StationPreparation.ROWS_MIN && known.hasRowsOf(state)
+        ? known.stations
+        : refresh(state);
+  }
+
+  /** All stations, with the numbers of row versions of this very state; blocks. */
+  List<StationInfo> refresh(CatalogueState state) {
+    Origin origin = Origin.of(state);
+    List<StationInfo> stations = lists.get(origin, same -> read(state, Selection.ALL));
+    last = new Listing(origin, state.commit(), state.days(), stations);
+    return stations;
   }
 
   /** The same as {@link #list}, from the chunks that are not lost. */

@@ -86,7 +86,7 @@ public final class StationPreparation implements Preparer.Step {
       // Station lists may describe far more stations than have rows.
       boolean fits = !hasTooManyStations && hasShortLists(at);
       if (fits) {
-        directory.list(at, Selection.ALL);
+        directory.refresh(at);
       }
       isListed = fits;
     } catch (CancellationException sliceEnded) {

@@ -157,8 +157,8 @@ public final class IndexRequest {
         !options.base.isEmpty() || !options.cap.isEmpty(),
         "base, cap: write them in the index, as in GDD50F-86F");
     refuse(
-        !options.by.isEmpty() || options.empty || options.sectors != 0 || !options.speeds.isEmpty(),
-        "index: by, empty, sectors and speeds apply only to stats; leave them out");
+        !options.by.isEmpty() || options.empty || !options.speeds.isEmpty(),
+        "index: by, empty and speeds apply only to stats; leave them out");
     refuse(
         !options.basePeriod.isEmpty() && !needsBase(),
         "base-period: needs normals, departure or an index with a percentile");
