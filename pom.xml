@@ -32,7 +32,7 @@
     <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
     <!-- Most code runs only a few times in a test, and the optimizing compiler would take a third of the CPU.
          MVStore's compaction has an assertion that does not hold: see ExtentMoveTest. -->
-    <test.jvm.options>-XX:TieredStopAtLevel=1 -da:org.h2.mvstore.RandomAccessStore -Djava.io.tmpdir=${test.tmpdir}</test.jvm.options>
+    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -da:org.h2.mvstore.RandomAccessStore -Djava.io.tmpdir=${test.tmpdir}</test.jvm.options>
     <test.jvm.heap.max>1g</test.jvm.heap.max>
     <!-- A process of the integration tests runs dozens of nodes. -->
     <it.jvm.heap.max>2g</it.jvm.heap.max>

@@ -25,10 +25,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.NodeApi;
 
 /** The package map of docs/ARCHITECTURE.md, as a test. */
+@Tag("long")
 class ArchitectureTest {
   private static final String ROOT = "org.mesohub.";
   private static final String GENERATED = "proto";

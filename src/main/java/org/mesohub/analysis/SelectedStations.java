@@ -105,7 +105,7 @@ final class SelectedStations {
   private static Entry entry(StationInfo info, History history, Description listed) {
     return new Entry(
         info,
-        history.periods().size() == 1
+        history.periods().size() == 1 && history.periods().get(0).sensors().isEmpty()
             ? StationTimeline.of(listed)
             : StationTimeline.of(history, listed, info.places()));
   }

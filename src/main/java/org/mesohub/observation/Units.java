@@ -109,6 +109,7 @@ public final class Units {
     unit("J/m2", "radiant exposure", "1", "1", "0", "j/m^2", "j m-2");
     unit("kJ/m2", "radiant exposure", "1000", "1", "0", "kj/m^2", "kj m-2");
     unit("MJ/m2", "radiant exposure", "1000000", "1", "0", "mj/m^2", "mj m-2");
+    unit("Ly", "radiant exposure", "41840", "1", "0", "langley", "langleys");
     unit("J/cm2", "radiant exposure", "10000", "1", "0", "j/cm^2", "j cm-2");
     unit("W.h/m2", "radiant exposure", "3600", "1", "0", "wh/m2", "wh/m^2", "wh m-2");
   }

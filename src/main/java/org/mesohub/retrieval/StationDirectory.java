@@ -1,7 +1,5 @@
 package org.mesohub.retrieval;
 
-import org.mesohub.catalog.DayEntry;
-import org.jspecify.annotations.Nullable;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Scheduler;
@@ -14,11 +12,13 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.NodeApi.ListedPlace;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.PlainNames;
@@ -69,7 +69,8 @@ public final class StationDirectory {
           || (commit == state.commit()
               && origin.equals(new Origin(origin.days, other.tombstones, other.pages, other.edits))
               && days.size() == state.days().size()
-              && days.entrySet().stream().allMatch(day -> isSame(day.getValue(), state.days().get(day.getKey()))));
+              && days.entrySet().stream()
+                  .allMatch(day -> isSame(day.getValue(), state.days().get(day.getKey()))));
     }
 
     private static boolean isSame(DayEntry day, @Nullable DayEntry other) {

@@ -6,7 +6,6 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
-import org.mesohub.query.Selection;
 import org.mesohub.store.StoreException;
 
 /**

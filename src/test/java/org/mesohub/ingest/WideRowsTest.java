@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.ApiException;
@@ -83,6 +84,7 @@ class WideRowsTest {
   }
 
   @Test
+  @Tag("long")
   void dense_sparse_and_scattered_puts_that_correct_each_other_are_read_back_exactly() {
     var random = new Random(1);
     put(rows(1_500, row -> key(row % 30, row / 30), row -> IntStream.range(0, 300), random));

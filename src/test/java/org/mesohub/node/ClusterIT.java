@@ -105,6 +105,7 @@ class ClusterIT {
   }
 
   @Test
+  @Tag("long")
   void records_and_rules_pass_through_a_follower_and_outlast_the_leader() throws Exception {
     start();
     NodeFixture first = leader();

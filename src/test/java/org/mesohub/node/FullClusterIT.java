@@ -118,6 +118,7 @@ class FullClusterIT {
   }
 
   @Test
+  @Tag("long")
   void a_member_without_room_and_one_that_is_away_are_both_named() throws Exception {
     start(1L << 40, 0, 1L << 40);
     NodeFixture away = nodes.get(2);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.config.History;
@@ -78,6 +79,7 @@ class HistoryFloorIT {
   }
 
   @Test
+  @Tag("long")
   void with_days_of_history_every_state_within_them_is_readable_whatever_is_compacted() {
     long seed = 20_260_101;
     var random = new Random(seed);

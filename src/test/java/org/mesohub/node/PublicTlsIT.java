@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
@@ -200,6 +201,7 @@ class PublicTlsIT {
   }
 
   @Test
+  @Tag("long")
   void the_contract_of_2018_alone_is_served_in_plain_text() {
     assertThat(run(ports.get(2), "status", "--timeout=5s")).isNotZero();
     assertThat(err.toString(StandardCharsets.UTF_8)).contains("serves only the 2018 contract");

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,7 @@ class StoredFormatsIT {
 
   @ParameterizedTest
   @FieldSource("RELEASES")
+  @Tag("long")
   void data_folders_open_whole_and_stay_so(String release) throws IOException {
     unpack(release);
     for (String ending : List.of("graceful", "killed")) {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.observation.Column;
@@ -32,6 +33,7 @@ class HotKeysTest {
   private static final Set<String> OWNED = Set.of("8\tthere", "1\t");
 
   @Test
+  @Tag("long")
   void rows_are_the_oracles_whatever_is_put_deleted_and_compacted_between() {
     long askedKeys = 0;
     var coldKeys = new long[1];

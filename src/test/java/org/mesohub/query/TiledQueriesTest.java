@@ -14,6 +14,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
@@ -162,6 +163,7 @@ class TiledQueriesTest {
   }
 
   @Test
+  @Tag("long")
   void longSeriesAndDeepHistories() throws IOException {
     for (World world :
         List.of(new World(1_000_000, 4, 20_000, World.MINUTE), World.deep(0, 1_000, 9))) {

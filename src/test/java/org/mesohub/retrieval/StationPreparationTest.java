@@ -98,6 +98,18 @@ class StationPreparationTest {
   }
 
   @Test
+  void requestsKeepTheListOfAnArchiveUntilItsRowsChange() {
+    StationDirectory directory = directory(SummaryStore.NONE);
+    var list = directory.list(large(), Selection.ALL);
+    CatalogueState rewritten = large();
+
+    assertThat(directory.list(rewritten, Selection.ALL)).isSameAs(list);
+    assertThat(directory.refresh(rewritten)).isNotSameAs(list).isEqualTo(list);
+    assertThat(directory.list(world.state(), Selection.ALL))
+        .isNotSameAs(directory.list(rewritten, Selection.ALL));
+  }
+
+  @Test
   void aStationListThatExceedsTheBudgetIsNotRead() {
     long pages = StationDirectory.STATIONS_MAX / StationPages.PAGE_STATIONS_MAX + 1;
     CatalogueState rows = large();

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.CellLimitException;
@@ -23,6 +24,7 @@ class BlockPiecesTest {
   private static final int COLUMNS = 150;
 
   @Test
+  @Tag("long")
   void pieces_have_the_selected_cells_within_their_share_of_memory() {
     for (int seed = 0; seed < 6; seed++) {
       var random = new Random(seed);

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.SharedData;
 import org.mesohub.observation.CellState;
@@ -77,6 +78,7 @@ class MesowestSizeTest {
   }
 
   @Test
+  @Tag("long")
   void aSnapshotStaysWithinItsBytesPerRow() throws IOException {
     var rows = read(SharedData.file("1.mesowest.out.gz"));
     var chunks = VersionRows.encode(rows, new Random(1));

@@ -211,7 +211,7 @@ class IndicesTest {
         hour -> hour % 24 < 6 ? 31 : hour % 24 < 12 ? 32 : hour % 24 < 18 ? 45 : 95);
 
     assertThat(lines("index=Chill,count(TX>=95F),count(TX>35),GDD50F,GDD50F-86F,HDD,DTR&every=all"))
-        .containsExactly("all [24.0, 2.0, 0.0, 26.0, 36.0, 1.5556, 35.555556]");
+        .containsExactly("all [24.0, 2.0, 0.0, 26.0, 36.0, 1.555556, 35.555556]");
     assertThat(lines("index=count(TX>=95),FD,HDD,DTR,TXx&every=all&units=english"))
         .containsExactly("all [2.0, 2.0, 4.0, 64.0, 95.0]");
     assertThat(

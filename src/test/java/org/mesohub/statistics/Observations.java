@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
+import java.util.stream.IntStream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
@@ -36,6 +37,10 @@ final class Observations {
   long bufferBytes = 1 << 20;
   int threads = 1;
   boolean byStation;
+
+  /** Whether rows keep the bases and the cap of degree days. */
+  boolean showsBases;
+
   long heldMax;
   int spills;
   long nowMicros;
@@ -119,10 +124,26 @@ final class Observations {
     }
     var result = new ArrayList<StatisticsRow>();
     for (List<StatisticsRow> page; !(page = aggregation.next(pageRows)).isEmpty(); ) {
-      result.addAll(page);
+      page.forEach(row -> result.add(showsBases ? row : withoutBases(request, row)));
     }
     removedValues = aggregation.removedValues();
     return result;
+  }
+
+  private static StatisticsRow withoutBases(StatisticsRequest request, StatisticsRow row) {
+    return new StatisticsRow(
+        row.station(),
+        row.period(),
+        row.zone(),
+        row.range(),
+        row.variable(),
+        row.unit(),
+        IntStream.range(0, row.values().length)
+            .filter(i -> !request.columns().get(i).isParameter())
+            .mapToDouble(i -> row.values()[i])
+            .toArray(),
+        row.coverage(),
+        row.basis());
   }
 
   /** Each row as its period, its values and its coverage. */

@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -284,6 +285,7 @@ class PrecipitationTest {
    */
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("long")
   void consolesOfAnUnknownZone(int seed) {
     Random random = rain(seed);
     for (int reset : new int[] {0, 420, 600, 840, 1_110, 1_380}) {

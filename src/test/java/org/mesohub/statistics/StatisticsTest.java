@@ -154,8 +154,21 @@ class StatisticsTest {
   }
 
   @Test
+  void degreeDaysComeWithTheirBaseAndCapInTheUnitOfTheResult() {
+    var data = new Observations().add("TMPF", "2T06:00=41 2T15:00=95");
+    data.showsBases = true;
+    String query = "var=TMPF&stat=hdd,gdd&cap=30C";
+
+    assertThat(Observations.request(query).columns())
+        .extracting(Statistic::name)
+        .containsExactly("hdd", "gdd", "hdd_base", "gdd_base", "gdd_cap");
+    assertThat(data.run(query).get(0).values()).containsExactly(0, 18, 65, 50, 86);
+  }
+
+  @Test
   void everyOptionIsInTheCacheKey() {
-    assertThat(StatisticsOptions.class.getFields()).hasSize(22); // the read's name covers two
+    // Seven more belong to stages, which add them to the name of their read.
+    assertThat(StatisticsOptions.class.getFields()).hasSize(22 + 7); // the read's name covers two
     String options =
         "qc=remove from=2001 to=2002 var=DWPF stat=min every=month zone=solar day-starts=07:00 from-start units=metric derive raw"
             + " min-coverage=1 cadence=1h empty normals base=1 cap=2 sectors=4 speeds=1";

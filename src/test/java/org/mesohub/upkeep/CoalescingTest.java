@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -132,6 +133,7 @@ class CoalescingTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Tag("long")
   void every_version_keeps_its_commit(int seed) throws Exception {
     var random = new Random(seed);
     List<Version> oracle = new ArrayList<>();
@@ -155,6 +157,7 @@ class CoalescingTest {
 
   @ParameterizedTest(name = "step {0}")
   @ValueSource(ints = {1, -1})
+  @Tag("long")
   void a_feed_or_backfill_rewrites_each_day_a_few_times(int step) throws Exception {
     int days = 200;
     int putsPerDay = 3;

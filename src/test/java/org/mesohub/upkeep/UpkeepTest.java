@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.ingest.IngestWorld;
@@ -260,6 +261,7 @@ class UpkeepTest {
   }
 
   @Test
+  @Tag("long")
   void a_node_that_is_never_idle_removes_what_compaction_has_replaced() throws Exception {
     try (var world = new IngestWorld();
         var upkeep = upkeep(world, () -> false, new Rests(() -> false), Duration.ofDays(1))) {

@@ -229,11 +229,15 @@ record Element(
                     ? DegreeDays.below(base, mean)
                     : DegreeDays.above(
                         base, cap, in.apply(lows.get(day)), mean, in.apply(highs.get(day)));
-            // Coarser than the extremes, whose conversion has rounded them.
-            result.offer(day, Math.rint(value * 1e4) / 1e4, means.marks(day));
+            result.offer(day, fahrenheit ? converted(value) : value, means.marks(day));
           }
           return result;
         });
+  }
+
+  /** Hides the rounding of a value that was converted to metric units and back. */
+  static double converted(double value) {
+    return Math.rint(value * 1e4) / 1e4 + 0.0;
   }
 
   static String plain(double number) {

@@ -216,12 +216,20 @@ final class Evaporation {
     double stated = days.request.windHeight;
     stated = Double.isNaN(stated) && series != null ? series.level : stated;
     double usual = Double.parseDouble(VariableDictionary.usualLevel(WIND));
+    // A record without a date starts today, and is the best guess for earlier days.
+    double assumed =
+        days.timeline.history().periods().stream()
+            .mapToDouble(period -> height(period, usual))
+            .filter(metres -> !Double.isNaN(metres))
+            .findFirst()
+            .orElse(usual);
     var result = new Daily(speeds.span);
     double before = Double.NaN;
     long marks = 0;
     for (int step = result.span.from(); step < result.span.to(); step++) {
-      double known = Double.isNaN(stated) ? recordedHeight(step, usual) : stated;
-      double metres = Double.isNaN(known) ? usual : known;
+      double known =
+          Double.isNaN(stated) ? height(days.timeline.at(middle(days.range(step))), usual) : stated;
+      double metres = Double.isNaN(known) ? assumed : known;
       if (marks == 0 || Double.compare(known, before) != 0) {
         String word = "wind_at_" + Element.plain(metres) + "m";
         marks = days.mark(Double.isNaN(known) ? word + "_assumed" : word);
@@ -233,8 +241,8 @@ final class Evaporation {
     return result;
   }
 
-  private double recordedHeight(int step, double usual) {
-    return days.timeline.at(middle(days.range(step))).sensors().stream()
+  private static double height(Period record, double usual) {
+    return record.sensors().stream()
         .filter(sensor -> sensor.variable().equals(WIND) && !sensor.height().isEmpty())
         .map(sensor -> Double.valueOf(sensor.height()))
         .filter(metres -> metres >= WIND_HEIGHT_MIN)

@@ -53,10 +53,7 @@ final class IndexSeries {
 
   private double shown(double value) {
     boolean converts = request.isEnglish && operation.result == Operation.Result.VALUE;
-    // Inches are shown coarser than the millimetres that they are converted from.
-    return converts
-        ? Math.rint(index.element().toEnglish(value) * 1e4) / 1e4 + 0.0
-        : Digits.round(value);
+    return converts ? Element.converted(index.element().toEnglish(value)) : Digits.round(value);
   }
 
   /**

@@ -29,6 +29,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -490,6 +491,7 @@ class FollowerTest {
   }
 
   @Test
+  @Tag("long")
   void aBacklogGoesInPiecesBetweenWhichOtherFilesHaveTheirTurn() throws IOException {
     append(file, HEADING + rows(0, 250_000));
     append(data.resolve("yard.dat"), HEADING + row(-1, 1));

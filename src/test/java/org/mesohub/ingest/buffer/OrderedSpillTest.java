@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,6 +99,7 @@ class OrderedSpillTest {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("long")
   void the_commit_is_that_of_the_same_rows_in_memory(Input input) throws Exception {
     Row[] rows = rows(input);
     try (var world = new IngestWorld();

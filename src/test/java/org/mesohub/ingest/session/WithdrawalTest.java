@@ -19,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +115,7 @@ class WithdrawalTest {
   /** Alone in a group, sorted in memory, and spilled. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2_100, 6_000})
+  @Tag("long")
   void a_correction_replaces_its_report_wholly_and_stays(int stations) throws Exception {
     put("alone", reports(stations, CORRECTION));
     Map<String, Map<Column, String>> expected = values(0);

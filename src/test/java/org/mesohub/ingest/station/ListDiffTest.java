@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -174,6 +175,7 @@ class ListDiffTest {
   /** The oracle applies every edit that was ever committed. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @Tag("long")
   void shortened_lists_leave_the_histories_and_the_revert_of_the_last_list(long seed) {
     var random = new Random(seed);
     var keys = List.of(new StationKey("net", "A"), new StationKey("net", "B"));

@@ -32,6 +32,7 @@ class RevertSimulationTest {
   private int reverts;
 
   @Test
+  @Tag("long")
   void a_cluster_and_its_copy_read_as_if_reverted_commits_never_happened() {
     simulate(0, Seeds.count(9, 25));
   }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.NodeFixture;
@@ -139,6 +140,7 @@ class HistoryIT {
   }
 
   @Test
+  @Tag("long")
   void a_reader_that_has_stopped_reading_holds_no_put_back_that_needs_what_is_removed() {
     List<Row> rows = new ArrayList<>();
     for (int i = 0; i < ROWS_READ; i++) {

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.config.History;
@@ -215,6 +216,7 @@ class StationListIT {
   }
 
   @Test
+  @Tag("long")
   void a_list_of_many_pages_comes_back_whole_and_is_not_stored_twice() {
     var text = new StringBuilder(HEADING);
     IntStream.range(0, 10_000)

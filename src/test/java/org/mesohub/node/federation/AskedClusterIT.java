@@ -156,6 +156,7 @@ class AskedClusterIT {
   }
 
   @Test
+  @Tag("long")
   void who_asks_while_the_leader_goes_gets_all_or_is_told_so() throws Exception {
     start(3);
     NodeFixture leader = leader();

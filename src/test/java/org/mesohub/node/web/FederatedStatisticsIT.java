@@ -171,6 +171,21 @@ class FederatedStatisticsIT {
   }
 
   @Test
+  void indicesPooledStatisticsAndDailyCyclesAreThoseOfOneNode() {
+    for (String path :
+        List.of(
+            "/indices.csv?index=TXx,FD,RR,CDD&every=week&max-missing=31,366&to=2001-03-01&network=a,b,c,d",
+            "/indices.csv?index=TX&every=day&network=shared",
+            "/stats.csv?var=TMPF,precipitation&by=all&to=2001-03-01",
+            "/stats.csv?var=TMPF,precipitation&by=network&every=hour-of-day&to=2001-03-01")) {
+      path += path.startsWith("/stats") ? "&network=a,b,c,d" : "";
+      String result = new NodeClient(here.port()).get(path);
+      assertThat(result.lines()).as(path).hasSizeGreaterThan(20);
+      assertThat(result).as(path).isEqualTo(new NodeClient(all.port()).get(path));
+    }
+  }
+
+  @Test
   void derivedVariablesOwnColumnsNormalsAndLargeResultsAreComputedByPeers() {
     for (String parameters :
         List.of(

@@ -175,6 +175,84 @@ class OfficialValuesIT {
     assertThat(100 * equal).isGreaterThanOrEqualTo(95L * extremes.size());
   }
 
+  private static List<NamedCsvRecord> indices(String query) {
+    return rows(http.get("/indices.csv?" + query).expect(200).text());
+  }
+
+  /** The figures are those of xclim 0.60 for 2022, and NOAA's normal of the precipitation. */
+  @Test
+  void jfkHasTheIndicesOfXclim() throws IOException {
+    put("network=ghcn&format=ghcnd-cdo-standard", official("jfk_ghcn_daily_1990.csv.xz"));
+    String[] expected =
+        """
+        FD 77 SU 99 ID 14 TR 56 GSL 270 TXx 35.5556 TNx 25.5556 TXn -8.8889 TNn -13.8889 DTR 8.5099 \
+        Rx1day 35.052 Rx5day 96.266 SDII 9.1673 R10mm 32 R20mm 12 R30mm 3 PRCPTOT 898.398 CDD 12 CWD 5 \
+        R95p 0 R99p 0 WSDI 0 CSDI 0 TX90p 12.0548 TX10p 5.2055 TN90p 10.137 TN10p 7.1233 GDD10C 2141.3889"""
+            .split(" ", -1);
+
+    List<NamedCsvRecord> years =
+        indices("network=ghcn&index=all,GDD,FirstFrost,LastFrost&from=2012");
+    for (int i = 0; i < expected.length; i += 2) {
+      assertThat(number(years.get(10), expected[i]))
+          .as(expected[i])
+          .isCloseTo(Double.parseDouble(expected[i + 1]), within(2e-4));
+    }
+    assertThat(number(years.get(0), "R95p")).isEqualTo(241.3);
+    assertThat(years.get(10).getFields()).containsSequence("2022-11-20", "2022-03-30");
+    assertThat(years.get(11).getFields()).containsSequence("2023", "NaN");
+    assertThat(number(indices("network=ghcn&index=RR&normals&units=english").get(0), "RR"))
+        .isCloseTo(43.29, within(0.05));
+  }
+
+  /** REF-ET has another clear-sky radiation, and fills in the wind of 22 April. */
+  @Test
+  void fallonHasTheEvapotranspirationOfRefEt() throws IOException {
+    String name = "agro/FALN_Agrimet_daily_raw_2015.";
+    String heading =
+        "network,station,time,air_temperature_minimum[degF]/86400s,air_temperature_maximum[degF]/86400s,"
+            + "integral_wrt_time_of_surface_downwelling_shortwave_flux_in_air[Ly]/86400s,"
+            + "dew_point_temperature[degF]/86400s,wind_speed[mph]/86400s\n";
+    String file = Files.readString(SharedData.file(name + "csv")).replace("NO RECORD", "");
+    put(
+        "",
+        file.lines()
+            .skip(1)
+            .map(
+                line ->
+                    line.replaceFirst(
+                        "(\\d+),(\\d+),(\\d+)(.*)(,[^,]*){2}",
+                        "agro,FALN,$1-$2-$3T23:59:00-08:00$4"))
+            .collect(Collectors.joining("\n", heading, "\n")));
+    http.get("/indices.csv?network=agro&index=ETos").expect(400);
+    var client = new NodeClient(node.port());
+    client.mesohub(
+        "station set agro/FALN --lat 39.4575 --lon=-118.77388 --elevation 1208.5".split(" ", -1));
+    client.mesohub("station set agro/FALN --sensor wind_speed --height 3".split(" ", -1));
+    List<String[]> reference =
+        Files.readAllLines(SharedData.file(name + "out"), StandardCharsets.ISO_8859_1).stream()
+            .map(line -> line.strip().split(" +", -1))
+            .filter(cells -> cells.length > 9 && cells[2].equals("2015"))
+            .toList();
+
+    List<NamedCsvRecord> days = indices("network=agro&index=ETos,ETrs&every=day");
+    assertThat(days).hasSameSizeAs(reference).hasSize(365);
+    for (int i = 0; i < days.size(); i++) {
+      NamedCsvRecord day = days.get(i);
+      if (day.getField("period").equals("2015-04-22")) {
+        assertThat(number(day, "ETos")).isNaN();
+        continue;
+      }
+      assertThat(day.getField("basis")).contains("wind_at_3m");
+      assertThat(new double[] {number(day, "ETrs"), number(day, "ETos")})
+          .as(day.getField("period"))
+          .containsExactly(
+              new double[] {
+                Double.parseDouble(reference.get(i)[8]), Double.parseDouble(reference.get(i)[9])
+              },
+              within(0.15));
+    }
+  }
+
   @Test
   void aDailyTableKeepsItsDatesWhateverTheZoneOfItsPut() {
     put("zone=Asia/Tokyo", "network,station,date,tmax_c,rain_mm\nt,DAILY,2021-07-01,35,9\n");

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
@@ -46,6 +47,7 @@ class MesonetAnswerTest {
   }
 
   @Test
+  @Tag("long")
   void latestValuesOfManyVariablesTakeNoMoreMemoryThanIsCounted() {
     List<String> variables =
         VariableDictionary.variables().stream()

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +74,7 @@ class SpillingFunctionTest {
         "orderBySum",
         "orderByCount"
       })
+  @Tag("long")
   void rowsAndCreditsAreThoseOfTheFunctionInMemory(String name) {
     var space = new MemorySpace();
     int seeds = Seeds.count(100, 300);
