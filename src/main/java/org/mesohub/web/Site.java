@@ -26,7 +26,7 @@ public record Site(
     List<String> variables,
     @Internal(shared = true) StationTimeline timeline)
     implements Located {
-  private static final double EARTH_RADIUS_METRES = 6_371_009;
+  @Internal public static final double EARTH_RADIUS_METRES = 6_371_009;
 
   @Internal(shared = true)
   public Site {}
@@ -117,6 +117,13 @@ public record Site(
   /** The status; {@code ACTIVE} if it is unknown. */
   public String activity() {
     return status().isEmpty() ? "ACTIVE" : status();
+  }
+
+  /** Estimates its rows in a span of time from their number over all times; at least 1. */
+  @Internal
+  public long rowsIn(long spanMicros) {
+    double all = Math.max(1.0, (double) (lastMicros - firstMicros));
+    return 1 + (long) (rows * Math.min(1, Math.max(1.0, (double) spanMicros) / all));
   }
 
   /** Great-circle distance to a point; requires {@link #hasPosition}. */

@@ -1,14 +1,15 @@
 package org.mesohub.format.cf;
 
+import static org.mesohub.observation.CellMethods.AMOUNTS;
+import static org.mesohub.observation.CellMethods.MAXIMA;
+import static org.mesohub.observation.CellMethods.SUFFIXES;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
 
 /**
@@ -26,23 +27,6 @@ record CellMethod(String name, int seconds) {
   private static final Pattern LAST_HOURS = Pattern.compile("\\blast (?:([0-9]{1,3}) )?hours?\\b");
   private static final Pattern MINUTES =
       Pattern.compile("\\b([0-9]{1,3}) min (?:minimum|sum|maximum)\\b");
-
-  private static final Map<String, String> SUFFIXES =
-      Map.of(
-          "maximum", "_maximum",
-          "minimum", "_minimum",
-          "mid_range", "_midrange",
-          "standard_deviation", "_standard_deviation");
-
-  private static final Set<String> AMOUNTS =
-      Set.of(
-          PlainNames.PRECIPITATION,
-          "thickness_of_snowfall_amount",
-          "thickness_of_ice_accretion",
-          "duration_of_sunshine",
-          "integral_wrt_time_of_" + PlainNames.RADIATION);
-
-  private static final Set<String> MAXIMA = Set.of("wind_speed_of_gust", "peak_wind_speed");
 
   /**
    * Some producers give extremes and totals the plain standard name and no {@code cell_methods};

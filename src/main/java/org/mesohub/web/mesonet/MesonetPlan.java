@@ -272,7 +272,7 @@ public final class MesonetPlan {
     for (int i = 0; i < found.size(); i++) {
       long more = streams ? 0 : rows(found.get(i).site(), request);
       if (minMax != null) {
-        more += rows(found.get(i).site(), (minMax.days() + 1) * Times.DAY);
+        more += found.get(i).site().rowsIn((minMax.days() + 1) * Times.DAY);
       }
       if (i > from && (rows + more > rowsMax || i - from >= size)) {
         groups.add(new Group(found.subList(from, i), List.of(), rows));
@@ -324,12 +324,6 @@ public final class MesonetPlan {
         request.isAnyAge()
             ? HighFrequencyReports.LOOKBACK_MICROS
             : range.toMicros() - range.fromMicros();
-    return rows(site, span);
-  }
-
-  private static long rows(Site site, long span) {
-    double all = Math.max(1.0, (double) (site.lastMicros() - site.firstMicros()));
-    double wanted = Math.max(1.0, (double) span);
-    return 1 + (long) (site.rows() * Math.min(1, wanted / all));
+    return site.rowsIn(span);
   }
 }
