@@ -142,10 +142,10 @@ install_prometheus() {
     echo "$(basename "$0"): could not unpack prometheus; tests that need it are skipped unless MESOHUB_PROMETHEUS is set to its path" >&2
 }
 
-# What meteorologists read data with: erddapy, pandas, xarray and MetPy. And a client made of openapi.json.
+# What meteorologists read data with: erddapy, pandas, xarray, MetPy and OWSLib. And a client made of openapi.json.
 install_erddapy() {
-  install_forged erddapy bin/python MESOHUB_PYTHON \
-    python=3.12 erddapy xarray netcdf4 openapi-core=0.22 openapi-spec-validator requests metpy
+  install_forged erddapy lib/python3.12/site-packages/owslib MESOHUB_PYTHON \
+    python=3.12 erddapy xarray netcdf4 openapi-core=0.22 openapi-spec-validator requests metpy owslib
 }
 
 # The readers of Parquet and Arrow: pyarrow, polars and DuckDB.

@@ -36,7 +36,7 @@ for path, calls in description["paths"].items():
         prepared = request.prepare()
         api.validate_request(RequestsOpenAPIRequest(prepared))
         with requests.Session() as session, session.send(prepared, stream=True, timeout=60) as answer:
-            assert answer.status_code == (204 if "204" in call["responses"] else 200), (prepared.url, answer.text)
+            assert answer.status_code == (200 if "200" in call["responses"] else 204), (prepared.url, answer.text)
             if not answer.headers.get("content-type", "").startswith("text/event-stream"):  # that has no end
                 api.validate_response(RequestsOpenAPIRequest(prepared), RequestsOpenAPIResponse(answer))
         made += 1

@@ -63,7 +63,7 @@ class ArchitectureTest {
       access: hash observation station segment catalog query overview routing store api;
       analysis: hash observation station quality query statistics api;
       monitor: concurrent observation station quality catalog query statistics overview api analysis;
-      config: observation format query placement tls api;
+      config: observation station format query placement tls api;
       retrieval: observation station quality segment catalog query store cluster api admission;
       cache: concurrent hash observation query routing api;
       ingest: proto hash concurrent observation station quality format segment catalog query store cluster api
@@ -114,6 +114,7 @@ class ArchitectureTest {
           "web.statistics",
           "recovery.offline",
           "upkeep.damage",
+          "web.edr",
           "web.erddap",
           "web.mesonet",
           "web.overview",

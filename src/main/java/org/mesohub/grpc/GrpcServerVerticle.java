@@ -9,6 +9,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonObject;
 import io.vertx.grpc.common.GrpcStatus;
 import java.util.Map;
 import java.util.Set;
@@ -29,7 +30,6 @@ import org.mesohub.grpc.proxy.HttpLeaderProxy;
 import org.mesohub.grpc.proxy.LeaderProxy;
 import org.mesohub.grpc.web.CallTranscoder;
 import org.mesohub.grpc.web.InfluxTranscoder;
-import org.mesohub.grpc.web.JsonResponse;
 import org.mesohub.grpc.web.UploadTranscoder;
 import org.mesohub.grpc.wire.GrpcTimeout;
 import org.slf4j.Logger;
@@ -262,13 +262,15 @@ public final class GrpcServerVerticle extends VerticleBase {
       return;
     }
     String text =
-        "the URL is longer than %d bytes: shorten it; mesohub put takes a longer mapping as a file"
+        "the URL is longer than %d bytes: shorten it; simplify a polygon to a few hundred points, or give a longer mapping to mesohub put as a file"
             .formatted(HEADER_BYTES_MAX);
     request
         .response()
         .setStatusCode(414)
-        .putHeader("content-type", "application/json")
-        .end(JsonResponse.error(text));
+        .putHeader("content-type", "application/problem+json")
+        .end(
+            JsonObject.of("title", "URI Too Long", "status", 414, "detail", text, "error", text)
+                .toBuffer());
     request.connection().close();
   }
 

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.http.edr.EdrRoutes;
 import org.mesohub.http.erddap.ErddapRoutes;
 import org.mesohub.http.events.EventRoutes;
 import org.mesohub.http.mesonet.MesonetRoutes;
@@ -40,6 +41,7 @@ public final class HttpRoutes {
           PageRoutes.INTERFACE,
           ErddapRoutes.INTERFACE,
           MesonetRoutes.INTERFACE,
+          EdrRoutes.INTERFACE,
           StatisticsRoutes.INTERFACE,
           OverviewRoutes.INTERFACE,
           PlotRoute.INTERFACE,

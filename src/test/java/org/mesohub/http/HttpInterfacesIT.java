@@ -68,6 +68,7 @@ class HttpInterfacesIT {
               "/v2/stations/",
               "/v2/stations/timeseries?stid=A&start=201803010000&end=201803020000",
               true),
+          new Sample("edr", "/edr ", "/edr/collections/insitu-observations/locations/A", true),
           new Sample("stats", "/stats.csv", STATS, true),
           new Sample("overview", "/overview.csv", "/overview.csv?wait=0", false),
           new Sample("other", "/plot.png", "/plot.png" + SERIES, true),

@@ -597,6 +597,13 @@ public final class Exchange {
     onNotFound = handler;
   }
 
+  /** Responds to a NOT_FOUND with 204, and names the clusters that were missing. */
+  @Internal
+  public void replyNoContent(Throwable notFound) {
+    markIncomplete(Completeness.header(notFound));
+    rc.response().setStatusCode(204).end();
+  }
+
   /** Sends an error response, unless a response has begun, and audits a denial. */
   public void refuse(Throwable failure) {
     release();

@@ -121,6 +121,7 @@ final class PlausibleTimes {
         List.copyOf(sites),
         StationCache.datasets(sites, known.readable()),
         known.places(),
-        known.readable());
+        known.readable(),
+        known.tracks());
   }
 }

@@ -4,10 +4,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Listed;
@@ -20,7 +22,9 @@ import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
 import org.mesohub.query.Selection;
+import org.mesohub.query.StationPlace;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.routing.Scope;
 import org.mesohub.station.Description;
@@ -55,6 +59,7 @@ public final class StationCache {
    * @param peers outcomes of the peers that were listed
    * @param places station list positions, for rows without coordinates
    * @param readable {@code own}, with the days that it lacks because chunks are lost
+   * @param tracks the positions in the rows of those stations whose rows have several
    */
   public record Known(
       AnswerName name,
@@ -63,7 +68,8 @@ public final class StationCache {
       List<Site> sites,
       List<Dataset> datasets,
       Places places,
-      ReadableStations readable) {}
+      ReadableStations readable,
+      Map<StationKey, List<StationPlace>> tracks) {}
 
   /**
    * @param hasNoPeers whether the cluster currently has no peers
@@ -231,8 +237,19 @@ public final class StationCache {
             .toList();
     AnswerName name = AnswerName.lasting("stations " + UUID.randomUUID());
     List<Dataset> datasets = datasets(sites, readable);
+    Map<StationKey, List<StationPlace>> tracks =
+        list.stream()
+            .filter(info -> info.places().size() > 1)
+            .collect(Collectors.toMap(StationInfo::key, StationInfo::places));
     return new Known(
-        name, readable.stations(), stations.peers(), sites, datasets, new Places(listed), readable);
+        name,
+        readable.stations(),
+        stations.peers(),
+        sites,
+        datasets,
+        new Places(listed),
+        readable,
+        tracks);
   }
 
   static List<Dataset> datasets(List<Site> sites, ReadableStations readable) {

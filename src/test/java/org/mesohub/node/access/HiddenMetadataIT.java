@@ -168,6 +168,10 @@ class HiddenMetadataIT {
         "/v2/stations/latest?bbox=-120,30,-100,50",
         "/v2/stations/latest?stid=A,HIDDEN",
         "/v2/stations/timeseries?bbox=-120,30,-100,50&start=201802010000&end=201804010000",
+        "/edr/collections",
+        "/edr/collections/insitu-observations/locations",
+        "/edr/collections/insitu-observations/locations/A?parameter-name=radom",
+        "/edr/collections/insitu-observations/radius?coords=POINT(-111+40)&within=900",
         "/pages/stations?q=",
         "/pages/variables",
         "/pages/holdings"
@@ -183,6 +187,7 @@ class HiddenMetadataIT {
   @ValueSource(
       strings = {
         "/erddap/info/network_open/index.csv",
+        "/edr/collections/insitu-observations-open",
         "/v2/stations/latest?stid=A",
         "/v2/stations/latest?network=open&showemptyvars=1",
         "/v2/stations/nearesttime?stid=A&attime=201803021200",

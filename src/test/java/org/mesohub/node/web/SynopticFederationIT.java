@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.Federation;
+import org.mesohub.node.HttpProbe;
 import org.mesohub.proto.v1.ValueAdjustment;
 import org.mesohub.proto.v1.ValueFlag.Grade;
 
@@ -47,7 +48,15 @@ class SynopticFederationIT {
     return SynopticResponse.get(clusters.at("a"), path);
   }
 
+  private HttpProbe.Reply edr(String options) {
+    String radius = "/edr/collections/insitu-observations-1/radius?coords=POINT(-111+40)&within=20";
+    return new HttpProbe(clusters.at("a").port())
+        .get(radius + "&parameter-name=air_temperature" + options);
+  }
+
   private void assertUnion() {
+    assertThat(EdrIT.coverages(edr("").expect(200).text()))
+        .containsExactly("1:BOTH -111.0 40.0 T[10.0,15.0]", "1:FAR -111.0 40.1 T[20.0]");
     assertThat(get(SERIES + "stid=both").observed("air_temp_set_1")).isEqualTo("[10.0,15.0]");
     for (String selector :
         List.of("network=1", "bbox=-112,39,-110,41", "radius=both,20", "stid=both,far")) {
@@ -154,6 +163,13 @@ class SynopticFederationIT {
     }
     assertThat(get(SERIES + "network=1&partial=allow").observed("air_temp_set_1"))
         .isEqualTo("[10.0]");
+    assertThat(edr("").expect(503).text()).contains("cluster b", "partial=allow");
+    assertThat(edr("&partial=allow").expect(200).text()).contains("[10.0]", "b: UNREACHABLE");
+    assertThat(
+            edr("&partial=allow&datetime=2018-03-16T11:00:00Z")
+                .expect(204)
+                .header("mesohub-incomplete"))
+        .contains("UNREACHABLE");
   }
 
   @Test

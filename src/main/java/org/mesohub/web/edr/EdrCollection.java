@@ -1,0 +1,56 @@
+package org.mesohub.web.edr;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
+import org.mesohub.query.StationPlace;
+import org.mesohub.web.Site;
+import org.mesohub.web.erddap.Dataset;
+
+/**
+ * The observations of one network, or of all.
+ *
+ * @param columns those that are stored
+ * @param sites a station list, which may include other networks
+ * @param tracks the positions in the rows of those stations whose rows have several
+ */
+@Internal(shared = true)
+public record EdrCollection(
+    Dataset dataset,
+    List<Column> columns,
+    List<Site> sites,
+    Map<StationKey, List<StationPlace>> tracks) {
+  private static final String ALL = "insitu-observations";
+
+  /** The prefixes of a network's collection and of its ERDDAP dataset. */
+  private static final String NETWORK = ALL + "-";
+
+  private static final String DATASET = "network_";
+
+  public static String id(Dataset dataset) {
+    return dataset.network().isEmpty() ? ALL : dataset.id().replaceFirst(DATASET, NETWORK);
+  }
+
+  /** The networks that an id names: none for all, and an empty result if it is malformed. */
+  public static Optional<Set<String>> networks(String id) {
+    return id.startsWith(NETWORK)
+        ? Dataset.ofNetworkId(id.replaceFirst(NETWORK, DATASET)).map(Dataset::networks)
+        : Optional.of(Set.<String>of()).filter(none -> id.equals(ALL));
+  }
+
+  List<Parameter> parameters() {
+    return Parameter.of(columns);
+  }
+
+  Stream<Location> locations() {
+    return sites.stream()
+        .filter(
+            site -> dataset.network().isEmpty() || dataset.network().equals(site.key().network()))
+        .map(site -> new Location(site, tracks.getOrDefault(site.key(), List.of())));
+  }
+}

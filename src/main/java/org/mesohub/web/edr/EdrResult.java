@@ -1,0 +1,118 @@
+package org.mesohub.web.edr;
+
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.AnswerSources;
+import org.mesohub.query.AnswerSources.Source;
+import org.mesohub.query.RowSources;
+
+/**
+ * Turns the results of a plan's queries into one document. For each query in turn, call {@link
+ * #begin}, {@link #add} and {@link #end}, then write the pieces that it iterates over. Used by one
+ * thread at a time.
+ */
+@Internal(shared = true)
+public final class EdrResult implements Iterator<Piece> {
+  private final EdrPlan plan;
+  private final Iterator<List<Location>> groups;
+  private final SeriesWriter writer;
+  private final AnswerSources sources = new AnswerSources();
+  private @Nullable SeriesGroup group;
+  private Iterator<Series> series = Collections.emptyIterator();
+  private Iterator<Piece> pieces = Collections.emptyIterator();
+  private int stations;
+
+  public EdrResult(EdrPlan plan) {
+    this.plan = plan;
+    this.groups = plan.groups.iterator();
+    this.writer = new SeriesWriter(plan);
+  }
+
+  /** Whether another query is needed. */
+  public boolean wantsMore() {
+    return groups.hasNext() && stations < plan.request.limit;
+  }
+
+  public boolean isEmpty() {
+    return stations == 0;
+  }
+
+  public void begin(List<Column> header) {
+    series = Collections.emptyIterator();
+    pieces = Collections.emptyIterator();
+    group = new SeriesGroup(plan, groups.next(), header);
+  }
+
+  /** Returns the heap that the rows of this query now take. */
+  public long add(AnswerBatch batch) {
+    SeriesGroup open = Objects.requireNonNull(group);
+    open.add(batch);
+    return open.bytes();
+  }
+
+  /**
+   * @param read the sources of all its rows, for those of older peers, which have none of their own
+   */
+  public void end(AnswerSources read) {
+    List<List<Series>> found =
+        Objects.requireNonNull(group).stations().limit(plan.request.limit - stations).toList();
+    stations += found.size();
+    List<Series> all = found.stream().flatMap(List::stream).toList();
+    boolean attributed = true;
+    for (Series one : all) {
+      attributed &= credit(one);
+    }
+    if (!attributed) {
+      sources.include(read);
+    }
+    series = all.iterator();
+  }
+
+  /** Returns false if the sources of some row are unknown. */
+  private boolean credit(Series one) {
+    boolean known = true;
+    List<Source> last = List.of();
+    for (Series.Run run : one.runs) {
+      RowSources byRow = run.batch().sources();
+      for (int row = run.from(); row < run.to(); row++) {
+        List<Source> own = byRow == null ? List.of() : byRow.of(row);
+        known &= !own.isEmpty();
+        if (!own.equals(last)) {
+          sources.add(one.location.site().key().network(), own);
+          last = own;
+        }
+      }
+    }
+    return known;
+  }
+
+  @Override
+  public boolean hasNext() {
+    return pieces.hasNext() || series.hasNext();
+  }
+
+  @Override
+  public Piece next() {
+    if (!pieces.hasNext()) {
+      pieces = writer.pieces(series.next()).iterator();
+    }
+    return pieces.next();
+  }
+
+  /** Of the rows that are written. */
+  public AnswerSources sources() {
+    return sources;
+  }
+
+  /** The end of a document that is not {@link #isEmpty empty}, with further members. */
+  public String tail(Map<String, String> members) {
+    return writer.tail(members);
+  }
+}

@@ -1,0 +1,83 @@
+package org.mesohub.web.edr;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.StationPlace;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.web.Site;
+
+/**
+ * A station with its positions over time.
+ *
+ * @param track the latest positions in its rows, if they vary; else empty
+ */
+record Location(Site site, List<StationPlace> track) {
+  /** {@code NETWORK:STATION}; proxies do not preserve an encoded slash. */
+  private static String id(StationKey key) {
+    return key.network() + ":" + key.station();
+  }
+
+  String id() {
+    return id(site.key());
+  }
+
+  String name() {
+    return site.name().isEmpty() ? site.key().station() : site.name();
+  }
+
+  /** Whether a text is its id without the network, a former id, or an identifier such as WIGOS. */
+  boolean isAlsoNamed(String text) {
+    return isNamed(site.key(), text)
+        || (!site.timeline().equals(StationTimeline.NONE)
+            && (StationTimeline.otherIds(site.timeline().history()).anyMatch(text::equals)
+                || site.keys().anyMatch(key -> isNamed(key, text))));
+  }
+
+  private static boolean isNamed(StationKey key, String text) {
+    return text.endsWith(key.station())
+        && List.of(key.station(), id(key), key.toString()).contains(text);
+  }
+
+  /** The position of a row that has no coordinates of its own; null if it is unknown. */
+  @Nullable Point at(long timeMicros) {
+    if (track.isEmpty() || site.timeline().history().hasMoved()) {
+      return Point.of(site.asAt(timeMicros));
+    }
+    Point point = null;
+    for (StationPlace place : track) {
+      point =
+          place.sinceMicros() <= timeMicros
+              ? new Point(place.longitude(), place.latitude())
+              : point;
+    }
+    return point;
+  }
+
+  /** The first time after another at which {@link #at} may change. */
+  long nextChange(long timeMicros) {
+    long end = site.timeline().at(timeMicros).range().toMicros();
+    long next = end > timeMicros ? end : Long.MAX_VALUE;
+    for (StationPlace place : track) {
+      next = place.sinceMicros() > timeMicros ? Math.min(next, place.sinceMicros()) : next;
+    }
+    return next;
+  }
+
+  /** Its known positions in a range, in time order. */
+  Stream<Point> during(TimeRange range) {
+    if (track.isEmpty() && !site.timeline().varies()) {
+      return Stream.ofNullable(range.isEmpty() ? null : Point.of(site));
+    }
+    return Stream.iterate(range.fromMicros(), time -> time < range.toMicros(), this::nextChange)
+        .flatMap(time -> Stream.ofNullable(at(time)));
+  }
+
+  /** All that a response may show of it, for cache keys. */
+  @Override
+  public String toString() {
+    return site.key() + " " + site.description() + " " + site.timeline() + " " + track;
+  }
+}

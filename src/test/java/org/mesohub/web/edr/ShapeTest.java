@@ -1,0 +1,96 @@
+package org.mesohub.web.edr;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.awt.geom.Path2D;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.query.InvalidQueryException;
+
+class ShapeTest {
+  private static Shape area(String wkt) {
+    return new Shape.Polygons(Wkt.polygons(wkt));
+  }
+
+  @Test
+  void randomPolygonsContainWhatThoseOfTheJdkDo() {
+    for (int seed = 0; seed < 50; seed++) {
+      var random = new Random(seed);
+      var oracle = new Path2D.Double(Path2D.WIND_EVEN_ODD);
+      var corners = new ArrayList<String>();
+      for (int i = 0; i < 3 + seed % 9; i++) {
+        double x = random.nextDouble(-20, 20);
+        double y = random.nextDouble(-20, 20);
+        if (i == 0) {
+          oracle.moveTo(x, y);
+        }
+        oracle.lineTo(x, y);
+        corners.add(x + " " + y);
+      }
+      Shape shape = area("POLYGON((" + String.join(",", corners) + "," + corners.get(0) + "))");
+      for (int i = 0; i < 200; i++) {
+        var point = new Point(random.nextDouble(-22, 22), random.nextDouble(-22, 22));
+        assertThat(shape.contains(point))
+            .as("seed %d, %s", seed, point)
+            .isEqualTo(oracle.contains(point.longitude(), point.latitude()));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1,1,true",
+    "0,0,true",
+    "10,10,true",
+    "5,10,true",
+    "4,5,true",
+    "5,5,false",
+    "10.01,5,false",
+    "-0.01,0,false",
+    "20.1,0.1,true",
+    "20.1,0.2,false"
+  })
+  void bordersAreInsideAndHolesAreNot(double x, double y, boolean inside) {
+    String wkt =
+        "multipolygon (((0 0,10 0,10 10,0 10,0 0), (4 4,6 4,6 6,4 6,4 4)), ((20 0,21 0,21 1,20 0)))";
+    assertThat(area(wkt).contains(new Point(x, y))).isEqualTo(inside);
+  }
+
+  @Test
+  void aCircleSpansTheAntimeridian() {
+    var circle = new Shape.Circles(Wkt.points("POINT(179.95 0)"), 11_200);
+    assertThat(circle.contains(new Point(-179.95, 0))).isTrue();
+    assertThat(circle.contains(new Point(-179.94, 0))).isFalse();
+  }
+
+  @Test
+  void theMembersOfAMultipointNeedNoParentheses() {
+    assertThat(Wkt.points("MULTIPOINT ( (1 2), -3.5 +4e0 )"))
+        .isEqualTo(List.of(new Point(1, 2), new Point(-3.5, 4)));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "''|POLYGON or MULTIPOLYGON at character 1",
+        "POINT(1 2)|POLYGON or MULTIPOLYGON",
+        "POLYGON(((((((((|a longitude and a latitude",
+        "POLYGON((0 0,1 0,1 1,0 1))|ends with its first",
+        "POLYGON((0 0,1 0,0 0))|four or more",
+        "POLYGON((0 0 5,1 0 5,1 1 5,0 0 5))|two-dimensional",
+        "POLYGON((40 -111,41 -111,41 -112,40 -111))|then a latitude in -90..90",
+        "POLYGON((0 0,1e999 0,1 1,0 0))|-180..180",
+        "POLYGON((0 0,1 0,1 1,0 0)),x|the end"
+      })
+  void malformedTextIsExplained(String wkt, String expected) {
+    assertThatThrownBy(() -> area(wkt))
+        .isInstanceOf(InvalidQueryException.class)
+        .hasMessageContaining(expected);
+  }
+}
