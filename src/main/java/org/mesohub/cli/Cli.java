@@ -36,6 +36,7 @@ import org.mesohub.cli.read.FormatsCommand;
 import org.mesohub.cli.read.GetCommand;
 import org.mesohub.cli.read.LatestCommand;
 import org.mesohub.cli.read.StationsCommand;
+import org.mesohub.cli.report.ReportCommand;
 import org.mesohub.cli.station.AdjustCommand;
 import org.mesohub.cli.station.FlagCommand;
 import org.mesohub.cli.station.StationCommand;
@@ -65,7 +66,7 @@ public final class Cli {
 
   /** Commands whose time is mostly start-up, and which connect through {@code connect} alone. */
   private static final Set<String> SHORT_READS =
-      Set.of("get", "latest", "stats", "indices", "status", "days", "stations");
+      Set.of("get", "latest", "stats", "indices", "report", "status", "days", "stations");
 
   private Cli() {}
 
@@ -82,6 +83,7 @@ public final class Cli {
     commands.put("latest", LatestCommand::new);
     commands.put("stats", StatsCommand::new);
     commands.put("indices", IndicesCommand::new);
+    commands.put("report", ReportCommand::new);
     commands.put("stations", StationsCommand::new);
     commands.put("overview", OverviewCommand::new);
     commands.put("alerts", AlertsCommand::new);

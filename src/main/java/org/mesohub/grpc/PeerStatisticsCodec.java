@@ -39,7 +39,7 @@ public final class PeerStatisticsCodec {
   }
 
   /** Without stations and networks, of which a peer must learn only its own. */
-  private static StatsRequest write(StatisticsOptions options) {
+  public static StatsRequest write(StatisticsOptions options) {
     Selection all = options.selection;
     return StatsRequest.newBuilder()
         .setSelection(

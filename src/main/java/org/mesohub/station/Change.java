@@ -24,6 +24,13 @@ public sealed interface Change {
   sealed interface Rule extends Change {
     /** The columns that it covers, as {@code quality.Target} writes them. */
     String variable();
+
+    /** {@code bad}, {@code offset -1.2 Cel}. */
+    default String effect() {
+      return this instanceof Adjust adjust
+          ? (adjust.operation + " " + adjust.amount.toPlainString() + " " + adjust.unit).strip()
+          : ((Flag) this).grade.toString();
+    }
   }
 
   /**

@@ -105,6 +105,12 @@ public final class ResponseReader<R> implements AutoCloseable {
     return response.trailers().get(ReadProfile.HEADER);
   }
 
+  /** The commit that was read; 0 before the end, and if the node names none. */
+  public long commit() {
+    String text = response.trailers().get("mesohub-commit");
+    return text == null ? 0 : Long.parseLong(text);
+  }
+
   /** Stops the node from going on; without effect at the end. */
   @Override
   public void close() {

@@ -4,6 +4,7 @@ import java.util.Map;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnLabels;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.UnitSymbols;
 import org.mesohub.observation.VariableDictionary;
 
 /** The ways to name a column, as on the command line. */
@@ -35,21 +36,6 @@ enum Headings {
           Map.entry("heat_index_of_air_temperature", "heat index"),
           Map.entry("wind_chill_of_air_temperature", "wind chill"));
 
-  /** UCUM codes that differ from the everyday symbol. */
-  private static final Map<String, String> UNITS =
-      Map.ofEntries(
-          Map.entry("Cel", "°C"),
-          Map.entry("[degF]", "°F"),
-          Map.entry("deg", "°"),
-          Map.entry("[kn_i]", "kt"),
-          Map.entry("[mi_i]/h", "mph"),
-          Map.entry("[in_i]/h", "in/h"),
-          Map.entry("[in_i'Hg]", "inHg"),
-          Map.entry("mm[Hg]", "mmHg"),
-          Map.entry("[in_i]", "in"),
-          Map.entry("[ft_i]", "ft"),
-          Map.entry("[mi_i]", "mi"));
-
   String of(Column column) {
     return switch (this) {
       case mesowest -> VariableDictionary.label(column);
@@ -73,7 +59,7 @@ enum Headings {
       text.append(", sensor ").append(column.sensor() + 1);
     }
     if (!column.unit().isEmpty()) {
-      text.append(" (").append(UNITS.getOrDefault(column.unit(), column.unit())).append(')');
+      text.append(" (").append(UnitSymbols.of(column.unit())).append(')');
     }
     return text.toString();
   }

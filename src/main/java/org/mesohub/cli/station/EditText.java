@@ -59,7 +59,7 @@ record EditText(ZoneId zone) {
     var rule = (Change.Rule) change;
     return rule.variable()
         + (rule instanceof Change.Flag ? " flagged " : " adjusted: ")
-        + effect(rule);
+        + rule.effect();
   }
 
   private static String fields(Change.Describe describe) {
@@ -93,13 +93,6 @@ record EditText(ZoneId zone) {
       parts.add("at " + sensor.height() + " m");
     }
     return parts.toString();
-  }
-
-  /** {@code bad}, {@code offset -1.2 Cel}. */
-  static String effect(Change.Rule rule) {
-    return rule instanceof Change.Adjust adjust
-        ? (adjust.operation() + " " + adjust.amount().toPlainString() + " " + adjust.unit()).strip()
-        : ((Change.Flag) rule).grade().toString();
   }
 
   static boolean hasStart(TimeRange period) {

@@ -85,7 +85,7 @@ final class RecordList {
   void add(StationEdit message) {
     Edit edit = EditCodec.read(message);
     var rule = (Change.Rule) edit.change();
-    add(edit, rule.variable(), EditText.effect(rule), message.getWithdrawnBy());
+    add(edit, rule.variable(), rule.effect(), message.getWithdrawnBy());
   }
 
   void add(Edit edit, String name, String value, String withdrawnBy) {

@@ -7,6 +7,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import org.mesohub.Internal;
 
 /**
  * A straight scale from numbers to pixels.
@@ -14,7 +15,8 @@ import java.util.List;
  * @param from number at {@code start}
  * @param to number at {@code end}
  */
-record Axis(double from, double to, double start, double end) {
+@Internal
+public record Axis(double from, double to, double start, double end) {
   /** Steps of time axes in seconds. */
   private static final long[] TIME_STEPS = {
     300, 900, 1800, 3600, 10_800, 21_600, 43_200, 86_400, 172_800, 432_000, 864_000, 2_592_000
@@ -22,7 +24,7 @@ record Axis(double from, double to, double start, double end) {
 
   private static final int MARGIN = 7_200;
 
-  double at(double number) {
+  public double at(double number) {
     return start + (number - from) / (to - from) * (end - start);
   }
 
@@ -33,7 +35,7 @@ record Axis(double from, double to, double start, double end) {
   }
 
   /** Round numbers, at least so many pixels apart. */
-  List<Double> ticks(double pixels) {
+  public List<Double> ticks(double pixels) {
     double least = (to - from) * pixels / Math.abs(end - start);
     double power = Math.pow(10, Math.floor(Math.log10(least)));
     double part = least / power;

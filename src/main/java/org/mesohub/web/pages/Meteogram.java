@@ -33,6 +33,7 @@ import javax.imageio.ImageIO;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.UnitSymbols;
 
 /**
  * The rows of a station as a picture for reports: the same plots as on its page. Needs no display
@@ -271,7 +272,7 @@ public final class Meteogram {
     Column first = plot.drawn().get(0).column();
     String interval = first.intervalSeconds() > 0 ? " in " + period(first.intervalSeconds()) : "";
     to.setColor(MUTED);
-    Lettering.write(to, label(first.unit()) + interval, end + 6, top - 9, 11, false, 0);
+    Lettering.write(to, UnitSymbols.of(first.unit()) + interval, end + 6, top - 9, 11, false, 0);
     double at = RIGHT;
     for (int i = plot.drawn().size() - 1; i >= 0; i--) {
       Panel.Curve curve = plot.drawn().get(i).curve();
@@ -288,18 +289,6 @@ public final class Meteogram {
     return seconds % 3_600 == 0
         ? seconds / 3_600 + " h"
         : seconds % 60 == 0 ? seconds / 60 + " min" : seconds + " s";
-  }
-
-  /** Unit as people write it. */
-  private static String label(String code) {
-    return switch (code) {
-      case "Cel" -> "°C";
-      case "[degF]" -> "°F";
-      case "[kn_i]" -> "kt";
-      case "[in_i'Hg]" -> "inHg";
-      case "[in_i]" -> "in";
-      default -> code;
-    };
   }
 
   /** No line crosses a gap in the reports, or values that are flagged as bad. */

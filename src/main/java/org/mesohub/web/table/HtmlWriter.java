@@ -2,6 +2,7 @@ package org.mesohub.web.table;
 
 import java.util.List;
 import java.util.Map;
+import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 
 /** A page with nothing but the table; texts that are addresses can be clicked. */
@@ -73,7 +74,8 @@ public final class HtmlWriter implements TableWriter {
         : escaped;
   }
 
-  private static String escaped(String text) {
+  @Internal
+  public static String escaped(String text) {
     return text.replace("&", "&amp;")
         .replace("<", "&lt;")
         .replace(">", "&gt;")

@@ -10,6 +10,7 @@ import java.util.Objects;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.query.InvalidQueryException;
 
@@ -18,6 +19,10 @@ import org.mesohub.query.InvalidQueryException;
  * never formulas. A table that exceeds one sheet fails: most readers would ignore further sheets.
  */
 public final class XlsxWriter implements TableWriter {
+  @Internal(shared = true)
+  public static final String MEDIA_TYPE =
+      "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+
   private static final int FLUSH_ROWS = 256;
   private static final int TEXT_LENGTH_MAX = 32_767;
   private static final int WIDTH_MAX = 60;
@@ -43,7 +48,7 @@ public final class XlsxWriter implements TableWriter {
 
   @Override
   public String mediaType() {
-    return "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+    return MEDIA_TYPE;
   }
 
   @Override

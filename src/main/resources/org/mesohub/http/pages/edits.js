@@ -89,3 +89,12 @@ export async function historyOf({ key }, signal) {
   const [entry] = own?.stations ?? (await messages("ObservationService/Stations", { stations: [key] }, signal)).flatMap((page) => page.stations ?? []);
   return entry?.history ?? {};
 }
+
+/**
+ * What the configuration says about a station's network; nothing if that cannot be read.
+ * @type {(station: Station) => Promise<Record<string, string | undefined>>}
+ */
+export async function networkOf({ network }) {
+  const [response] = await messages("StationService/Networks", {}).catch(() => []);
+  return response?.networks?.find((/** @type {{network: string}} */ entry) => entry.network === network) ?? {};
+}

@@ -1,8 +1,9 @@
-/** The page of a station: the parts of the map's panel, with its history and the links to share. */
+/** The page of a station: the parts of the map's panel, with its reports, its history and the links to share. */
 
-import { historyOf } from "./edits.js";
+import { historyOf, networkOf } from "./edits.js";
 import { stationView } from "./station.js";
 import { historyLists } from "./station-history.js";
+import { reportLinks } from "./station-report.js";
 import { needsToken, shareOffers } from "./station-share.js";
 import { stationAddress } from "./station-summary.js";
 import { errorMessage, replaceContent } from "./widgets.js";
@@ -53,6 +54,26 @@ function historyCard() {
   };
 }
 
+/** Offers the climate reports, and leaves the chosen month alone unless the units or the zone change. */
+function reportCard() {
+  const links = h("div");
+  const about = h("p", { className: "fine" });
+  let rendered = "";
+  return {
+    element: card("reports", "Climate reports", links, about),
+
+    /** @param {Context} context */
+    async update(context) {
+      const version = JSON.stringify([context.units, context.state.zone]);
+      if (version === rendered) return;
+      rendered = version;
+      links.replaceChildren(reportLinks(context));
+      const { title, institution, contact, licence, citation, doi } = await networkOf(context.stations[0]);
+      about.textContent = [title, institution, contact, licence && `Licence: ${licence}`, citation && `Cite as: ${citation}`, doi && `DOI ${doi}`].filter(Boolean).join(" · ");
+    },
+  };
+}
+
 function shareCard() {
   const offers = h("div", { className: "columns" });
   let live = true;
@@ -86,7 +107,7 @@ function layOut(element, key) {
   const heading = h("h1", {}, key);
   const subtitle = h("p", { className: "fine" });
   const onMap = h("a", { hidden: true }, "Show on the map");
-  const cards = [historyCard(), shareCard()];
+  const cards = [reportCard(), historyCard(), shareCard()];
   const view = stationView("station-page", go, (context, denied) => {
     const [station] = context?.stations ?? [];
     document.title = heading.textContent = station ? station.name || station.id : denied ? state.station : "Station not found";

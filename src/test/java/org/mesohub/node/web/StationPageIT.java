@@ -112,6 +112,21 @@ class StationPageIT {
   }
 
   @Test
+  void itLinksToTheReportOfAChosenMonth() throws Exception {
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.open(url("/#/station?station=ROOF"));
+      browser.awaitText("#reports", "Report of 2021-07", "2021 as xlsx");
+      browser.value(
+          "(e => { e.value = '2021-06'; return e.dispatchEvent(new Event('input')); })(document.querySelector('#reports input'))");
+      browser.awaitText("#reports", "Report of 2021-06");
+      browser.open(String.valueOf(browser.value("document.querySelector('#reports a').href")));
+      browser.awaitText("main", "Daily values", "Days with data");
+      browser.awaitText("header", "Physics roof", "June 2021");
+      browser.assertAccessible();
+    }
+  }
+
+  @Test
   void aSelectionHoldsWhatTheChartTotals() throws Exception {
     putDailyTable();
     try (Browser browser = CHROMIUM.newBrowser()) {

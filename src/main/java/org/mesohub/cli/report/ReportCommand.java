@@ -1,0 +1,224 @@
+package org.mesohub.cli.report;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.PeerOutcomeText;
+import org.mesohub.cli.option.ScopeOption;
+import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.OutputFile;
+import org.mesohub.cli.terminal.TextTable;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.web.report.Report;
+import org.mesohub.web.report.ReportHtml;
+import org.mesohub.web.report.ReportRequest;
+import org.mesohub.web.report.ReportXlsx;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Writes the climate report of a station. */
+@Command(
+    name = "report",
+    description =
+        "A printable climate summary of one station for a month or a year: daily values, totals, departures, records, coverage and flags.")
+public final class ReportCommand implements Callable<Integer> {
+  /** Named as on the command line. */
+  enum Format {
+    table,
+    html,
+    xlsx
+  }
+
+  private final Console console;
+
+  @Option(
+      names = {"--station", "-s"},
+      paramLabel = "ID",
+      description = "KSLC, or 1/KSLC with its network.")
+  String station = "";
+
+  @Option(
+      names = "--month",
+      paramLabel = "MONTH",
+      description = "2024-05, or last (the default) for the last complete month.")
+  String month = "";
+
+  @Option(
+      names = "--year",
+      paramLabel = "YEAR",
+      description = "2024, or last; with a row for each month.")
+  String year = "";
+
+  @Option(names = "--units", paramLabel = "UNITS", description = "metric (the default) or english.")
+  String units = "";
+
+  @Option(
+      names = "--zone",
+      paramLabel = "ZONE",
+      description = "Time zone of the days (default: station,solar,UTC).")
+  String zone = "";
+
+  @Option(
+      names = "--day-starts",
+      paramLabel = "HH:MM",
+      description = "Local time at which a day begins (default: 00:00).")
+  String dayStarts = "";
+
+  @Option(
+      names = "--base-period",
+      paramLabel = "YEARS",
+      description = "Years of the normals (default: 1991-2020).")
+  String basePeriod = "";
+
+  @Option(
+      names = "--max-missing",
+      paramLabel = "MONTH,YEAR",
+      description = "Days that a month and a year may lack (default: 3,15).")
+  String maxMissing = "";
+
+  @Option(
+      names = {"--format", "-f"},
+      paramLabel = "FORMAT",
+      description =
+          "html, xlsx or table (default: by the extension of -o, else table on a terminal and html elsewhere).")
+  @Nullable Format format;
+
+  @Option(
+      names = {"--output", "-o"},
+      paramLabel = "PATH",
+      description = "Write to this file instead of to standard output.")
+  @Nullable Path path;
+
+  @Mixin ConnectionOptions connection = new ConnectionOptions();
+  @Mixin ScopeOption scope = new ScopeOption();
+
+  public ReportCommand(Console console) {
+    this.console = console;
+  }
+
+  @Override
+  public Integer call() throws IOException {
+    Format chosen = format();
+    long now = SelectionOptions.nowMicros();
+    var request =
+        new ReportRequest(
+            station, month, year, units, zone, dayStarts, basePeriod, maxMissing, now);
+    try {
+      request.validate();
+    } catch (InvalidQueryException e) {
+      throw CliException.usage("--" + e.getMessage());
+    }
+    Report report;
+    int exitCode;
+    try (NodeClient client = connection.connect(console)) {
+      var read = new ReportRead(client, scope.value());
+      try {
+        report = read.report(request);
+      } catch (InvalidQueryException | ReportRequest.NoDataException e) {
+        throw new CliException(ExitCode.REFUSED, "--" + e.getMessage());
+      } finally {
+        exitCode = PeerOutcomeText.tell(console, read.peers(), true);
+      }
+    }
+    write(
+        switch (chosen) {
+          case html -> ReportHtml.of(report);
+          case xlsx -> ReportXlsx.of(report);
+          case table -> text(report).getBytes(StandardCharsets.UTF_8);
+        });
+    if (path != null || !console.outTerminal()) {
+      report.warnings().forEach(console::message);
+    }
+    return exitCode;
+  }
+
+  private Format format() {
+    if (format == Format.xlsx && path == null && console.outTerminal()) {
+      throw CliException.usage(
+          "--format xlsx is binary and is not written to a terminal; add -o FILE.xlsx");
+    }
+    if (format != null) {
+      return format;
+    }
+    if (path == null) {
+      return console.outTerminal() ? Format.table : Format.html;
+    }
+    return switch (path.toString().toLowerCase(Locale.ROOT).replaceFirst(".*\\.", "")) {
+      case "html", "htm" -> Format.html;
+      case "xlsx" -> Format.xlsx;
+      case "txt" -> Format.table;
+      default ->
+          throw CliException.usage(
+              "-o %s: expected a name that ends in .html, .xlsx or .txt, or --format; for a PDF, print the HTML in a browser"
+                  .formatted(path));
+    };
+  }
+
+  private void write(byte[] bytes) throws IOException {
+    if (path != null) {
+      try (OutputFile file = OutputFile.create(path)) {
+        file.stream().write(bytes);
+        file.commit();
+      }
+      return;
+    }
+    try {
+      console.out().write(bytes);
+    } catch (IOException e) {
+      throw Console.notWritten(e);
+    }
+  }
+
+  private static String text(Report report) {
+    var heading = new TextTable(false);
+    Stream.concat(report.heading().stream(), report.warnings().stream()).forEach(heading::row);
+    var text = new StringBuilder(heading.render());
+    report.tables().forEach(table -> text.append('\n').append(text(table)));
+    var notes = new TextTable(false);
+    report.notes().forEach(note -> notes.row(note.topic(), note.text()));
+    return text.append('\n').append(notes.render()).toString();
+  }
+
+  /** Cells are aligned to the right, and the title of a group may reach over all its columns. */
+  private static String text(Report.Table table) {
+    int count = table.headings().size();
+    int[] widths = new int[count];
+    List<List<String>> rows =
+        Stream.concat(
+                Stream.of(table.headings().stream().map(Report.Heading::name).toList()),
+                table.rows().stream().map(row -> row.stream().map(Report.Cell::text).toList()))
+            .toList();
+    for (List<String> row : rows) {
+      Arrays.setAll(widths, at -> Math.max(widths[at], row.get(at).length() + 2));
+    }
+    var groups = new StringBuilder();
+    for (int first : table.groups()) {
+      String title = table.headings().get(first).group();
+      int width = Arrays.stream(widths, first, first + table.span(first)).sum();
+      widths[first] += Math.max(0, title.length() + 2 - width);
+      groups.append(" ".repeat(Math.max(2, width - title.length()))).append(title);
+    }
+    var text = new StringBuilder(table.title() + "\n");
+    text.append(table.groups().size() > 1 ? groups + "\n" : "");
+    for (List<String> row : rows) {
+      var line = new StringBuilder(row.get(0) + " ".repeat(widths[0] - row.get(0).length()));
+      for (int at = 1; at < count; at++) {
+        line.append(" ".repeat(widths[at] - row.get(at).length())).append(row.get(at));
+      }
+      text.append(line.toString().stripTrailing()).append('\n');
+    }
+    return text.toString();
+  }
+}

@@ -1,0 +1,199 @@
+package org.mesohub.web.report;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Selection;
+import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.web.Params;
+import org.mesohub.web.Site;
+
+/** The options of a report as users write them. Empty texts choose the defaults. */
+@Internal(shared = true)
+public record ReportRequest(
+    String station,
+    String month,
+    String year,
+    String units,
+    String zone,
+    String dayStarts,
+    String basePeriod,
+    String maxMissing,
+    long nowMicros) {
+  private static final Set<String> NAMES =
+      Set.of(
+          "station month year units zone day-starts base-period max-missing scope partial token"
+              .split(" ", -1));
+  private static final String YEAR = "(1[89]|2[01])[0-9]{2}";
+  private static final String LAST = "last";
+
+  /** The station is unknown, or has no values in the period. */
+  @Internal(shared = true)
+  public static final class NoDataException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    NoDataException(String message) {
+      super(message);
+    }
+  }
+
+  /** Throws {@link InvalidQueryException} for an unknown name. */
+  public static Params params(@Nullable String query) {
+    Params params = Params.parse(query);
+    params.allow(NAMES);
+    return params;
+  }
+
+  public static ReportRequest of(Params params, long nowMicros) {
+    return new ReportRequest(
+        params.get("station"),
+        params.get("month"),
+        params.get("year"),
+        params.get("units"),
+        params.get("zone"),
+        params.get("day-starts"),
+        params.get("base-period"),
+        params.get("max-missing"),
+        nowMicros);
+  }
+
+  /** Throws {@link InvalidQueryException} that says what would work. */
+  public void validate() {
+    require(
+        !StationSelector.parse(station).station().isBlank() && !station.contains(","),
+        "station: name one station, as ID or NETWORK/ID");
+    require(month.isEmpty() || year.isEmpty(), "month: a report is of a month or a year; name one");
+    require(
+        month.matches("|" + LAST + "|" + YEAR + "-(0[1-9]|1[0-2])"),
+        "month: '" + month + "' is not a month such as 2024-05, or last");
+    require(
+        year.matches("|" + LAST + "|" + YEAR),
+        "year: '" + year + "' is not a year such as 2024, or last");
+    require(units.matches("|metric|english"), "units: '" + units + "' is not metric or english");
+    withNormals("day", "2000", basePeriod);
+  }
+
+  private static void require(boolean holds, String message) {
+    if (!holds) {
+      throw new InvalidQueryException(message);
+    }
+  }
+
+  /** All times of the station that the request names. */
+  public Selection selection() {
+    return Selection.ALL.withStations(List.of(StationSelector.parse(station)));
+  }
+
+  /**
+   * Throws {@link NoDataException}, or {@link InvalidQueryException} if the id is ambiguous.
+   *
+   * @param matches the stations of the {@link #selection}
+   */
+  public Site only(List<Site> matches) {
+    List<Site> sites = matches.stream().filter(site -> site.rows() > 0).toList();
+    if (sites.isEmpty()) {
+      throw new NoDataException(
+          "station: '%s' %s; 'mesohub stations' lists the stations and their periods of record"
+              .formatted(station, matches.isEmpty() ? "is unknown" : "has no rows"));
+    }
+    require(
+        sites.size() == 1,
+        "station: '%s' is in several networks; name one of %s"
+            .formatted(
+                station,
+                sites.stream()
+                    .map(site -> site.key().toString())
+                    .collect(Collectors.joining(", "))));
+    return sites.get(0);
+  }
+
+  /**
+   * The daily statistics of a station's whole record. All figures are computed from this one read,
+   * and so from one snapshot.
+   */
+  public StatisticsOptions statistics(StationKey key) {
+    StatisticsOptions daily = ofRecord("day").statistics();
+    daily.selection =
+        new Selection(
+            TimeRange.ALL,
+            List.of(new StationSelector(key.network(), key.station())),
+            Set.of(),
+            null,
+            List.of());
+    daily.statistics = Stream.concat(daily.statistics.stream(), Stream.of("trace")).toList();
+    return daily;
+  }
+
+  /** The position of {@code trace} in the values of the {@link #statistics}. */
+  int tracePosition() {
+    return ofRecord("day").statistics().statistics.size();
+  }
+
+  boolean isYear() {
+    return !year.isEmpty();
+  }
+
+  String unitOfTime() {
+    return isYear() ? "year" : "month";
+  }
+
+  List<Figure> figures() {
+    return units.equals("english") ? Figure.ENGLISH : Figure.METRIC;
+  }
+
+  LocalDate today(ZoneId local) {
+    return LocalDate.ofInstant(Instant.ofEpochMilli(nowMicros / 1_000), local);
+  }
+
+  /** {@code 2024-05} or {@code 2024}. */
+  String period(ZoneId local) {
+    if (isYear()) {
+      return year.equals(LAST) ? Integer.toString(today(local).getYear() - 1) : year;
+    }
+    return month.isEmpty() || month.equals(LAST)
+        ? YearMonth.from(today(local)).minusMonths(1).toString()
+        : month;
+  }
+
+  /** The figures of the whole record. */
+  IndexRequest ofRecord(String every) {
+    return new IndexRequest(options(every), nowMicros);
+  }
+
+  /** The figures of a month or year, with their normals and departures. */
+  IndexRequest withNormals(String every, String period, String base) {
+    StatisticsOptions options = options(every);
+    options.from = period;
+    options.to =
+        period.contains("-")
+            ? YearMonth.parse(period).plusMonths(1).toString()
+            : Integer.toString(Integer.parseInt(period) + 1);
+    options.departure = true;
+    options.basePeriod = base;
+    return new IndexRequest(options, nowMicros);
+  }
+
+  /** All requests have the same indices, so that the same daily statistics serve them. */
+  private StatisticsOptions options(String every) {
+    var options = new StatisticsOptions();
+    options.indices = figures().stream().map(Figure::index).toList();
+    options.every = every;
+    options.units = units;
+    options.zone = zone;
+    options.dayStarts = dayStarts;
+    options.maxMissing = maxMissing;
+    return options;
+  }
+}

@@ -1,0 +1,314 @@
+package org.mesohub.web.report;
+
+import static java.util.function.Predicate.not;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.Month;
+import java.time.format.DateTimeFormatter;
+import java.time.format.TextStyle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.Target;
+import org.mesohub.query.AnswerSources.Source;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+import org.mesohub.station.Located;
+import org.mesohub.station.NetworkDescription;
+import org.mesohub.web.Site;
+import org.mesohub.web.report.Climate.Period;
+import org.mesohub.web.report.Report.Note;
+import org.mesohub.web.report.Report.Provenance;
+
+/** The heading, the warnings and the notes of a report. */
+final class ReportText {
+  private static final int SOURCES_MAX = 4;
+  private static final int RULES_MAX = 100;
+  private static final String BASE = "base_";
+  private static final DateTimeFormatter DATE =
+      DateTimeFormatter.ofPattern("d MMMM uuuu", Locale.US);
+
+  /** The instruments that the figures come from. */
+  private static final List<Target> INSTRUMENTS =
+      Stream.of(
+              "air_temperature",
+              "lwe_thickness_of_precipitation_amount",
+              "thickness_of_snowfall_amount",
+              "wind_speed",
+              "wind_speed_of_gust",
+              "peak_wind_speed")
+          .map(variable -> new Target(variable, null, Target.ANY, Target.ANY))
+          .toList();
+
+  private final Climate climate;
+  private final Period whole;
+  private final Provenance provenance;
+  private final String unitOfTime;
+
+  ReportText(Climate climate, Provenance provenance) {
+    this.climate = climate;
+    this.whole = climate.whole;
+    this.provenance = provenance;
+    this.unitOfTime = climate.request.unitOfTime();
+  }
+
+  /** The name of the month of a label such as {@code 2024-05}. */
+  static String month(String label) {
+    return Month.of(Integer.parseInt(label.substring(5, 7)))
+        .getDisplayName(TextStyle.FULL, Locale.US);
+  }
+
+  private static String joined(String separator, String... parts) {
+    return Stream.of(parts).filter(not(String::isEmpty)).collect(Collectors.joining(separator));
+  }
+
+  /** The station as it was at the end of the period. */
+  private Located site() {
+    return provenance.site().asAt(whole.range().toMicros() - 1);
+  }
+
+  List<String> heading() {
+    Site site = provenance.site();
+    Located then = site();
+    NetworkDescription network = provenance.network();
+    String position =
+        then.hasPosition()
+            ? degrees(then.latitude(), "N", "S") + ", " + degrees(then.longitude(), "E", "W")
+            : "";
+    return Stream.of(
+            site.name().isEmpty() ? site.key().station() : site.name(),
+            "Climate summary, "
+                + (climate.request.isYear() ? "" : month(whole.label) + " ")
+                + whole.year(),
+            joined(
+                " · ",
+                "Station " + site.key(),
+                joined(", ", site.state(), site.country()),
+                position,
+                then.elevation().isEmpty() ? "" : then.elevation() + " m above sea level"),
+            joined(
+                " · ",
+                network.title().isEmpty() ? site.networkName() : network.title(),
+                network.institution(),
+                network.contact()))
+        .filter(not(String::isEmpty))
+        .toList();
+  }
+
+  private static String degrees(String text, String positive, String negative) {
+    var angle = new BigDecimal(text);
+    return angle.abs().setScale(4, RoundingMode.HALF_UP).stripTrailingZeros().toPlainString()
+        + "° "
+        + (angle.signum() < 0 ? negative : positive);
+  }
+
+  List<String> warnings() {
+    var warnings = new ArrayList<String>();
+    if (!provenance.missingClusters().isEmpty()) {
+      warnings.add(
+          "Incomplete: no complete response from %s, so any figure may be wrong."
+              .formatted(String.join(", ", provenance.missingClusters())));
+    }
+    LocalDate end = local(whole.range().toMicros()).toLocalDate();
+    if (end.toString().startsWith(whole.label)) {
+      warnings.add(
+          "The %s is in progress. Its values and normals end with %s."
+              .formatted(unitOfTime, DATE.format(end.minusDays(1))));
+    }
+    if (climate.request.zone().isEmpty() && site().timeZone().isEmpty() && !site().hasPosition()) {
+      warnings.add(
+          "Days are in UTC, as the station has no time zone or position. Record one, or set the option zone.");
+    }
+    if (climate.daysWithData() == 0) {
+      warnings.add(
+          "No day of this %s has enough reports. 'mesohub stats' shows their coverage; reports of whole days may need the option zone or day-starts."
+              .formatted(unitOfTime));
+    }
+    return warnings;
+  }
+
+  private LocalDateTime local(long micros) {
+    return LocalDateTime.ofInstant(Instant.ofEpochMilli(micros / 1_000), climate.zone);
+  }
+
+  List<Note> notes() {
+    NetworkDescription network = provenance.network();
+    String doi = network.citation().contains(network.doi()) ? "" : network.doiUrl();
+    return Stream.of(
+            Stream.of(
+                new Note("Symbols", symbols()),
+                new Note("Days", days()),
+                new Note("Normals", normals()),
+                new Note("Records", records()),
+                new Note("Quality", quality())),
+            rules().stream(),
+            Stream.of(
+                new Note("Sources", sources()),
+                new Note("Licence", licences()),
+                new Note("Cite as", joined(" ", network.citation(), doi)),
+                new Note(
+                    "Compiled",
+                    DATE.format(climate.request.today(climate.zone)) + ", by Mesohub.")))
+        .flatMap(notes -> notes)
+        .filter(note -> !note.text().isEmpty())
+        .toList();
+  }
+
+  private static String symbols() {
+    return "M: missing, or withheld because too many days are missing (option max-missing). *: some"
+        + " days are missing, so a total or count may be too low. T: trace. + after a date: also on"
+        + " earlier days.";
+  }
+
+  private String days() {
+    return "Days begin at %s, %s. A day without enough reports is missing.%s"
+        .formatted(
+            climate.request.dayStarts().isEmpty() ? "00:00" : climate.request.dayStarts(),
+            climate.zone,
+            climate.has(Figure.MEAN)
+                ? " The mean temperature is that of the maximum and the minimum."
+                : "");
+  }
+
+  private String normals() {
+    String base =
+        whole.basis().stream()
+            .filter(word -> word.startsWith(BASE))
+            .findFirst()
+            .orElseThrow()
+            .substring(BASE.length());
+    if (climate.hasNormals(whole)) {
+      return "Unsmoothed means of %s at this station, by WMO's rules; each needs 80 %% of these years."
+          .formatted(base);
+    }
+    List<String> years =
+        climate.years.stream()
+            .filter(
+                one ->
+                    !Double.isNaN(one.value(Figure.MEAN))
+                        || !Double.isNaN(one.value(Figure.PRECIPITATION)))
+            .map(Period::year)
+            .toList();
+    String own = years.size() < 2 ? "" : years.get(0) + "-" + years.get(years.size() - 1);
+    return "None, as they need data in 80 %% of the years %s. %s"
+        .formatted(
+            base,
+            !own.isEmpty() && climate.hasNormals(climate.toDate(whole.label, own))
+                ? "The option base-period " + own + " gives those of the station's own record."
+                : "The option base-period sets other years, of which there must be at least two.");
+  }
+
+  private String records() {
+    if (!climate.hasRecords()) {
+      return "None, as no other year has values on these dates.";
+    }
+    return "Of the stored days, %s, with the latest year of each. Values that equal a record of %s or more years are highlighted. Ranks compare the %ss that have enough days.%s"
+        .formatted(
+            climate.span(),
+            ReportTables.RECORD_YEARS_MIN,
+            unitOfTime,
+            provenance.site().timeline().history().hasMoved() ? " The station has moved." : "");
+  }
+
+  private String quality() {
+    List<Edit> rules = provenance.rules();
+    long removed = provenance.removedValues();
+    long others = rules == null ? 0 : relevant(rules).filter(not(this::isInPeriod)).count();
+    boolean hasRemoteRows = provenance.sources().stream().anyMatch(one -> !one.cluster().isEmpty());
+    return joined(
+        " ",
+        removed == 0
+            ? ""
+            : "Values of the whole record left out by checks and flags: " + removed + ".",
+        rules == null
+            ? "Flags and adjustments apply, but only readers with a token may list them."
+            : rules().isEmpty() && !hasRemoteRows
+                ? "No flags or adjustments in this " + unitOfTime + "."
+                : "",
+        others == 0 ? "" : "Flags and adjustments at other times: " + others + ".",
+        hasRemoteRows ? "Flags and adjustments that only other clusters hold are not listed." : "",
+        whole.basis().contains("adjusted") ? "Some values are adjusted." : "");
+  }
+
+  private static Stream<Edit> relevant(List<Edit> rules) {
+    return rules.stream()
+        .filter(
+            edit -> {
+              Target target = Target.parse(((Change.Rule) edit.change()).variable());
+              return INSTRUMENTS.stream().anyMatch(Objects.requireNonNull(target)::overlaps);
+            });
+  }
+
+  private boolean isInPeriod(Edit edit) {
+    return edit.overlaps(whole.range());
+  }
+
+  private List<Note> rules() {
+    List<Edit> rules =
+        relevant(Objects.requireNonNullElse(provenance.rules(), List.of()))
+            .filter(this::isInPeriod)
+            .toList();
+    var notes = new ArrayList<>(rules.stream().limit(RULES_MAX).map(this::rule).toList());
+    if (rules.size() > RULES_MAX) {
+      String more = "%s more, which 'mesohub flag --list' and 'mesohub adjust --list' show.";
+      notes.add(new Note("Flags", more.formatted(rules.size() - RULES_MAX)));
+    }
+    return notes;
+  }
+
+  private Note rule(Edit edit) {
+    var rule = (Change.Rule) edit.change();
+    TimeRange period = edit.period();
+    String times =
+        joined(
+            " ",
+            period.fromMicros() > TimeRange.TIME_MIN_MICROS
+                ? "from " + time(period.fromMicros())
+                : "",
+            period.toMicros() < TimeRange.TIME_END_MICROS
+                ? "until " + time(period.toMicros())
+                : "");
+    return new Note(
+        rule instanceof Change.Flag ? "Flag" : "Adjustment",
+        joined(
+            ": ",
+            joined(
+                ", ",
+                rule.variable() + " " + rule.effect(),
+                times.isEmpty() ? "at all times" : times),
+            edit.reason()));
+  }
+
+  private String time(long micros) {
+    return local(micros).toString().replace('T', ' ');
+  }
+
+  private String sources() {
+    List<String> names =
+        provenance.sources().stream()
+            .map(one -> joined("/", one.cluster(), one.source()))
+            .filter(not(String::isEmpty))
+            .distinct()
+            .toList();
+    return String.join(", ", names.subList(0, Math.min(SOURCES_MAX, names.size())))
+        + (names.size() > SOURCES_MAX ? " and others" : "");
+  }
+
+  private String licences() {
+    String ofNetwork = provenance.network().licence();
+    return provenance.sources().stream()
+        .map(Source::licence)
+        .map(licence -> licence.isEmpty() ? ofNetwork : licence)
+        .distinct()
+        .map(licence -> licence.isEmpty() ? "not stated" : licence)
+        .collect(Collectors.joining("; "));
+  }
+}
