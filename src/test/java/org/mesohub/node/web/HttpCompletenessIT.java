@@ -28,6 +28,7 @@ class HttpCompletenessIT {
   private static final String TABLE = "/erddap/tabledap/observations.";
   private static final String FIELD = "/pages/field?time=2018-03-16T22:30Z";
   private static final String STATION = "?station=1/HERE&to=2018-03-16T22:30Z&hours=6";
+  private static final String REPORT = "/report.html?station=HERE&month=2018-03";
   private static final String HEADER = "mesohub-incomplete";
   private static final List<String> PATHS =
       List.of(
@@ -38,6 +39,7 @@ class HttpCompletenessIT {
           FIELD,
           "/pages/series" + STATION,
           "/plot.png" + STATION,
+          REPORT,
           "/pages/holdings?scope=auto");
 
   @RegisterExtension static final Chromium CHROMIUM = new Chromium();
@@ -104,6 +106,8 @@ class HttpCompletenessIT {
     assertThat(http.get(with(elsewhere, "partial=allow")).expect(404).header(HEADER))
         .startsWith("b: ");
     http.get("/plot.png?station=1/THERE").expect(503);
+    assertThat(http.get(with(REPORT, "partial=allow")).text())
+        .contains("no complete response from b");
   }
 
   @Test
@@ -188,6 +192,8 @@ class HttpCompletenessIT {
       assertThat(new JsonObject(http.get("/pages/holdings").text()).getInteger("stations"))
           .isEqualTo(1 + i);
       http.get("/plot.png?station=1/NEW" + i).expect(200);
+      assertThat(http.get(REPORT.replace("HERE", "NEW" + i)).expect(200).text())
+          .contains("only other clusters hold");
     }
   }
 

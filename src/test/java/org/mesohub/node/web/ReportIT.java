@@ -52,7 +52,7 @@ class ReportIT {
         tokens: [{principal: ops, token: ops-token, rights: [read, put, curate]}]
       """;
   private static final String[] OPS = {"authorization", "Bearer ops-token"};
-  private static final String RAIN = "lwe_thickness_of_precipitation_amount[mm]/86400s";
+  private static final String RAIN = "lwe_thickness_of_precipitation_amount[mm]";
   private static final String MAY = "station=uni/A&month=2024-05&base-period=2021-2023";
   private static final Pattern CELL = Pattern.compile("<t[hd][^>]*>([^<]*)");
 
@@ -78,7 +78,7 @@ class ReportIT {
     var random = new Random(57);
     var csv =
         new StringBuilder(
-            "network,station,time,air_temperature_maximum[Cel]/86400s,air_temperature_minimum[Cel]/86400s,"
+            "network,station,time,air_temperature_maximum[Cel],air_temperature_minimum[Cel],"
                 + RAIN);
     for (int year = 2015; year <= 2024; year++) {
       for (int day = 0; day < (year == 2024 ? 41 : 31); day++) {
