@@ -52,7 +52,7 @@ class ArchitectureTest {
       query: hash observation station quality segment catalog;
       statistics: observation station query;
       overview: observation station quality query statistics;
-      web: hash observation station format segment query statistics overview;
+      web: hash observation station quality format segment query statistics overview;
       export: hash observation format;
       routing: hash;
       tls:;
@@ -123,6 +123,7 @@ class ArchitectureTest {
           "web.overview",
           "web.pages",
           "web.pattern",
+          "web.report",
           "web.table");
 
   /**

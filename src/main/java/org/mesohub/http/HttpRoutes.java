@@ -31,6 +31,7 @@ import org.mesohub.http.overview.OverviewRoutes;
 import org.mesohub.http.pages.PageRoutes;
 import org.mesohub.http.pages.PlotRoute;
 import org.mesohub.http.pages.StaticAssets;
+import org.mesohub.http.statistics.ReportRoutes;
 import org.mesohub.http.statistics.StatisticsRoutes;
 
 /** Builds the router of a node: the data interfaces, their index, health and metrics. */
@@ -43,6 +44,7 @@ public final class HttpRoutes {
           MesonetRoutes.INTERFACE,
           EdrRoutes.INTERFACE,
           StatisticsRoutes.INTERFACE,
+          ReportRoutes.INTERFACE,
           OverviewRoutes.INTERFACE,
           PlotRoute.INTERFACE,
           EventRoutes.INTERFACE);

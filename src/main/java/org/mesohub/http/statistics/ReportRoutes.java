@@ -81,10 +81,11 @@ public final class ReportRoutes {
         site -> {
           NetworkDescription network = networks.of(site.key().network(), exchange.view());
           var call = new Call(exchange, request, site, network, render);
-          // The name of the read covers the rows and the rules.
+          // The name of the read covers the rows and the rules, but not who may list these.
+          boolean isAnonymous = exchange.caller().scope().publicOnly();
           exchange.serve(
               mediaType,
-              List.of(request.nowMicros(), site, network).toString(),
+              List.of(request.nowMicros(), site, network, isAnonymous).toString(),
               null,
               node ->
                   StatisticsQuery.of(node, request.statistics(site.key()), now)
