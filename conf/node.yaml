@@ -106,6 +106,15 @@ networks:
   aliases: {}
   # Licence of each network's rows: {"8": "CC-BY-4.0"}
   licences: {}
+  # How networks are described in ERDDAP, netCDF files, the pages and exports to cite. Only network is required:
+  #   - network: uni
+  #     title: University campus weather stations
+  #     institution: Example University
+  #     contact: weather@example.org
+  #     licence: CC-BY-4.0           # here or under licences
+  #     citation: "Example University (2024): Campus weather stations."
+  #     doi: 10.1234/example
+  descriptions: []
 
 # The cluster that is authoritative for a network: {"8": some-cluster}. Its rows win over later ones from elsewhere.
 owner: {}

@@ -13,7 +13,6 @@ import org.mesohub.tls.PublicTls;
 /** The keys, their defaults and their bounds: turns sections of the file into records. */
 final class ConfigReader {
   private static final int NODE_NUMBER_MAX = 1_000_000;
-  private static final int LICENCE_CHARS_MAX = 256;
   private static final int URI_CHARS_MAX = 4_096;
   private static final long MIB = 1L << 20;
   private static final long GIB = 1L << 30;
@@ -84,7 +83,7 @@ final class ConfigReader {
             root.value("history", History.ALL, HISTORY),
             Objects.requireNonNullElse(root.optional("capacity", CAPACITY), Long.MAX_VALUE),
             root.optional("retention", RETENTION),
-            networks(root.section("networks")),
+            NetworkReader.read(root.section("networks")),
             root.map("owner", ValueSyntax.ID, ValueSyntax.ID),
             limits(root.section("limits")),
             cache(root.section("cache")),
@@ -144,23 +143,6 @@ final class ConfigReader {
   NodeConfig.@Nullable Peer peer(Section item, String cluster, List<NodeConfig.Peer> others) {
     return new FederationReader(new SecurityReader(folder)::secret, new PublicTlsReader(folder))
         .peer(item, cluster, others);
-  }
-
-  private static NodeConfig.Networks networks(Section section) {
-    var networks =
-        new NodeConfig.Networks(
-            section.optional("default", ValueSyntax.ID),
-            section.map("aliases", ValueSyntax.text(LICENCE_CHARS_MAX), ValueSyntax.ID),
-            section.map("licences", ValueSyntax.ID, ValueSyntax.text(LICENCE_CHARS_MAX)));
-    networks.aliases().values().stream()
-        .filter(networks.aliases()::containsKey)
-        .distinct()
-        .forEach(
-            id ->
-                section.problem(
-                    "aliases", "'" + id + "' is an alias and an id; expected ids on the right"));
-    section.end();
-    return networks;
   }
 
   private static NodeConfig.Limits limits(Section section) {

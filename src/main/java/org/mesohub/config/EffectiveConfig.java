@@ -75,11 +75,7 @@ public final class EffectiveConfig {
         capacity == Long.MAX_VALUE ? "# the whole disk" : Units.formatSize(capacity));
     Duration retention = config.retention();
     line(out, 0, "retention", retention == null ? "# forever" : Units.formatDuration(retention));
-    out.append("networks:\n");
-    String network = config.networks().defaultNetwork();
-    line(out, 1, "default", quotedOr(network, "# the format's default"));
-    map(out, 1, "aliases", config.networks().aliases());
-    map(out, 1, "licences", config.networks().licences());
+    NetworkReader.render(out, config.networks());
     map(out, 0, "owner", config.owner());
     NodeConfig.Limits limits = config.limits();
     out.append("limits:\n");
@@ -287,7 +283,7 @@ public final class EffectiveConfig {
   /** Plain when that is unmistakable in YAML, else in double quotes. */
   static String quoted(String text) {
     return text.matches("[A-Za-z/.][A-Za-z0-9._:/@+?=&,*-]*")
-            && !text.matches("(?i)null|true|false|yes|no|on|off|y|n|~|\\..*")
+            && !text.matches("(?i)null|true|false|yes|no|on|off|y|n|~|\\..*|.*:")
         ? text
         : '"' + text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"';
   }

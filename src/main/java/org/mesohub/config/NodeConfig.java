@@ -2,14 +2,17 @@ package org.mesohub.config;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.Right;
 import org.mesohub.placement.Members;
+import org.mesohub.station.NetworkDescription;
 import org.mesohub.tls.ClusterTrust;
 import org.mesohub.tls.PeerTls;
 import org.mesohub.tls.PublicTls;
@@ -441,9 +444,29 @@ public record NodeConfig(
    * @param defaultNetwork network of rows that name none; null: the default of their format
    * @param aliases other name → network id
    * @param licences network id → licence of its rows
+   * @param descriptions by network id; each has the licence that {@code licences} gives its network
    */
   public record Networks(
-      @Nullable String defaultNetwork, Map<String, String> aliases, Map<String, String> licences) {}
+      @Nullable String defaultNetwork,
+      Map<String, String> aliases,
+      Map<String, String> licences,
+      @Internal(shared = true) Map<String, NetworkDescription> descriptions) {
+    @Internal(shared = true)
+    public Networks {
+      var all = new TreeMap<>(descriptions);
+      licences.keySet().forEach(network -> all.putIfAbsent(network, NetworkDescription.NONE));
+      all.replaceAll((network, one) -> one.withLicence(licences.getOrDefault(network, "")));
+      descriptions = Collections.unmodifiableMap(all);
+    }
+
+    /** With no description but the licences. */
+    public Networks(
+        @Nullable String defaultNetwork,
+        Map<String, String> aliases,
+        Map<String, String> licences) {
+      this(defaultNetwork, aliases, licences, Map.of());
+    }
+  }
 
   /**
    * Bounds on what clients can make the node do.

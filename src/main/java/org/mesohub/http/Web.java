@@ -5,6 +5,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.api.Caller;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.api.FederationApi;
@@ -26,6 +27,7 @@ import org.mesohub.cache.ResultCache;
  * @param results null to neither cache nor coalesce responses
  * @param partialAllowed whether responses may lack rows of other clusters unless the request says
  *     otherwise
+ * @param networks a response that shows a description must have it in its cache key
  */
 public record Web(
     NodeApi node,
@@ -38,9 +40,41 @@ public record Web(
     @Nullable FederationApi federation,
     @Nullable ResultCache results,
     boolean partialAllowed,
-    MapTiles mapTiles) {
+    MapTiles mapTiles,
+    @Internal(shared = true) NetworkDescriptions networks) {
   /** The header in which a proxying node passes the client's address to the leader. */
   public static final String CALLER_HOST = "mesohub-host";
+
+  @Internal
+  public Web {}
+
+  /** Without descriptions of networks. */
+  public Web(
+      NodeApi node,
+      Access access,
+      WebGuard guard,
+      BooleanSupplier crowded,
+      BooleanSupplier alone,
+      LongSupplier clockMicros,
+      @Nullable ClusterApi cluster,
+      @Nullable FederationApi federation,
+      @Nullable ResultCache results,
+      boolean partialAllowed,
+      MapTiles mapTiles) {
+    this(
+        node,
+        access,
+        guard,
+        crowded,
+        alone,
+        clockMicros,
+        cluster,
+        federation,
+        results,
+        partialAllowed,
+        mapTiles,
+        NetworkDescriptions.NONE);
+  }
 
   /** Without map tiles. */
   public Web(
@@ -114,6 +148,7 @@ public record Web(
     private @Nullable ResultCache results;
     private boolean partialAllowed;
     private MapTiles mapTiles = MapTiles.NONE;
+    private NetworkDescriptions networks = NetworkDescriptions.NONE;
 
     private Builder(Web base) {
       this.base = base;
@@ -151,6 +186,11 @@ public record Web(
       return this;
     }
 
+    public Builder networks(NetworkDescriptions networks) {
+      this.networks = networks;
+      return this;
+    }
+
     public Web build() {
       return new Web(
           base.node,
@@ -163,7 +203,8 @@ public record Web(
           federation,
           results,
           partialAllowed,
-          mapTiles);
+          mapTiles,
+          networks);
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.ScopedNode;
 import org.mesohub.admission.RelayTurns;
 import org.mesohub.admission.SendBudget;
@@ -152,6 +153,7 @@ final class Ports {
                 .federation(federation.api(), federation::isAlone, config.http().allowPartial())
                 .results(results)
                 .mapTiles(new MapTiles(config.http().mapTiles(), config.http().mapAttribution()))
+                .networks(new NetworkDescriptions(config.networks().descriptions()))
                 .build());
     var services =
         new GrpcServices(

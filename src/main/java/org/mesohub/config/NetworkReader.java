@@ -1,0 +1,100 @@
+package org.mesohub.config;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.mesohub.station.NetworkDescription;
+
+/** Reads and renders the section {@code networks}. */
+final class NetworkReader {
+  private static final ValueSyntax<String> NAME = ValueSyntax.text(256);
+  private static final ValueSyntax<String> LINE = line(256);
+  private static final ValueSyntax<String> CITATION = line(2_000);
+  private static final ValueSyntax<String> DOI =
+      new ValueSyntax<>(
+          "a DOI such as 10.5281/zenodo.1234",
+          text ->
+              Optional.of(text.replaceFirst("(?i)^(doi:|https?://(dx\\.)?doi\\.org/)", ""))
+                  .filter(doi -> doi.matches("10\\.[0-9]{4,9}(\\.[0-9]+)?/[!-~]{1,200}")));
+
+  private NetworkReader() {}
+
+  /** Text whose line breaks, as those of a YAML block, become spaces. */
+  private static ValueSyntax<String> line(int charsMax) {
+    ValueSyntax<String> text = ValueSyntax.text(charsMax);
+    return new ValueSyntax<>(
+        text.expected(),
+        written -> text.parse().apply(written.replaceAll("[\\s\\p{Cc}]+", " ").strip()));
+  }
+
+  static NodeConfig.Networks read(Section section) {
+    String defaultNetwork = section.optional("default", ValueSyntax.ID);
+    Map<String, String> aliases = section.map("aliases", NAME, ValueSyntax.ID);
+    aliases.values().stream()
+        .filter(aliases::containsKey)
+        .distinct()
+        .forEach(
+            id ->
+                section.problem(
+                    "aliases", "'" + id + "' is an alias and an id; expected ids on the right"));
+
+    Map<String, String> licences = section.map("licences", ValueSyntax.ID, NAME);
+    Map<String, NetworkDescription> descriptions = new LinkedHashMap<>();
+    for (Section item : section.sections("descriptions")) {
+      String network = item.value("network", "", ValueSyntax.ID);
+      NetworkDescription description = description(item);
+      String licence = description.licence();
+      if (!item.has("network")) {
+        item.problem("network", "absent; expected the id of the network that is described");
+      } else if (aliases.containsKey(network)) {
+        item.problem("network", "an alias; expected its id, '" + aliases.get(network) + "'");
+      } else if (descriptions.put(network, description) != null && !network.isEmpty()) {
+        item.problem("network", "'" + network + "' is described twice; keep one description");
+      } else if (!licence.isEmpty()
+          && !licences.computeIfAbsent(network, id -> licence).equals(licence)) {
+        item.problem(
+            "licence", "networks.licences says '" + licences.get(network) + "'; keep one of them");
+      }
+      item.end();
+    }
+    section.end();
+    return new NodeConfig.Networks(defaultNetwork, aliases, licences, descriptions);
+  }
+
+  private static NetworkDescription description(Section item) {
+    return new NetworkDescription(
+        item.value("title", "", LINE),
+        item.value("institution", "", LINE),
+        item.value("contact", "", LINE),
+        item.value("licence", "", LINE),
+        item.value("citation", "", CITATION),
+        item.value("doi", "", DOI));
+  }
+
+  /** Licences are shown in one place, under {@code licences}. */
+  static void render(StringBuilder out, NodeConfig.Networks networks) {
+    out.append("networks:\n");
+    String fallback = EffectiveConfig.quotedOr(networks.defaultNetwork(), "# the format's default");
+    EffectiveConfig.line(out, 1, "default", fallback);
+    EffectiveConfig.map(out, 1, "aliases", networks.aliases());
+    EffectiveConfig.map(out, 1, "licences", networks.licences());
+    var described = new LinkedHashMap<>(networks.descriptions());
+    described.values().removeIf(one -> one.withLicence("").equals(NetworkDescription.NONE));
+    out.append("  descriptions:").append(described.isEmpty() ? " []\n" : "\n");
+    described.forEach(
+        (network, description) -> {
+          EffectiveConfig.line(out, 2, "- network", EffectiveConfig.quoted(network));
+          field(out, "title", description.title());
+          field(out, "institution", description.institution());
+          field(out, "contact", description.contact());
+          field(out, "citation", description.citation());
+          field(out, "doi", description.doi());
+        });
+  }
+
+  private static void field(StringBuilder out, String key, String text) {
+    if (!text.isEmpty()) {
+      EffectiveConfig.line(out, 3, key, EffectiveConfig.quoted(text));
+    }
+  }
+}
