@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.api.ApiException;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
@@ -39,7 +40,7 @@ import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableWriter;
 
 /** {@code /erddap/...}: the part of ERDDAP that tabledap clients and other ERDDAP servers use. */
-public record ErddapRoutes(MetadataCaches caches) {
+public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) {
   private static final String TEXT = "text/plain;charset=UTF-8";
 
   /** The ERDDAP release whose responses are emulated. */
@@ -53,7 +54,7 @@ public record ErddapRoutes(MetadataCaches caches) {
           new ErrorFormat(
               TEXT, (rc, refusal) -> ErrorText.of(refusal.httpStatus(), refusal.text())),
           Audience.CLIENTS,
-          (vertx, web, caches) -> new ErddapRoutes(caches),
+          (vertx, web, caches) -> new ErddapRoutes(caches, web.networks()),
           List.of(Endpoint.get("/erddap/*", ErddapRoutes::serve)));
 
   /** Lists take plain parameters, and options with or without the dot that tables need. */
@@ -108,7 +109,9 @@ public record ErddapRoutes(MetadataCaches caches) {
           exchange.then(
               confirmed(exchange)
                   .compose(
-                      known -> lookup(exchange, known).values(known.datasets(), category(path[1]))),
+                      known ->
+                          lookup(exchange, known)
+                              .values(datasets(exchange, known), category(path[1]))),
               values -> categories(exchange, "Category", values, "/" + path[1], type));
       case "4:categorize" -> list(exchange, type, Map.of(category(path[1]), path[2]));
       default ->
@@ -147,7 +150,7 @@ public record ErddapRoutes(MetadataCaches caches) {
         confirmed(exchange),
         known -> {
           List<Dataset> matches =
-              DatasetList.advanced(known.datasets(), params, exchange.nowMicros());
+              DatasetList.advanced(datasets(exchange, known), params, exchange.nowMicros());
           exchange.then(
               lookup(exchange, known).having(matches, wanted),
               found -> {
@@ -172,16 +175,22 @@ public record ErddapRoutes(MetadataCaches caches) {
     return caches.stations(exchange).confirmed(exchange, exchange.scope(), Selection.ALL);
   }
 
+  private List<Dataset> datasets(Exchange exchange, StationCache.Known known) {
+    var shown = networks.shownTo(exchange.view());
+    return known.datasets().stream().map(one -> one.described(shown, one.networks())).toList();
+  }
+
   private CategoryLookup lookup(Exchange exchange, StationCache.Known known) {
     return new CategoryLookup(
         dataset -> caches.columns(exchange).confirmed(exchange, known, dataset));
   }
 
   /** Includes {@code allDatasets}: rerddap treats any dataset that is not listed here as a grid. */
-  private static void index(Exchange exchange, StationCache.Known known, String type) {
+  private void index(Exchange exchange, StationCache.Known known, String type) {
     Params params = exchange.params();
     List<Dataset> found =
-        DatasetList.advanced(AllDatasets.before(known.datasets()), params, exchange.nowMicros());
+        DatasetList.advanced(
+            AllDatasets.before(datasets(exchange, known)), params, exchange.nowMicros());
     reply(exchange, DatasetList.of(found, base(exchange), type, params), type);
   }
 
@@ -244,7 +253,9 @@ public record ErddapRoutes(MetadataCaches caches) {
             exchange
                 .vertx()
                 .executeBlocking(
-                    () -> file(writer, AllDatasets.select(request, known.datasets(), base)), false);
+                    () ->
+                        file(writer, AllDatasets.select(request, datasets(exchange, known), base)),
+                    false);
     exchange.then(
         caches.completeStations(exchange).compose(render),
         body -> exchange.reply(writer.mediaType(), body));
@@ -262,6 +273,11 @@ public record ErddapRoutes(MetadataCaches caches) {
   }
 
   private TableCall call(Exchange exchange, String id) {
-    return new TableCall(exchange, caches.stations(exchange), caches.columns(exchange), id);
+    return new TableCall(
+        exchange,
+        caches.stations(exchange),
+        caches.columns(exchange),
+        networks.shownTo(exchange.view()),
+        id);
   }
 }

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.DerivedReads;
@@ -27,6 +28,7 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
+import org.mesohub.station.NetworkDescription;
 import org.mesohub.web.erddap.DapText;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.FileType;
@@ -54,6 +56,7 @@ final class TableCall {
   private final Exchange exchange;
   private final StationCache stations;
   private final ColumnCache columns;
+  private final SortedMap<String, NetworkDescription> descriptions;
   private final String id;
   private final @Nullable String query;
   private final Scope scope;
@@ -69,10 +72,19 @@ final class TableCall {
     }
   }
 
-  TableCall(Exchange exchange, StationCache stations, ColumnCache columns, String id) {
+  /**
+   * @param descriptions those of the networks that the caller may see
+   */
+  TableCall(
+      Exchange exchange,
+      StationCache stations,
+      ColumnCache columns,
+      SortedMap<String, NetworkDescription> descriptions,
+      String id) {
     this.exchange = exchange;
     this.stations = stations;
     this.columns = columns;
+    this.descriptions = descriptions;
     this.id = id;
     this.query = exchange.request().query();
     this.scope = exchange.scope();
@@ -144,7 +156,10 @@ final class TableCall {
   }
 
   private Optional<Dataset> find(Known known) {
-    return known.datasets().stream().filter(one -> one.id().equals(id)).findFirst();
+    return known.datasets().stream()
+        .filter(one -> one.id().equals(id))
+        .findFirst()
+        .map(one -> one.described(descriptions, one.networks()));
   }
 
   private ApiException unknown() {
@@ -282,7 +297,9 @@ final class TableCall {
       FileType format,
       FormulaGuard guard) {
     boolean named = TableRequest.namesColumns(query);
-    Dataset dataset = schema.dataset;
+    Set<String> networks = request.query().selection().namedNetworks();
+    Dataset dataset =
+        format.isDescribing() ? schema.dataset.described(descriptions, networks) : schema.dataset;
     TableWriter writer = format.writer(dataset, request.written());
     Query rows =
         (named ? request.tableQuery(writer, format) : request.queryOfAllVariables()).within(times);
@@ -302,7 +319,7 @@ final class TableCall {
         full -> format.writer(dataset, full.written(), guard);
     exchange.serve(
         writer.mediaType(),
-        cacheKey(request, format),
+        cacheKey(request, dataset, format),
         // The elevations of derived variables may come from any day or station list.
         request.derives() ? null : rows.selection().range(),
         node ->
@@ -327,12 +344,12 @@ final class TableCall {
   }
 
   /** What a body depends on beside its rows and its URL. */
-  private static String cacheKey(TableRequest request, FileType format) {
+  private static String cacheKey(TableRequest request, Dataset dataset, FileType format) {
     return request.columns()
         + " "
         + request.constraints()
         + " "
         + request.places()
-        + (format.isDescribing() ? " " + request.dataset().withoutCoverage() : "");
+        + (format.isDescribing() ? " " + dataset.withoutCoverage() : "");
   }
 }

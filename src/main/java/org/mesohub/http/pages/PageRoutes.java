@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.analysis.DerivedReads;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.format.ByteBuilder;
@@ -59,12 +60,14 @@ public final class PageRoutes {
               Endpoint.get("/pages/variables", PageRoutes::variables),
               Endpoint.get("/pages/series", PageRoutes::series),
               Endpoint.get("/pages/stations", PageRoutes::stations),
+              Endpoint.get("/pages/networks", PageRoutes::networks),
               Endpoint.get("/pages/holdings", PageRoutes::holdings),
               new Endpoint<>("/pages/cluster", Endpoint.Kind.NODE, PageRoutes::cluster)));
 
   private final Vertx vertx;
   private final MetadataCaches caches;
   private final StatusPageData status;
+  private final NetworkDescriptions networks;
 
   // Guarded by this.
   private List<Site> hashedSites = List.of();
@@ -74,6 +77,7 @@ public final class PageRoutes {
     this.vertx = vertx;
     this.caches = caches;
     this.status = new StatusPageData(web);
+    this.networks = web.networks();
   }
 
   private static void reply(Exchange exchange, Future<JsonObject> result) {
@@ -122,6 +126,24 @@ public final class PageRoutes {
         exchange,
         sites(exchange, Selection.ALL)
             .compose(sites -> vertx.executeBlocking(() -> search.json(sites), false)));
+  }
+
+  /** The descriptions of networks by id. */
+  private void networks(Exchange exchange) {
+    exchange.params().allow(Set.of("scope", "partial", "token"));
+    var json = new JsonObject();
+    networks
+        .shownTo(exchange.view())
+        .forEach(
+            (id, about) ->
+                json.put(
+                    id,
+                    JsonObject.of("title", about.title(), "institution", about.institution())
+                        .put("contact", about.contact())
+                        .put("licence", about.licence())
+                        .put("citation", about.citation())
+                        .put("doi", about.doi())));
+    reply(exchange, Future.succeededFuture(json));
   }
 
   private void holdings(Exchange exchange) {

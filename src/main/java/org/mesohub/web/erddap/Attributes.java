@@ -10,6 +10,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.station.NetworkDescription;
 import org.mesohub.web.table.TableColumn;
 
 /** What is said of datasets and their columns: texts, and lists of numbers as {@code double[]}. */
@@ -45,7 +46,17 @@ final class Attributes {
     }
     all.put("cdm_data_type", "TimeSeries");
     all.put("cdm_timeseries_variables", STATION_VARIABLES);
+    NetworkDescription about = dataset.about();
+    all.put("citation", about.citation());
     all.put("Conventions", "COARDS, CF-1.10, ACDD-1.3");
+    all.put("creator_email", about.contactMail());
+    boolean isAddress = !about.contactMail().isEmpty() || !about.contactUrl().isEmpty();
+    all.put(
+        "creator_name",
+        isAddress || about.contact().isEmpty() ? about.institution() : about.contact());
+    all.put("creator_url", about.contactUrl());
+    all.put("doi", about.doi());
+    all.values().removeIf(""::equals);
     all.put("featureType", "TimeSeries");
     if (!dataset.extent().isEmpty()) {
       all.put("geospatial_lat_max", new double[] {dataset.extent().get(3)});
@@ -53,10 +64,12 @@ final class Attributes {
       all.put("geospatial_lon_max", new double[] {dataset.extent().get(2)});
       all.put("geospatial_lon_min", new double[] {dataset.extent().get(0)});
     }
-    all.put("infoUrl", "/");
+    all.put("infoUrl", about.doi().isEmpty() ? "/" : about.doiUrl());
     all.put("institution", institution(dataset));
     all.put("keywords", "mesonet, meteorology, station, surface, weather");
-    all.put("license", "See the sources that each answer names.");
+    all.put(
+        "license",
+        about.licence().isEmpty() ? "See the sources that each answer names." : about.licence());
     all.put("sourceUrl", "(local)");
     all.put("standard_name_vocabulary", "CF Standard Name Table v79");
     all.put("subsetVariables", String.join(", ", TableRequest.STATION));
@@ -70,6 +83,9 @@ final class Attributes {
   }
 
   static String institution(Dataset dataset) {
+    if (!dataset.about().institution().isEmpty()) {
+      return dataset.about().institution();
+    }
     return dataset.network().isEmpty() ? "several networks" : "network " + dataset.network();
   }
 

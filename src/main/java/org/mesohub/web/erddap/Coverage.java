@@ -65,6 +65,7 @@ final class Coverage {
                 longitudes.getMin(), latitudes.getMin(), longitudes.getMax(), latitudes.getMax())
             : List.of(),
         Set.of(),
-        dataset.warning());
+        dataset.warning(),
+        dataset.about());
   }
 }

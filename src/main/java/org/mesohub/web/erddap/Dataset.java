@@ -4,16 +4,22 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.Suggestions;
 import org.mesohub.station.Located;
+import org.mesohub.station.NetworkDescription;
 import org.mesohub.web.Site;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumns;
@@ -32,6 +38,7 @@ import org.mesohub.web.table.UnknownColumn;
  *     position
  * @param variables dictionary ids of what its stations have values of
  * @param warning why this description may be incomplete; empty when it is complete
+ * @param about what the configuration says of it
  */
 public record Dataset(
     String id,
@@ -42,7 +49,8 @@ public record Dataset(
     long lastMicros,
     List<Double> extent,
     Set<String> variables,
-    String warning) {
+    String warning,
+    @Internal(shared = true) NetworkDescription about) {
   /** Id of the dataset with everything. */
   public static final String ALL = "observations";
 
@@ -52,6 +60,33 @@ public record Dataset(
 
   /** One that stands for any: of everything, with nothing known of its stations. */
   public static final Dataset ANY = new Dataset(ALL, "", "", 0, 0, 0, List.of(), Set.of());
+
+  @Internal
+  public Dataset {}
+
+  /** A dataset of which the configuration says nothing. */
+  public Dataset(
+      String id,
+      String network,
+      String title,
+      int stations,
+      long firstMicros,
+      long lastMicros,
+      List<Double> extent,
+      Set<String> variables,
+      String warning) {
+    this(
+        id,
+        network,
+        title,
+        stations,
+        firstMicros,
+        lastMicros,
+        extent,
+        variables,
+        warning,
+        NetworkDescription.NONE);
+  }
 
   /** A dataset whose description is complete. */
   public Dataset(
@@ -69,7 +104,51 @@ public record Dataset(
   /** This dataset with a warning at the start of its summary. */
   public Dataset withWarning(String text) {
     return new Dataset(
-        id, network, title, stations, firstMicros, lastMicros, extent, variables, text);
+        id, network, title, stations, firstMicros, lastMicros, extent, variables, text, about);
+  }
+
+  /**
+   * This dataset as the configuration describes it. One of several networks has only their licences
+   * and citations, each after its network's id.
+   *
+   * @param shown the descriptions that the caller may see
+   * @param selected the networks of its rows; empty for any
+   */
+  @Internal(shared = true)
+  public Dataset described(SortedMap<String, NetworkDescription> shown, Set<String> selected) {
+    if (selected.size() == 1) {
+      return with(shown.getOrDefault(selected.iterator().next(), NetworkDescription.NONE));
+    }
+    Function<Function<NetworkDescription, String>, String> byNetwork =
+        field ->
+            shown.entrySet().stream()
+                .filter(one -> selected.isEmpty() || selected.contains(one.getKey()))
+                .filter(one -> !field.apply(one.getValue()).isEmpty())
+                .map(one -> "Network " + one.getKey() + ": " + field.apply(one.getValue()))
+                .collect(Collectors.joining("; "));
+    String licences = byNetwork.apply(NetworkDescription::licence);
+    String citations = byNetwork.apply(NetworkDescription::citation);
+    return with(new NetworkDescription("", "", "", licences, citations, ""));
+  }
+
+  /**
+   * The configured licence gives way to others that the rows of a file were put with.
+   *
+   * @param notes the attributes that name the sources and licences of those rows
+   */
+  Dataset licensedAs(Map<String, String> notes) {
+    String stated = notes.get("mesohub_licences");
+    return stated == null
+            || about.licence().isEmpty()
+            || stated.matches("([^;:]+/)?" + Pattern.quote(about.licence()) + ": [^;]*")
+        ? this
+        : with(about.withLicence(stated));
+  }
+
+  private Dataset with(NetworkDescription other) {
+    String called = other.title().isEmpty() ? title : other.title();
+    return new Dataset(
+        id, network, called, stations, firstMicros, lastMicros, extent, variables, warning, other);
   }
 
   /** All datasets for what stations there are, the one with everything first. */
@@ -147,7 +226,7 @@ public record Dataset(
 
   /** This dataset without the figures that do not hold for a subset of its rows. */
   public Dataset withoutCoverage() {
-    return new Dataset(id, network, title, 0, 0, 0, List.of(), Set.of(), warning);
+    return new Dataset(id, network, title, 0, 0, 0, List.of(), Set.of(), warning, about);
   }
 
   /** A name that can stand in a URL; different for different networks. */

@@ -40,7 +40,7 @@ final class DescribedParquetWriter implements TableWriter {
 
   @Override
   public void tail(ByteBuilder out, Map<String, String> notes) {
-    Map<String, String> footer = HeaderText.texts(coverage.of(dataset), columns);
+    Map<String, String> footer = HeaderText.texts(coverage.of(dataset.licensedAs(notes)), columns);
     // Parquet has its own type for times, and its writer states the units.
     footer.keySet().removeIf(name -> name.startsWith("units:"));
     footer.putAll(notes);

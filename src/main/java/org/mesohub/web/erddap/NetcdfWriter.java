@@ -50,7 +50,7 @@ final class NetcdfWriter implements TableWriter {
   @Override
   public void tail(ByteBuilder out, Map<String, String> notes) {
     Rows rows = kept.finish();
-    Dataset subset = new Coverage(columns).add(rows).of(dataset);
+    Dataset subset = new Coverage(columns).add(rows).of(dataset.licensedAs(notes));
     List<String> coordinates = Coverage.coordinates(columns);
     var variables = new ArrayList<Variable>();
     for (int i = 0; i < columns.size(); i++) {

@@ -111,7 +111,7 @@ final class RaggedNetcdfWriter implements TableWriter {
                 "long_name", "Number of observations of this station", "sample_dimension", "obs"),
             "timeseries",
             sizes));
-    Map<String, Object> global = Attributes.ofFile(subset, columns);
+    Map<String, Object> global = Attributes.ofFile(subset.licensedAs(notes), columns);
     global.putAll(notes);
     NetcdfFile.write(out, global, Map.of("timeseries", stations, "obs", rows.count()), variables);
   }

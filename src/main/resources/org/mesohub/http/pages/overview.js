@@ -29,6 +29,9 @@ let rendered = { view: "", time: "" };
 /** @type {Set<string>} */
 const networks = new Set();
 
+/** @type {Map<string, Record<"title" | "institution" | "contact" | "licence" | "citation" | "doi", string>>} */
+let descriptions = new Map();
+
 const table = new StationTable((column) => go({ sort: (view.sort || "state") === column ? `-${column}` : column }));
 const chips = ["", ...Object.keys(STATES)].map((state) => h("button", { type: "button", value: state, title: state ? `A station that ${STATES[state].meaning}` : null, onclick: () => go({ state: view.state === state ? "" : state }) },
   h("b", {}, "–"), state ? stateLabel(state) : h("span", {}, "All")));
@@ -37,6 +40,7 @@ const network = h("select", { id: "stations-network", ariaLabel: "Network", onch
 const order = h("select", { id: "stations-sort", ariaLabel: "Sort by", onchange: () => go({ sort: order.value }) }, Object.entries(COLUMNS).flatMap(([name, { label }]) =>
   [h("option", { value: name }, `Sort: ${label} ↑`), h("option", { value: `-${name}` }, `Sort: ${label} ↓`)]));
 const csv = h("div", { id: "stations-csv" });
+const about = h("p", { id: "stations-about", hidden: true });
 const updated = h("small");
 const failure = h("p", { id: "stations-failure", role: "alert" });
 const notices = h("p", { id: "stations-notices", role: "status" });
@@ -44,7 +48,7 @@ const empty = h("div", { className: "empty", hidden: true });
 const range = h("span", { role: "status" });
 const [previous, next] = [-1, 1].map((step) => h("button", { type: "button", onclick: () => turn(step) }, step < 0 ? "Previous" : "Next"));
 const results = h("div", { id: "stations-results", hidden: true }, h("div", { className: "card" }, table.element), h("div", { className: "pager" }, range, previous, next));
-const controls = h("div", {}, h("div", { id: "stations-states", role: "group", "aria-label": "State" }, chips), h("div", { className: "filters" }, search, network, order, csv));
+const controls = h("div", {}, h("div", { id: "stations-states", role: "group", "aria-label": "State" }, chips), h("div", { className: "filters" }, search, network, order, csv), about);
 
 /**
  * Screen readers announce every change of a live region.
@@ -76,8 +80,25 @@ function showView(delay = 0) {
   order.value = view.sort || "state";
   offerNetworks([view.network]);
   network.value = view.network;
+  describeNetwork();
   csv.replaceChildren(downloadLink("Download CSV", url("overview.csv", { ...view, offset: "", units }).href, "overview.csv"));
   schedule(delay);
+}
+
+/** Describes the selected network, or the only one. */
+function describeNetwork() {
+  const described = descriptions.get(view.network || (networks.size === 2 ? [...networks].join("") : ""));
+  about.hidden = !described;
+  if (!described) return;
+  const { title, institution, contact, licence, citation, doi } = described;
+  const parts = [title && h("b", {}, title), institution, contact && `Contact: ${contact}`, licence && `Licence: ${licence}`, citation && `Cite as: ${citation}`,
+    doi && h("a", { href: `https://doi.org/${encodeURI(doi)}` }, `doi:${doi}`)];
+  about.replaceChildren(...parts.filter(Boolean).flatMap((part) => [" · ", part]).slice(1));
+}
+
+async function loadDescriptions() {
+  descriptions = new Map(Object.entries(await ask("pages/networks")));
+  describeNetwork();
 }
 
 /** The Mesonet API gives a network whose id is a name a number of ten digits, and the id as its short name. */
@@ -94,6 +115,7 @@ function offerNetworks(ids) {
   if (networks.size === known) return;
   const sorted = [...networks].sort((a, b) => a.localeCompare(b, "en", { numeric: true }));
   network.replaceChildren(...sorted.map((id) => h("option", { value: id, selected: id === view.network }, id || "All networks")));
+  describeNetwork();
 }
 
 /**
@@ -166,6 +188,7 @@ export function show(page, shown) {
   document.title = "Stations · Mesohub";
   if (!page.contains(results)) page.append(h("h1", {}, "Stations ", updated), controls, failure, notices, results, empty);
   if (!isShown) listNetworks().then(offerNetworks, () => {}); // else those of the rows seen so far are offered
+  if (!isShown) loadDescriptions().catch(() => {}); // the table reports a node that does not respond
   isShown = true;
   const { state = "", search: text = "", network: id = "", sort = "", offset = "" } = shown;
   view = { state, search: text, network: id, sort, offset };
