@@ -123,6 +123,7 @@ public final class GetCommand implements Callable<Integer> {
               : PeerOutcomeText.tell(console, answer.peers(), output.quiet);
         }
       }
+      var stations = StationTimelines.of(format, client, query);
       QueryEnd end =
           output.write(
               console,
@@ -131,7 +132,8 @@ public final class GetCommand implements Callable<Integer> {
                   write(
                       client,
                       query,
-                      new ResultWriter(format, output.guard(), style, history, contents, out),
+                      new ResultWriter(
+                          format, output.guard(), style, history, contents, stations, out),
                       contents));
       return notices.print(end, contents, "");
     }
@@ -145,6 +147,10 @@ public final class GetCommand implements Callable<Integer> {
     if ((principal || deletions) && (!history || count || format == ResultFormat.mesowest)) {
       throw CliException.usage(
           "--principal and --deletions require --history, without --count or --format mesowest");
+    }
+    if (history && format == ResultFormat.wis2box) {
+      throw CliException.usage(
+          "--format wis2box has one version of each row; remove --history, or use csv");
     }
     if (!rejects && !putId.isEmpty()) {
       throw CliException.usage("--put requires --rejects");

@@ -37,6 +37,7 @@ public final class LatestCommand implements Callable<Integer> {
     RowStyle style = output.style(format, read.filter.keys.zone());
     var contents = new ResultContents(query);
     try (NodeClient client = read.connect(console, query)) {
+      var stations = StationTimelines.of(format, client, query);
       QueryEnd end =
           output.write(
               console,
@@ -45,7 +46,8 @@ public final class LatestCommand implements Callable<Integer> {
                   write(
                       client,
                       query,
-                      new ResultWriter(format, output.guard(), style, false, contents, out)));
+                      new ResultWriter(
+                          format, output.guard(), style, false, contents, stations, out)));
       return new ReadNotices(console, client, query, style.zone(), output.quiet)
           .print(end, contents, "");
     }

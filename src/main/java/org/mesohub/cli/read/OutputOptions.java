@@ -26,8 +26,8 @@ public final class OutputOptions {
       names = {"--format", "-f"},
       paramLabel = "FORMAT",
       description =
-          "table, csv, tsv, json, ndjson, xlsx or parquet; get and latest also mesowest; export"
-              + " only parquet (default: by the extension of -o, else table on a terminal and csv"
+          "table, csv, tsv, json, ndjson, xlsx or parquet; get and latest also mesowest and"
+              + " wis2box; export only parquet (default: by the extension of -o, else table on a terminal and csv"
               + " elsewhere).")
   public @Nullable ResultFormat format;
 
@@ -85,17 +85,19 @@ public final class OutputOptions {
 
   /** As {@link #format}, for a result that does not consist of observations. */
   public ResultFormat summaryFormat(Console console) {
-    if (format == ResultFormat.mesowest) {
+    if (format != null && format.isFixed()) {
       throw CliException.usage(
-          "--format mesowest holds only observations; use it with get or latest, or use csv");
+          "--format " + format + " holds only observations; use it with get or latest, or use csv");
     }
     return format(console);
   }
 
   RowStyle style(ResultFormat chosen, ZoneId zone) {
-    if (chosen == ResultFormat.mesowest && (headings != null || !zone.equals(ZoneOffset.UTC))) {
+    if (chosen.isFixed() && (headings != null || !zone.equals(ZoneOffset.UTC))) {
       throw CliException.usage(
-          "--format mesowest has fixed headings and UTC times; remove --headings and --zone, or"
+          "--format "
+              + chosen
+              + " has fixed headings and UTC times; remove --headings and --zone, or"
               + " use csv");
     }
     return new RowStyle((headings == null ? chosen.defaultHeadings() : headings)::of, zone);

@@ -26,6 +26,7 @@ public record ReadNotices(
       console.message(
           "some values are adjusted, which this format cannot mark; --raw returns the originals, as needed for a file that is put again");
     }
+    contents.losses.forEach(console::message);
     if (!quiet) {
       LicenceNotes.lines(end).forEach(console::message);
       // What a failed peer would have contributed is unknown.

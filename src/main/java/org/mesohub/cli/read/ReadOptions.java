@@ -54,6 +54,9 @@ public final class ReadOptions {
 
   /** As {@link #query}, without {@code --from}, {@code --to} and {@code --zone}. */
   public QueryRequest.Builder queryOfAllTimes() {
+    if (output.format == ResultFormat.wis2box && !filter.units("").isEmpty()) {
+      throw CliException.usage("--format wis2box has fixed units; remove --units, or use csv");
+    }
     return QueryRequest.newBuilder()
         .setSelection(filter.selectionOfAllTimes())
         .addAllVariables(filter.variables)

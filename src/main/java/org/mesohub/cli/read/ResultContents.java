@@ -1,7 +1,9 @@
 package org.mesohub.cli.read;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.mesohub.observation.ColumnVector;
@@ -25,6 +27,9 @@ public final class ResultContents {
 
   /** Whether values are adjusted, and the output does not mark them. */
   boolean hidesAdjustments;
+
+  /** What else the output format has left out or assumed, as lines for the user. */
+  final List<String> losses = new ArrayList<>();
 
   public ResultContents(QueryRequest request) {
     tracksStations =

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.CsvWriter;
@@ -12,9 +13,12 @@ import org.mesohub.format.JsonWriter;
 import org.mesohub.format.MesoWestWriter;
 import org.mesohub.format.NdjsonWriter;
 import org.mesohub.format.RowStyle;
+import org.mesohub.format.Wis2boxWriter;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
 import org.mesohub.query.Channels;
+import org.mesohub.station.History;
 
 /** The output formats of query results, named as on the command line. */
 public enum ResultFormat {
@@ -25,7 +29,8 @@ public enum ResultFormat {
   ndjson,
   xlsx,
   parquet,
-  mesowest;
+  mesowest,
+  wis2box;
 
   /** The format that a file's extension names. */
   public static Optional<ResultFormat> ofFile(Path file) {
@@ -39,6 +44,11 @@ public enum ResultFormat {
     return this == xlsx || this == parquet;
   }
 
+  /** Whether it has its own columns, for observations only, and UTC times. */
+  boolean isFixed() {
+    return this == mesowest || this == wis2box;
+  }
+
   Headings defaultHeadings() {
     return switch (this) {
       case table -> Headings.readable;
@@ -47,7 +57,11 @@ public enum ResultFormat {
     };
   }
 
-  BatchWriter writer(List<Column> columns, FormulaGuard guard, RowStyle style) {
+  BatchWriter writer(
+      List<Column> columns,
+      FormulaGuard guard,
+      RowStyle style,
+      Function<StationKey, History> stations) {
     return switch (this) {
       case table -> new ResultTableWriter(columns, style);
       case csv -> new CsvWriter(columns, guard, style, ',');
@@ -56,6 +70,7 @@ public enum ResultFormat {
       case ndjson -> new NdjsonWriter(columns, style);
       case xlsx, parquet -> new BinaryWriter(this, columns, style);
       case mesowest -> new MesoWestWriter();
+      case wis2box -> new Wis2boxWriter(stations);
     };
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -20,16 +21,19 @@ import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
+import org.mesohub.format.Wis2boxWriter;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Provenance;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.HistoryColumns;
 import org.mesohub.query.Quality;
+import org.mesohub.station.History;
 
 /**
  * Writes a query result in an output format. Decoding and formatting run on the calling thread
@@ -46,6 +50,7 @@ public final class ResultWriter {
   private final ByteBuilder buffer = new ByteBuilder(BUFFER_BYTES);
   private final RowStyle style;
   private final ResultContents contents;
+  private final Function<StationKey, History> stations;
 
   /** With the default headings, in UTC. */
   public ResultWriter(ResultFormat format, FormulaGuard guard, boolean history, OutputStream out) {
@@ -55,11 +60,13 @@ public final class ResultWriter {
         RowStyle.DEFAULT,
         history,
         new ResultContents(QueryRequest.getDefaultInstance()),
+        key -> History.NONE,
         out);
   }
 
   /**
    * @param contents receives the rows that were written
+   * @param stations see {@link StationTimelines}
    */
   ResultWriter(
       ResultFormat format,
@@ -67,12 +74,14 @@ public final class ResultWriter {
       RowStyle style,
       boolean history,
       ResultContents contents,
+      Function<StationKey, History> stations,
       OutputStream out) {
     this.format = format;
     this.guard = guard;
     this.style = style;
     this.history = history;
     this.contents = contents;
+    this.stations = stations;
     this.out = out;
   }
 
@@ -88,7 +97,7 @@ public final class ResultWriter {
   void write(QueryResultReader answer, @Nullable PrincipalColumns principals) throws IOException {
     List<Column> columns = new ArrayList<>(principals == null ? List.of() : principals.columns());
     columns.addAll(answer.columns());
-    BatchWriter writer = format.writer(shown(columns), guard, style);
+    BatchWriter writer = format.writer(shown(columns), guard, style, stations);
     try {
       writer.head(buffer);
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
@@ -99,10 +108,13 @@ public final class ResultWriter {
         }
         flush();
         contents.add(batch.rows());
-        contents.hidesAdjustments |= format == ResultFormat.mesowest && isAdjusted(batch.rows());
+        contents.hidesAdjustments |= format.isFixed() && isAdjusted(batch.rows());
       }
       writer.tail(buffer);
       flush();
+      if (writer instanceof Wis2boxWriter template) {
+        contents.losses.addAll(template.notes());
+      }
     } catch (CallException e) {
       if (format == ResultFormat.table) {
         writer.tail(buffer);

@@ -1,0 +1,55 @@
+package org.mesohub.cli.read;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.mesohub.catalog.EditCodec;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.ResponseReader;
+import org.mesohub.observation.StationKey;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.StationInfo;
+import org.mesohub.proto.v1.StationsRequest;
+import org.mesohub.proto.v1.StationsResponse;
+import org.mesohub.query.StationPlace;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.station.Description;
+import org.mesohub.station.History;
+
+/** Looks up the positions, identifiers and sensors that an output format adds to rows. */
+final class StationTimelines {
+  private StationTimelines() {}
+
+  /** The current records of a query's stations; nothing is read unless the format needs them. */
+  static Function<StationKey, History> of(
+      ResultFormat format, NodeClient client, QueryRequest query) {
+    if (format != ResultFormat.wis2box) {
+      return key -> History.NONE;
+    }
+    var request =
+        StationsRequest.newBuilder()
+            .addAllNetworks(query.getSelection().getNetworksList())
+            .addAllStations(query.getSelection().getStationsList())
+            .setMaxStalenessMs(query.getMaxStalenessMs())
+            .setScope(query.getScope())
+            .build();
+    Map<StationKey, History> timelines = new HashMap<>();
+    try (var pages = ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request)) {
+      for (StationsResponse page = pages.next(); page != null; page = pages.next()) {
+        page.getStationsList().forEach(one -> timelines.put(StationSites.key(one), timeline(one)));
+      }
+    }
+    return key -> timelines.getOrDefault(key, History.NONE);
+  }
+
+  private static History timeline(StationInfo station) {
+    return StationTimeline.of(
+            station.hasHistory() ? EditCodec.read(station.getHistory()) : History.NONE,
+            Description.of(station.getLatitude(), station.getLongitude(), station.getElevationM()),
+            station.getPlacesList().stream()
+                .map(at -> new StationPlace(at.getSinceUs(), at.getLatitude(), at.getLongitude()))
+                .toList())
+        .history();
+  }
+}
