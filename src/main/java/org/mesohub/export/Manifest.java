@@ -3,7 +3,10 @@ package org.mesohub.export;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
+import org.mesohub.Internal;
 
 /**
  * What an export recorded about its data set.
@@ -12,6 +15,7 @@ import java.util.SortedMap;
  *     new months
  * @param columns the type of each column by name
  * @param days the version of each day of the cluster
+ * @param packageFiles names of the files of a data package beside the months; empty without one
  */
 public record Manifest(
     boolean complete,
@@ -19,7 +23,38 @@ public record Manifest(
     long commit,
     Map<String, String> columns,
     SortedMap<YearMonth, Partition> partitions,
-    SortedMap<LocalDate, Long> days) {
+    SortedMap<LocalDate, Long> days,
+    @Internal(shared = true) Set<String> packageFiles) {
+  @Internal(shared = true)
+  public Manifest {}
+
+  /** Without a data package. */
+  public Manifest(
+      boolean complete,
+      String cluster,
+      long commit,
+      Map<String, String> columns,
+      SortedMap<YearMonth, Partition> partitions,
+      SortedMap<LocalDate, Long> days) {
+    this(complete, cluster, commit, columns, partitions, days, Set.of());
+  }
+
+  /**
+   * This manifest without what depends on the clock or on later commits: bases, modification times,
+   * empty months and versions of days. The next run then compares the files by their hashes.
+   */
+  @Internal(shared = true)
+  public Manifest reproducible() {
+    var files = new TreeMap<>(partitions);
+    files.values().removeIf(month -> !month.hasFile());
+    files.replaceAll((month, one) -> new Partition("", one.rows, one.bytes, 0, one.sha256));
+    return new Manifest(complete, cluster, commit, columns, files, new TreeMap<>(), packageFiles);
+  }
+
+  @Internal(shared = true)
+  public Manifest withPackageFiles(Set<String> names) {
+    return new Manifest(complete, cluster, commit, columns, partitions, days, names);
+  }
 
   /**
    * A month. Without rows it has no file, and is recorded so that it is not read again.

@@ -121,6 +121,9 @@ public record Snapshot(String cluster, long commit, NavigableMap<LocalDate, DayS
           "it was exported at commit %d, and this cluster is at %d"
               .formatted(earlier.commit(), commit));
     }
+    if (!earlier.packageFiles().isEmpty()) {
+      return Optional.empty(); // see Manifest.reproducible
+    }
     return days.entrySet().stream()
         .filter(day -> !day.getValue().isPartial() && day.getValue().version() <= earlier.commit())
         .filter(day -> !Objects.equals(day.getValue().version(), earlier.days().get(day.getKey())))

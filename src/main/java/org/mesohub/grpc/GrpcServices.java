@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.admission.RelayTurns;
 import org.mesohub.api.Alerts;
 import org.mesohub.api.ClusterApi;
@@ -60,11 +61,12 @@ public record GrpcServices(
     @Nullable Federated federation,
     WebGuard guard,
     @Internal(shared = true) Alerts alerts,
-    @Internal(shared = true) Supplier<List<String>> mqtt) {
+    @Internal(shared = true) Supplier<List<String>> mqtt,
+    @Internal(shared = true) NetworkDescriptions networks) {
   @Internal(shared = true)
   public GrpcServices {}
 
-  /** Without alerts and MQTT. */
+  /** Without alerts, MQTT and descriptions of networks. */
   public GrpcServices(
       NodeApi node,
       ResultCache results,
@@ -86,7 +88,8 @@ public record GrpcServices(
         federation,
         guard,
         Alerts.NONE,
-        List::of);
+        List::of,
+        NetworkDescriptions.NONE);
   }
 
   /** With a budget of its own for statistics. */
@@ -132,9 +135,10 @@ public record GrpcServices(
     var services = new ArrayList<Service>();
     var context = new ServiceContext(vertx, admission, metrics);
     var turns = new ObjectReadLimiter(objects);
-    var alertApi = new AlertApi(alerts, federation == null ? null : federation.api());
+    FederationApi policies = federation == null ? null : federation.api();
+    var alertApi = new AlertApi(alerts, policies);
     services.add(ObservationApi.of(context, node, results, guard, alertApi, mqtt));
-    services.add(StationApi.of(context, node));
+    services.add(StationApi.of(context, node, networks, policies));
     services.add(OverviewApi.of(context, node));
     services.add(alertApi.service(context));
     services.add(ObjectCalls.of(context, node, turns));

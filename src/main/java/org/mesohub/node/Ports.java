@@ -143,6 +143,7 @@ final class Ports {
     var readiness = new Readiness(vertx, node::ready);
     fatal.thenAccept(readiness::failLiveness);
     var scoped = new ScopedNode(federation.clientApi(), federation.api());
+    var networks = new NetworkDescriptions(config.networks().descriptions());
     var http =
         new HttpVerticle(
             readiness,
@@ -153,7 +154,7 @@ final class Ports {
                 .federation(federation.api(), federation::isAlone, config.http().allowPartial())
                 .results(results)
                 .mapTiles(new MapTiles(config.http().mapTiles(), config.http().mapAttribution()))
-                .networks(new NetworkDescriptions(config.networks().descriptions()))
+                .networks(networks)
                 .build());
     var services =
         new GrpcServices(
@@ -168,7 +169,8 @@ final class Ports {
                 federation.api(), federation.peerRegistry(), config.nodeId()),
             webGuard,
             alerts,
-            mqtt);
+            mqtt,
+            networks);
     warmupPort = new WarmupPort(vertx, services, http, this::guard, federation, clockMicros);
     return vertx
         .deployVerticle(http)

@@ -2,17 +2,21 @@ package org.mesohub.cli.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
 import org.mesohub.proto.v1.ListEditsRequest;
 import org.mesohub.proto.v1.ListEditsResponse;
+import org.mesohub.proto.v1.NetworksRequest;
 import org.mesohub.proto.v1.ShowRequest;
 import org.mesohub.proto.v1.ShowResponse;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationServiceGrpcClient;
+import org.mesohub.station.NetworkDescription;
 
 /**
  * Blocking calls of {@code mesohub.v1.StationService}. They throw {@link CallException}, or {@link
@@ -55,7 +59,33 @@ public final class StationCalls {
     return supported(client, () -> client.call(StationServiceGrpcClient.Show, request));
   }
 
+  /** The configured descriptions of the caller's networks, by id. */
+  public static Map<String, NetworkDescription> networks(NodeClient client) {
+    var request = NetworksRequest.getDefaultInstance();
+    return supported(
+            client,
+            "descriptions of networks",
+            () -> client.call(StationServiceGrpcClient.Networks, request))
+        .getNetworksList()
+        .stream()
+        .collect(
+            Collectors.toMap(
+                one -> one.getNetwork(),
+                one ->
+                    new NetworkDescription(
+                        one.getTitle(),
+                        one.getInstitution(),
+                        one.getContact(),
+                        one.getLicence(),
+                        one.getCitation(),
+                        one.getDoi())));
+  }
+
   private static <T> T supported(NodeClient client, Supplier<T> call) {
+    return supported(client, "station records, flags or adjustments", call);
+  }
+
+  private static <T> T supported(NodeClient client, String feature, Supplier<T> call) {
     try {
       return call.get();
     } catch (CallException e) {
@@ -64,8 +94,8 @@ public final class StationCalls {
       }
       throw new CliException(
           ExitCode.REFUSED,
-          "the release of the node at %s has no station records, flags or adjustments; upgrade the node"
-              .formatted(client.node()));
+          "the release of the node at %s has no %s; upgrade the node"
+              .formatted(client.node(), feature));
     }
   }
 }

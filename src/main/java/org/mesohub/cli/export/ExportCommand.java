@@ -55,6 +55,14 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
           "Rewrite every month, even if DIR was exported from another cluster or before a restore.")
   boolean overwrite;
 
+  @Option(
+      names = "--package",
+      description =
+          "Add what a repository needs: station records, flags, adjustments, licences, sources,"
+              + " datapackage.json, a citation and checksums. The same options at the same commit"
+              + " give the same bytes.")
+  boolean packaged;
+
   public ExportCommand(Console console) {
     this.console = console;
   }
@@ -97,6 +105,7 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
                   outcome.written(),
                   outcome.unchanged(),
                   outcome.removed()));
+      outcome.notes().forEach(console::message);
       return outcome.rows() > 0
           ? ExitCode.OK
           : new ReadNotices(
@@ -128,8 +137,8 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
             new ProgressMeter(
                 console, !read.output.quiet, seconds -> Progress.download(rows.get(), seconds))) {
       client.fresh(); // whole months would only displace other results from the cache
-      return new ExportRun(new ExportSource(client, query), target, overwrite, rows::addAndGet)
-          .run();
+      var run = new ExportRun(new ExportSource(client, query), target, overwrite, rows::addAndGet);
+      return packaged ? run.runPackaged() : run.run();
     } catch (ExportException e) {
       throw failed(root, ExitCode.REFUSED, e.getMessage());
     } catch (CallException e) {

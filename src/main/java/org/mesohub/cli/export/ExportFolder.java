@@ -8,6 +8,7 @@ import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -17,8 +18,11 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.security.DigestInputStream;
 import java.time.YearMonth;
 import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,6 +35,7 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.FolderListing;
 import org.mesohub.export.Manifest;
 import org.mesohub.export.Manifest.Partition;
+import org.mesohub.hash.Sha256;
 
 /**
  * The locked folder of a data set. New files are staged under hidden names and then published
@@ -131,13 +136,40 @@ final class ExportFolder implements AutoCloseable {
             .collect(Collectors.toSet());
   }
 
-  /** Whether a month's file still has its recorded length and modification time. */
+  /** Fails if a file of a package would replace one of the user's. */
+  void requireRoomForPackage(@Nullable Manifest old) {
+    for (String name : new TreeSet<>(DataPackage.FILES)) {
+      if (Files.exists(root.resolve(name), NOFOLLOW_LINKS) && !packageFiles(old).contains(name)) {
+        throw refused(
+            "%s is not part of this export, and --package would replace it; move it, or export to a new folder"
+                .formatted(root.resolve(name)));
+      }
+    }
+  }
+
+  private static Set<String> packageFiles(@Nullable Manifest manifest) {
+    return manifest == null ? Set.of() : manifest.packageFiles();
+  }
+
+  /**
+   * Whether a month's file still has its recorded length and modification time, or its hash if no
+   * time is recorded.
+   */
   boolean isIntact(YearMonth month, Partition partition) throws IOException {
     Path file = file(month);
     return !partition.hasFile()
         || (Files.isRegularFile(file)
             && Files.size(file) == partition.bytes()
-            && Files.getLastModifiedTime(file).toMillis() == partition.modifiedMillis());
+            && (partition.modifiedMillis() == 0
+                ? sha256(file).equals(partition.sha256())
+                : Files.getLastModifiedTime(file).toMillis() == partition.modifiedMillis()));
+  }
+
+  private static String sha256(Path file) throws IOException {
+    try (var in = new DigestInputStream(Files.newInputStream(file), Sha256.newDigest())) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return HexFormat.of().formatHex(in.getMessageDigest().digest());
+    }
   }
 
   FileChannel openSpill() throws IOException {
@@ -154,25 +186,39 @@ final class ExportFolder implements AutoCloseable {
    * Makes the folder match a manifest.
    *
    * @param staged the months that have a new file, already on stable storage
+   * @param texts the files of its package, by name
    */
-  void publish(@Nullable Manifest old, Manifest next, Set<YearMonth> staged) throws IOException {
+  void publish(
+      @Nullable Manifest old, Manifest next, Set<YearMonth> staged, Map<String, String> texts)
+      throws IOException {
     Set<YearMonth> removed = new TreeSet<>(months(old));
     removed.removeAll(months(next));
     Path marker = root.resolve(MARKER);
-    if (!staged.isEmpty() || !removed.isEmpty()) {
+    Set<String> names = new TreeSet<>(packageFiles(old));
+    names.addAll(texts.keySet());
+    if (!staged.isEmpty() || !removed.isEmpty() || !names.isEmpty()) {
       // Only this manifest entitles the next run to replace both the old and the new files.
       var both = new TreeMap<>(next.partitions());
       if (old != null) {
         removed.forEach(month -> both.put(month, old.partitions().get(month)));
       }
       writeManifest(
-          new Manifest(false, next.cluster(), next.commit(), next.columns(), both, next.days()));
+          new Manifest(
+              false, next.cluster(), next.commit(), next.columns(), both, next.days(), names));
       write(marker, MARKER_TEXT);
       for (YearMonth month : staged) {
         move(staged(month), file(month));
       }
       for (YearMonth month : removed) {
         remove(file(month));
+      }
+      for (String name : names) {
+        String text = texts.get(name);
+        if (text == null) {
+          Files.deleteIfExists(root.resolve(name));
+        } else {
+          write(root.resolve(name), text);
+        }
       }
     }
     if (Files.exists(parent(marker))) {
@@ -233,7 +279,12 @@ final class ExportFolder implements AutoCloseable {
   }
 
   private Path file(YearMonth month) {
-    return root.resolve("month=" + month).resolve("data.parquet");
+    return root.resolve(name(month));
+  }
+
+  /** The path of a month's file within the folder. */
+  static String name(YearMonth month) {
+    return "month=" + month + "/data.parquet";
   }
 
   private Path temporary(String name) {

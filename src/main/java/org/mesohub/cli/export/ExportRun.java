@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,15 +28,20 @@ import org.mesohub.export.MonthSorter;
 import org.mesohub.export.Snapshot;
 import org.mesohub.format.ParquetFile;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.v1.QueryEnd;
+import org.mesohub.query.Quality;
 
 /**
  * One run of an export. A month is read if its basis has changed, and its file is replaced if the
- * result differs: compaction, or a change outside the selection, costs a read but no write.
+ * result differs: compaction, or a change outside the selection, costs a read but no write. A
+ * package needs all rows, so it reads every month.
  */
 final class ExportRun {
-  /** What a run did, in months. */
-  record Outcome(long commit, long rows, int written, int unchanged, int removed) {}
+  /** What a run did, in months, and what the user should know about its package. */
+  record Outcome(
+      long commit, long rows, int written, int unchanged, int removed, List<String> notes) {}
 
   private final ExportSource source;
   private final ExportFolder folder;
@@ -45,6 +51,9 @@ final class ExportRun {
   private final Snapshot snapshot;
   private final SortedMap<YearMonth, Partition> partitions = new TreeMap<>();
   private final Set<YearMonth> staged = new TreeSet<>();
+
+  /** Null without a package. */
+  private @Nullable ExportContents contents;
 
   /**
    * Takes the snapshot.
@@ -62,36 +71,73 @@ final class ExportRun {
     this.snapshot = source.snapshot(TimeRange.ALL);
   }
 
+  /** Writes the months, and removes the package of an earlier run. */
   Outcome run() throws IOException {
     Set<String> decimals = new HashSet<>();
+    checkSameStore();
     if (old != null && !overwrite) {
-      checkSameStore(old);
       old.columns().entrySet().stream()
           .filter(column -> column.getValue().equals(ParquetFile.Type.DECIMAL.name()))
           .forEach(column -> decimals.add(column.getKey()));
     }
-    ExportSchema schema = stageAll(source.columns(), decimals);
-    var next =
-        new Manifest(
-            true,
-            snapshot.cluster(),
-            source.commit(snapshot),
-            schema.types(),
-            partitions,
-            snapshot.versions());
+    return publish(
+        manifest(stageAll(source.columns(), decimals)),
+        Map.of(),
+        old == null || old.packageFiles().isEmpty()
+            ? List.of()
+            : List.of(
+                "the files of the earlier package were removed; --package keeps them current"));
+  }
+
+  /** Writes the months and their package. No byte depends on earlier runs or later commits. */
+  Outcome runPackaged() throws IOException {
+    checkSameStore();
+    folder.requireRoomForPackage(old);
+    DataPackage dataPackage = source.dataPackage(snapshot);
+    contents = dataPackage.contents;
+    Set<String> decimals = new HashSet<>();
+    List<Column> columns = new ArrayList<>(source.columns());
+    ExportSchema schema = stageAll(columns, decimals);
+    // Which empty columns a read returns depends on later commits and on compaction.
+    if (columns.removeIf(
+        column ->
+            !dataPackage.contents.columns.contains(column)
+                && !column.equals(Quality.FAILED_CHECKS))) {
+      schema = stageAll(columns, decimals);
+    }
+    Manifest next = manifest(schema).reproducible();
+    Map<String, String> files = dataPackage.files(next);
+    folder.requireRoomForPackage(old);
+    return publish(next.withPackageFiles(files.keySet()), files, dataPackage.warnings);
+  }
+
+  private Manifest manifest(ExportSchema schema) {
+    return new Manifest(
+        true,
+        snapshot.cluster(),
+        source.commit(snapshot),
+        schema.types(),
+        partitions,
+        snapshot.versions());
+  }
+
+  private Outcome publish(Manifest next, Map<String, String> files, List<String> notes)
+      throws IOException {
     folder.inspect(); // files may have been added meanwhile
-    folder.publish(old, next, staged);
+    folder.publish(old, next, staged, files);
     Set<YearMonth> months = ExportFolder.months(next);
     return new Outcome(
         source.commit(snapshot),
         partitions.values().stream().mapToLong(Partition::rows).sum(),
         staged.size(),
         months.size() - staged.size(),
-        (int) ExportFolder.months(old).stream().filter(month -> !months.contains(month)).count());
+        (int) ExportFolder.months(old).stream().filter(month -> !months.contains(month)).count(),
+        notes);
   }
 
-  private void checkSameStore(Manifest earlier) {
-    Optional<String> conflict = snapshot.conflict(earlier);
+  private void checkSameStore() {
+    Optional<String> conflict =
+        old == null || overwrite ? Optional.empty() : snapshot.conflict(old);
     if (conflict.isPresent()) {
       throw new ExportException(
           "the data set is of another or a restored store: "
@@ -124,7 +170,7 @@ final class ExportRun {
     TimeRange range = Snapshot.range(month, source.range());
     String basis = snapshot.basis(range, source.options(), schema);
     Partition existing = existing(month);
-    if (existing != null && existing.basis().equals(basis)) {
+    if (existing != null && existing.basis().equals(basis) && contents == null) {
       return existing;
     }
     Partition fresh = write(month, range, schema, basis);
@@ -145,11 +191,21 @@ final class ExportRun {
     return recorded != null && folder.isIntact(month, recorded) ? recorded : null;
   }
 
+  private void observe(ObservationBatch batch) {
+    progress.accept(batch.rows());
+    if (contents != null) {
+      contents.add(batch);
+    }
+  }
+
   private Partition write(YearMonth month, TimeRange range, ExportSchema schema, String basis)
       throws IOException, InexactColumnsException {
     try (FileChannel spill = folder.openSpill()) {
       var sorter = new MonthSorter(schema, spill);
-      source.read(snapshot, range, sorter, progress);
+      QueryEnd end = source.read(snapshot, range, sorter, this::observe);
+      if (contents != null) {
+        contents.credit(range, end, part -> source.credits(snapshot, part));
+      }
       if (sorter.rows() == 0) {
         return new Partition(basis, 0, 0, 0, "");
       }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
@@ -13,11 +13,13 @@ import org.mesohub.export.ExportException;
 import org.mesohub.export.MonthSorter;
 import org.mesohub.export.Snapshot;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
@@ -92,20 +94,43 @@ final class ExportSource {
    * Reads a range as the snapshot has it, or fails. If the cluster no longer keeps that commit, the
    * latest one serves, provided that the range has not changed.
    *
-   * @param progress receives the number of rows of each batch
+   * @param observer also receives each batch
    */
-  void read(Snapshot snapshot, TimeRange range, MonthSorter sorter, IntConsumer progress)
+  QueryEnd read(
+      Snapshot snapshot, TimeRange range, MonthSorter sorter, Consumer<ObservationBatch> observer)
       throws IOException {
     long commit;
+    QueryEnd end;
     try (QueryResultReader result = openAsOf(commit(snapshot), range)) {
       // A requested commit is read exactly or not at all, so later changes do not matter.
       commit = query.getAsOfCommit() == 0 ? result.header().getCommit() : snapshot.commit();
       for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
         sorter.add(batch.rows());
-        progress.accept(batch.rows().rows());
+        observer.accept(batch.rows());
       }
+      end = result.end();
     }
     snapshot.checkRead(range, commit, snapshot(range));
+    return end;
+  }
+
+  /** The end of a read of a range, which has its sources. */
+  QueryEnd credits(Snapshot snapshot, TimeRange range) {
+    try (QueryResultReader result = openAsOf(commit(snapshot), range)) {
+      while (result.next() != null) {
+        // Only the end is needed.
+      }
+      return result.end();
+    }
+  }
+
+  /** Starts the package of the selected rows. */
+  DataPackage dataPackage(Snapshot snapshot) {
+    if (commit(snapshot) == 0) {
+      throw new ExportException("the cluster has no commit to cite; put some rows first");
+    }
+    return new DataPackage(
+        client, query.toBuilder().setAsOfCommit(commit(snapshot)).build(), range());
   }
 
   private QueryResultReader openAsOf(long commit, TimeRange range) {

@@ -1,6 +1,7 @@
 package org.mesohub.cli.export;
 
 import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.DateTimeException;
 import java.time.LocalDate;
@@ -8,12 +9,14 @@ import java.time.YearMonth;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.mesohub.export.Manifest;
 import org.mesohub.export.Manifest.Partition;
 
 /** The manifest as JSON. */
 final class ManifestJson {
   private static final long FORMAT = 1;
+  private static final String PACKAGE = "package";
 
   private ManifestJson() {}
 
@@ -24,16 +27,19 @@ final class ManifestJson {
     manifest.partitions().forEach((month, file) -> partitions.put(month.toString(), json(file)));
     var days = new JsonObject();
     manifest.days().forEach((day, version) -> days.put(day.toString(), version));
-    return new JsonObject()
+    var json =
+        new JsonObject()
             .put("format", FORMAT)
             .put("complete", manifest.complete())
             .put("cluster", manifest.cluster())
             .put("commit", manifest.commit())
             .put("columns", columns)
             .put("partitions", partitions)
-            .put("days", days)
-            .encodePrettily()
-        + "\n";
+            .put("days", days);
+    if (!manifest.packageFiles().isEmpty()) {
+      json.put(PACKAGE, new JsonArray(manifest.packageFiles().stream().sorted().toList()));
+    }
+    return json.encodePrettily() + "\n";
   }
 
   private static JsonObject json(Partition partition) {
@@ -78,7 +84,14 @@ final class ManifestJson {
     for (String day : days.fieldNames()) {
       manifest.days().put(LocalDate.parse(day), number(days, day));
     }
-    return manifest;
+    var names = new TreeSet<String>();
+    if (json.containsKey(PACKAGE)) {
+      field(json, PACKAGE, JsonArray.class).forEach(name -> names.add(String.valueOf(name)));
+    }
+    if (!DataPackage.FILES.containsAll(names)) {
+      throw new DecodeException("unknown files: " + names);
+    }
+    return manifest.withPackageFiles(names);
   }
 
   private static Partition partition(JsonObject json) {

@@ -18,7 +18,7 @@ import org.mesohub.station.Period;
  * @param kind field, identifier, attribute or sensor
  * @param name of a sensor, its variable
  */
-record Fact(String kind, String name, String value, TimeRange period) {
+public record Fact(String kind, String name, String value, TimeRange period) {
   private static final String FIELD = "field";
   static final String SENSOR = "sensor";
 
@@ -28,7 +28,7 @@ record Fact(String kind, String name, String value, TimeRange period) {
   private static final List<String> FIELDS = Stream.of(Field.values()).map(EditText::name).toList();
 
   /** By kind, name and time. */
-  static List<Fact> of(History history) {
+  public static List<Fact> of(History history) {
     var facts = new ArrayList<Fact>();
     Map<Fact, Integer> open = Map.of();
     for (Period period : history.periods()) {

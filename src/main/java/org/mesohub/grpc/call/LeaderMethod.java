@@ -45,6 +45,7 @@ public record LeaderMethod(Right right, boolean changes, int stalenessField) {
           station("Edit", Right.CURATE),
           station("ListEdits", Right.READ),
           station("Show", Right.READ),
+          station("Networks", Right.READ),
           Map.entry("/mesohub.v1.OverviewService/List", new LeaderMethod(Right.READ, false, 0)),
           Map.entry("/mesohub.v1.AlertService/List", new LeaderMethod(Right.READ, false, 0)),
           Map.entry("/mesohub.v1.AlertService/Test", new LeaderMethod(Right.ADMIN, false, 0)),

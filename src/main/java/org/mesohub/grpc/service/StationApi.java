@@ -7,8 +7,13 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.server.Service;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.access.NetworkDescriptions;
+import org.mesohub.access.NetworkView;
 import org.mesohub.analysis.EditPlan;
+import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Reach;
 import org.mesohub.api.Right;
@@ -24,6 +29,8 @@ import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
 import org.mesohub.proto.v1.ListEditsRequest;
 import org.mesohub.proto.v1.ListEditsResponse;
+import org.mesohub.proto.v1.NetworksRequest;
+import org.mesohub.proto.v1.NetworksResponse;
 import org.mesohub.proto.v1.ShowRequest;
 import org.mesohub.proto.v1.ShowResponse;
 import org.mesohub.proto.v1.StationEdit;
@@ -31,6 +38,7 @@ import org.mesohub.proto.v1.StationServiceGrpcService;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
 import org.mesohub.station.Edit;
+import org.mesohub.station.NetworkDescription;
 import org.mesohub.station.Stamp;
 
 /** Serves {@code mesohub.v1.StationService}. */
@@ -52,14 +60,40 @@ public final class StationApi {
     this.node = node;
   }
 
-  public static Service of(ServiceContext context, NodeApi node) {
+  public static Service of(
+      ServiceContext context,
+      NodeApi node,
+      NetworkDescriptions networks,
+      @Nullable FederationApi federation) {
     var api = new StationApi(node);
     return context
         .service(StationServiceGrpcService.SERVICE_DESCRIPTOR)
         .unary("Edit", Right.CURATE, EditRequest.parser(), api::edit)
         .serverStream("ListEdits", Right.READ, ListEditsRequest.parser(), api::list)
         .unary("Show", Right.READ, ShowRequest.parser(), api::show)
+        .unary(
+            "Networks",
+            Right.READ,
+            NetworksRequest.parser(),
+            (who, request) ->
+                networks(networks.shownTo(NetworkView.of(who.caller().scope(), federation))))
         .build();
+  }
+
+  private static Future<NetworksResponse> networks(Map<String, NetworkDescription> shown) {
+    var response = NetworksResponse.newBuilder();
+    shown.forEach(
+        (network, about) ->
+            response
+                .addNetworksBuilder()
+                .setNetwork(network)
+                .setTitle(about.title())
+                .setInstitution(about.institution())
+                .setContact(about.contact())
+                .setLicence(about.licence())
+                .setCitation(about.citation())
+                .setDoi(about.doi()));
+    return Future.succeededFuture(response.build());
   }
 
   private Future<EditResponse> edit(Principal who, EditRequest request) {

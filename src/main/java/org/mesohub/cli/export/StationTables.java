@@ -1,0 +1,235 @@
+package org.mesohub.cli.export;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.mesohub.catalog.EditCodec;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.client.QueryResultReader;
+import org.mesohub.cli.client.StationCalls;
+import org.mesohub.cli.station.Fact;
+import org.mesohub.cli.terminal.Csv;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Timestamps;
+import org.mesohub.proto.v1.Condition;
+import org.mesohub.proto.v1.ListEditsRequest;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.Scope;
+import org.mesohub.proto.v1.ShowRequest;
+import org.mesohub.proto.v1.ShowResponse;
+import org.mesohub.quality.Target;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.Channels;
+import org.mesohub.query.RuleNames;
+import org.mesohub.station.Change;
+import org.mesohub.station.Description;
+import org.mesohub.station.Description.Field;
+import org.mesohub.station.Edit;
+import org.mesohub.station.History;
+import org.mesohub.station.Identifiers;
+import org.mesohub.station.Period;
+
+/** Reads the records and rules of the exported stations, times and variables at one commit. */
+final class StationTables {
+  private static final int SHOWN_MAX = 100;
+  private static final List<Column> POSITION =
+      List.of(
+          Column.decimal("latitude", 0, "deg"),
+          Column.decimal("longitude", 0, "deg"),
+          Column.decimal("surface_altitude", 0, "m"));
+
+  private final NodeClient client;
+  private final QueryRequest query;
+  private final TimeRange range;
+  private final List<Edit> rules;
+
+  /**
+   * Reads the rules at once, so that a caller who may not list them fails before any row is read.
+   *
+   * @param query of the exported rows, with their commit
+   */
+  StationTables(NodeClient client, QueryRequest query, TimeRange range) {
+    this.client = client;
+    this.query = query;
+    this.range = range;
+    var request =
+        ListEditsRequest.newBuilder()
+            .addAllKinds(List.of("flag", "adjust"))
+            .addAllNetworks(query.getSelection().getNetworksList())
+            .addAllStations(query.getSelection().getStationsList())
+            .setAsOfCommit(query.getAsOfCommit());
+    EditCodec.bounds(range, request::setFromUs, request::setToUs);
+    this.rules = StationCalls.list(client, request.build()).stream().map(EditCodec::read).toList();
+  }
+
+  void fill(Map<PackageTable, Csv> tables, ExportContents contents) {
+    Csv stations = PackageTable.stations.empty();
+    Csv records = PackageTable.station_history.empty();
+    Map<StationKey, History> histories = histories(List.copyOf(contents.stations.keySet()));
+    Map<StationKey, Description> positions = positionsInRows(contents);
+    contents.stations.forEach(
+        (key, times) -> {
+          History history = histories.getOrDefault(key, History.NONE);
+          station(stations, key, times, history, positions.getOrDefault(key, Description.NONE));
+          history(records, key, history);
+        });
+
+    Csv flags = PackageTable.flags.empty();
+    Csv adjustments = PackageTable.adjustments.empty();
+    for (Edit edit : rules) {
+      var rule = (Change.Rule) edit.change();
+      if (!contents.stations.containsKey(edit.station()) || !isSelected(rule, contents)) {
+        continue;
+      }
+      var cells = new ArrayList<>(List.of(rule.variable(), from(edit.period()), to(edit.period())));
+      if (rule instanceof Change.Adjust adjust) {
+        cells.add(adjust.operation().toString());
+        cells.add(adjust.amount().toPlainString());
+        cells.add(adjust.unit());
+      } else {
+        cells.add(((Change.Flag) rule).grade().toString());
+      }
+      cells.add(edit.reason());
+      row(rule instanceof Change.Flag ? flags : adjustments, edit.station(), cells);
+    }
+    tables.put(PackageTable.stations, stations);
+    tables.put(PackageTable.station_history, records);
+    tables.put(PackageTable.flags, flags);
+    tables.put(PackageTable.adjustments, adjustments);
+  }
+
+  /** A rule also matters if it has removed all values of a variable, or decided a condition. */
+  private boolean isSelected(Change.Rule rule, ExportContents contents) {
+    Target target = Objects.requireNonNull(Target.parse(rule.variable()));
+    return query.getVariablesCount() == 0
+        || contents.columns.stream().anyMatch(target::covers)
+        || Stream.concat(
+                query.getVariablesList().stream(),
+                query.getSelection().getWhereList().stream().map(Condition::getVariable))
+            .flatMap(name -> RuleNames.resolve(name).stream())
+            .anyMatch(target::overlaps);
+  }
+
+  private static void station(
+      Csv table, StationKey key, LongSummaryStatistics times, History history, Description ofRows) {
+    Period last = history.at(times.getMax());
+    Description listed = history.listedAt(times.getMax());
+    Description position = ofRows.orElse(last.description());
+    row(
+        table,
+        key,
+        List.of(
+            listed.get(Field.NAME),
+            position.get(Field.LATITUDE),
+            position.get(Field.LONGITUDE),
+            position.get(Field.ELEVATION),
+            listed.get(Field.TIME_ZONE),
+            last.identifiers().getOrDefault(Identifiers.WIGOS, ""),
+            Timestamps.format(times.getMin()),
+            Timestamps.format(times.getMax())));
+  }
+
+  private void history(Csv table, StationKey key, History history) {
+    var facts = new ArrayList<>(Fact.of(history));
+    for (Edit note : history.notes()) {
+      facts.add(new Fact("note", "", ((Change.Note) note.change()).text(), note.period()));
+    }
+    history.formerIds().forEach(id -> facts.add(new Fact("former_id", "", id, TimeRange.ALL)));
+    for (Fact fact : facts) {
+      TimeRange period = fact.period();
+      if (!period.intersect(range).isEmpty()) {
+        row(table, key, List.of(fact.kind(), fact.name(), fact.value(), from(period), to(period)));
+      }
+    }
+  }
+
+  private static void row(Csv table, StationKey key, List<String> cells) {
+    table.row(
+        Stream.concat(Stream.of(key.network(), key.station()), cells.stream())
+            .toArray(String[]::new));
+  }
+
+  /** Empty for an open bound. */
+  static String from(TimeRange period) {
+    long micros = period.fromMicros();
+    return micros > TimeRange.TIME_MIN_MICROS ? Timestamps.format(micros) : "";
+  }
+
+  /** Empty for an open bound. */
+  static String to(TimeRange period) {
+    long micros = period.toMicros();
+    return micros < TimeRange.TIME_END_MICROS ? Timestamps.format(micros) : "";
+  }
+
+  private Map<StationKey, History> histories(List<StationKey> keys) {
+    Map<StationKey, History> histories = new HashMap<>();
+    for (int i = 0; i < keys.size(); i += SHOWN_MAX) {
+      var request = ShowRequest.newBuilder().setAsOfCommit(query.getAsOfCommit());
+      for (StationKey key : keys.subList(i, Math.min(keys.size(), i + SHOWN_MAX))) {
+        // The first slash ends the network, so one that has a slash is selected as "any".
+        String network = key.network().contains("/") ? "" : key.network();
+        request.addStations(network + "/" + key.station());
+      }
+      for (ShowResponse.Entry entry :
+          StationCalls.show(client, request.build()).getStationsList()) {
+        histories.put(
+            new StationKey(entry.getNetwork(), entry.getStation()),
+            EditCodec.read(entry.getHistory()));
+      }
+    }
+    return histories;
+  }
+
+  /** The last coordinates in each station's rows, which need not be among the exported columns. */
+  private Map<StationKey, Description> positionsInRows(ExportContents contents) {
+    var request =
+        QueryRequest.newBuilder()
+            .setSelection(query.getSelection().toBuilder().clearWhere())
+            .addAllVariables(POSITION.stream().map(Column::variable).toList())
+            .setAsOfCommit(query.getAsOfCommit())
+            .setScope(Scope.SCOPE_LOCAL)
+            .build();
+    Map<StationKey, String[]> found = new HashMap<>();
+    try (var result = QueryResultReader.open(client, ObservationServiceGrpcClient.Query, request)) {
+      if (result.columns().isEmpty()) {
+        return Map.of();
+      }
+      var channels = new Channels(result.columns(), POSITION);
+      for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
+        addPositions(channels.apply(batch.rows()), contents, found);
+      }
+    }
+    Map<StationKey, Description> positions = new HashMap<>();
+    found.forEach((key, texts) -> positions.put(key, Description.of(texts)));
+    return positions;
+  }
+
+  private static void addPositions(
+      ObservationBatch rows, ExportContents contents, Map<StationKey, String[]> found) {
+    for (int i = 0; i < POSITION.size(); i++) {
+      var cells = (ColumnVector.Decimals) rows.columns().get(i);
+      var done = new boolean[rows.stations().size()];
+      for (int row = rows.rows() - 1; row >= 0; row--) {
+        if (done[rows.station()[row]] || !cells.isPresent(row)) {
+          continue;
+        }
+        LongSummaryStatistics times = contents.stations.get(rows.stationAt(row));
+        if (times != null && rows.timeMicros()[row] <= times.getMax()) {
+          done[rows.station()[row]] = true;
+          found.computeIfAbsent(rows.stationAt(row), key -> new String[] {"", "", ""})[i] =
+              new Decimal(cells.unscaled()[row], cells.states()[row]).toString();
+        }
+      }
+    }
+  }
+}
