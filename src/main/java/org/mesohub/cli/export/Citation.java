@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -23,6 +24,9 @@ record Citation(
     SortedMap<String, SortedSet<String>> licences,
     String origin,
     long commit) {
+  /** Networks named in a line. */
+  private static final int NAMED_MAX = 10;
+
   /** CFF accepts only SPDX ids; these are the ones that data sets have. */
   private static final Pattern SPDX =
       Pattern.compile(
@@ -132,7 +136,7 @@ record Citation(
 
   /** What a repository will ask for and the configuration lacks, as lines for the user. */
   List<String> missing() {
-    var lines = new ArrayList<String>();
+    var lacking = new TreeMap<String, List<String>>();
     networks.forEach(
         (network, about) -> {
           var keys = new ArrayList<String>();
@@ -147,9 +151,11 @@ record Citation(
             keys.add("licence");
           }
           if (!keys.isEmpty()) {
-            lines.add("network " + network + " has no " + String.join(", ", keys));
+            lacking.computeIfAbsent(String.join(", ", keys), all -> new ArrayList<>()).add(network);
           }
         });
+    var lines = new ArrayList<String>();
+    lacking.forEach((keys, ids) -> lines.add(subject(ids) + " no " + keys));
     if (!lines.isEmpty()) {
       lines.add(
           (cff().isEmpty()
@@ -160,5 +166,15 @@ record Citation(
               + " node and export again");
     }
     return lines;
+  }
+
+  private static String subject(List<String> ids) {
+    if (ids.size() == 1) {
+      return "network " + ids.get(0) + " has";
+    }
+    int more = ids.size() - NAMED_MAX;
+    return "networks "
+        + String.join(", ", more > 0 ? ids.subList(0, NAMED_MAX) : ids)
+        + (more > 0 ? " and " + more + " more have" : " have");
   }
 }
