@@ -95,7 +95,7 @@ class ArchitectureTest {
       node: proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination;
-      cli: proto observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
+      cli: proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
           node;
       """;
 

@@ -88,7 +88,8 @@ final class ReportRead {
         rows,
         new Report.Provenance(
             site,
-            NetworkDescription.NONE,
+            StationCalls.networks(client)
+                .getOrDefault(site.key().network(), NetworkDescription.NONE),
             rules(site, commit),
             end.getSourcesList().stream()
                 .map(
