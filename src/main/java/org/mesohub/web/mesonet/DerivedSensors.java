@@ -45,7 +45,7 @@ final class DerivedSensors {
     String seaLevel = Derived.SEA_LEVEL_PRESSURE.variable();
     List<List<String>> choices =
         switch (derived) {
-          case DEW_POINT, HUMIDITY, WET_BULB, HEAT_INDEX ->
+          case DEW_POINT, HUMIDITY, WET_BULB, HEAT_INDEX, VAPOUR_PRESSURE_DEFICIT ->
               List.of(List.of(TEMPERATURE, humidity), List.of(TEMPERATURE, dewPoint));
           case WIND_CHILL -> List.of(List.of(TEMPERATURE, SPEED));
           case SEA_LEVEL_PRESSURE ->
