@@ -122,12 +122,16 @@ time_latest() {
   sort -n "$work/results"/latest-[1-5].ms | sed -n 3p >"$work/results/latest.ms"
 }
 
-# Adds one station with 30 hourly years, in a network of its own.
-time_indices() {
+# The indices of one station with 30 hourly years, in a store of its own.
+time_long_record() {
+  mkdir "$work/scratch"
+  start_node "$work/scratch"
   mesohub generate -q --mesonet --stations 1 --days 10958 --to 2021 -o "$work/scratch/climate"
-  mesohub put -q "$work/scratch/climate/weather-60min.csv" >/dev/null
+  mesohub put -q "$work/scratch/climate"/*.csv >/dev/null
   await_preparation
-  measure indices mesohub
+  measure record mesohub
+  stop_node
+  rm -r "$work/scratch"
 }
 
 [ -f "$MESOHUB_JAR" ] || mvn -q -Pfast package -DskipTests
@@ -154,8 +158,10 @@ timed "$work/results/start.ms" start_node "$work/scratch"
 sleep "$IDLE_SECONDS"
 measure query mesohub
 time_latest
+indices=${INDICES:-$((scale == 1))}
+[ "$indices" = 0 ] || measure indices mesohub
 [ "${LIVE:-1}" = 0 ] || measure live mesohub
-[ "${INDICES:-$((scale == 1))}" = 0 ] || time_indices
 stop_node
 rm -r "$work/scratch"
+[ "$indices" = 0 ] || time_long_record
 node bench/archive/report.mjs "$data" "$work" | tee "bench/out/archive-$name.md"

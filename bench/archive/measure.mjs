@@ -1,5 +1,5 @@
 // One step of bench/archive.sh for one system. Times and responses go to WORK/results.
-// node bench/archive/measure.mjs facts|load|query|live|indices SYSTEM DATA WORK PACKAGES
+// node bench/archive/measure.mjs facts|load|query|live|indices|record SYSTEM DATA WORK PACKAGES
 import { mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
@@ -97,6 +97,18 @@ async function cycle(system, list, seconds) {
  */
 const save = (file, value) => writeFileSync(file, JSON.stringify(value));
 
+/**
+ * The warm time of a question that only Mesohub has.
+ * @param {System} system
+ * @param {string} url
+ */
+async function warm(system, url) {
+  const query = { ...queries(dataSet(data, work))[0], url };
+  const run = () => system.run(query);
+  await repeat(run, Number(process.env.WARMUP), 10 * WARMUP_MS);
+  return repeat(run, Number(process.env.RUNS), TIMED_MS);
+}
+
 /** @type {Record<string, (system: System) => Promise<void>>} */
 const ACTIONS = {
   facts: async () => save(join(work, "facts.json"), await facts(node)),
@@ -125,20 +137,12 @@ const ACTIONS = {
     const set = dataSet(data, work);
     const year = (/** @type {number} */ millis) => new Date(millis).getUTCFullYear();
     const base = `${year(set.from)}-${year(set.to - DAY_MS)}`;
-    const urls = [
-      "/indices.csv?index=all&network=demo",
-      `/indices.csv?index=all&network=${set.network}&base-period=${base}`,
-      `/stats.csv?var=air_temperature&stat=mean&every=month&network=${set.network}`,
-    ];
-    const warm = [];
     // Percentiles need two years.
-    for (const url of set.to - set.from < 730 * DAY_MS ? urls.slice(0, 1) : urls) {
-      const run = () => system.run({ ...queries(set)[0], url });
-      await repeat(run, 2 * Number(process.env.WARMUP), 5 * WARMUP_MS);
-      warm.push(await repeat(run, Number(process.env.RUNS), TIMED_MS));
-    }
-    save(join(results, "indices.json"), warm);
+    if (set.to - set.from < 730 * DAY_MS) return;
+    const all = await warm(system, `/indices.csv?index=all&base-period=${base}`);
+    save(join(results, "indices.json"), [all, await warm(system, "/stats.csv?var=air_temperature&stat=mean&every=month")]);
   },
+  record: async (system) => save(join(results, "record.ms"), await warm(system, "/indices.csv?index=all")),
 };
 
 if (action === "load") rmSync(folder, { recursive: true, force: true });

@@ -143,8 +143,8 @@ const live = JSON.parse(read("results", "live.json") || "[]");
 printFigure("beside a feed ÷ quiet, geometric mean", geometricMean(live), 1.5);
 printFigure(`the highest of those: ${listed[live.indexOf(Math.max(...live))]?.query.name}`, Math.max(...live), 1.5);
 /** @type {number[]} */
-const [ofOne, ofAll, monthlyMeans] = JSON.parse(read("results", "indices.json") || "[]");
-printFigure("the 27 indices of one station over 30 hourly years, warm, ms", ofOne, 200);
+const [ofAll, monthlyMeans] = JSON.parse(read("results", "indices.json") || "[]");
+printFigure("the 27 indices of one station over 30 hourly years, warm, ms", figure("results", "record.ms"), 200);
 printFigure("those of all stations, ms; the target is three times their monthly means by `/stats`", ofAll, 3 * monthlyMeans);
 printFigure("`mesohub latest -s X`, whole process, s", figure("results", "latest.ms") / 1000, 0.5);
 printFigure("start-up, s", figure("results", "start.ms") / 1000);

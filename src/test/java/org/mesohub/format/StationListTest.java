@@ -1,6 +1,7 @@
 package org.mesohub.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.Map;
@@ -22,6 +23,14 @@ class StationListTest {
         .extracting(StationRecord::name)
         .contains("BOUNTIFUL BENCH UT US KSL")
         .noneMatch(name -> name.contains("  "));
+  }
+
+  @Test
+  void a_table_of_properties_does_not_rename_its_stations() {
+    assertThatThrownBy(
+            () -> Collected.of("network,station,kind,name,value\nn,A,field,latitude,41.6\n"))
+        .isInstanceOf(FormatException.class)
+        .hasMessageContaining("a line for each property");
   }
 
   @Test

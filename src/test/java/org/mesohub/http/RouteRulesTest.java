@@ -55,7 +55,7 @@ class RouteRulesTest {
           new Rule(
               "use completeStations, or check for lost chunks and add the class here",
               "MetadataCaches\\.stations",
-              "MetadataCaches EdrRoutes ErddapRoutes MesonetRoutes EventRoutes PageRoutes PlotRoute"),
+              "MetadataCaches EdrRoutes ErddapRoutes MesonetRoutes EventRoutes PageRoutes PlotRoute ReportRoutes"),
           new Rule(
               "use Exchange.serve or reply, which set an ETag",
               "Exchange\\.(sendAsset|replyConstant)",

@@ -1,5 +1,6 @@
 package org.mesohub.format.layout;
 
+import org.mesohub.format.FormatException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -127,6 +128,13 @@ final class StationListLayout implements TableLayout {
 
   @Override
   public TableSection open(Table table) {
+    // Here "name" is that of a property, and would replace the station's.
+    if (Stream.of("kind", "name", "value").allMatch(key -> table.indexOfKey(List.of(key)) >= 0)) {
+      throw new FormatException(
+          "this table has a line for each property of a station, as 'mesohub station show' writes;"
+              + " a station list needs a column for each, as 'mesohub stations -f csv' writes",
+          0);
+    }
     int id = table.indexOfKey(IDS);
     int network = table.indexOfKey(KeyHeadings.NETWORK);
     var list =

@@ -1,5 +1,6 @@
 package org.mesohub.statistics.index;
 
+import java.util.List;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
@@ -16,40 +17,43 @@ final class BasePercentiles {
   private static final int WINDOW = 5;
   private static final double WET = 1;
 
-  private final Criterion criterion;
+  /** The base period's values, 365 a year. */
+  private final double[] sampled;
 
-  /** For each base year, the values of its window, ascending. */
-  private final double[][] windows;
+  private final BasePeriod base;
+  private final Daily values;
 
-  /** Those of all years, ascending. */
-  private final double[] all;
+  /** By calendar day, the values of its windows in all years, ascending. */
+  private final double[][] sorted = new double[DAYS][];
 
-  private final double percentile;
+  BasePercentiles(Daily values, BasePeriod base) {
+    this.values = values;
+    this.base = base;
+    this.sampled = new double[base.years() * DAYS];
+    for (int year = 0; year < base.years(); year++) {
+      Span days = Span.ofYears(base.first() + year, base.first() + year);
+      for (int at = days.length() - 1; at >= 0; at--) { // 28 February overwrites the 29th
+        sampled[year * DAYS + calendarDay(at, days)] = values.get(days.from() + at);
+      }
+    }
+    Arrays.setAll(sorted, day -> windows(day, 0, base.years()));
+  }
 
-  private BasePercentiles(Criterion criterion, double[] sampled, int dayOfYear) {
-    this.criterion = criterion;
-    this.windows = new double[sampled.length / DAYS][];
-    var values = new double[windows.length * WINDOW];
+  /** The values around a calendar day in some years of the base period, ascending. */
+  private double[] windows(int calendarDay, int fromYear, int toYear) {
+    var found = new double[(toYear - fromYear) * WINDOW];
     int count = 0;
-    for (int year = 0; year < windows.length; year++) {
-      int start = count;
-      int centre = year * DAYS + dayOfYear;
+    for (int year = fromYear; year < toYear; year++) {
+      int centre = year * DAYS + calendarDay;
       int end = Math.min(sampled.length, centre + WINDOW / 2 + 1);
       for (int at = Math.max(0, centre - WINDOW / 2); at < end; at++) {
         if (!Double.isNaN(sampled[at])) {
-          values[count++] = sampled[at];
+          found[count++] = sampled[at];
         }
       }
-      windows[year] = Arrays.copyOfRange(values, start, count);
-      Arrays.sort(windows[year]);
     }
-    this.all = Arrays.copyOf(values, count);
-    Arrays.sort(all);
-    // The windows of the first and the last day lack the two days beyond the base period.
-    this.percentile =
-        BasePeriod.suffices(count + WINDOW / 2, values.length)
-            ? percentile(all.length, rank -> all[rank], criterion.threshold())
-            : Double.NaN;
+    Arrays.sort(found, 0, count);
+    return count == found.length ? found : Arrays.copyOf(found, count);
   }
 
   /** Against one percentile of the days with at least 1 mm. */
@@ -68,26 +72,27 @@ final class BasePercentiles {
         isKnown ? percentile(wet.length, rank -> wet[rank], criterion.threshold()) : Double.NaN);
   }
 
-  static Daily ofCalendarDays(
-      Daily values, Criterion criterion, BasePeriod base, boolean bootstrap) {
-    var sampled = new double[base.years() * DAYS];
-    for (int year = 0; year < base.years(); year++) {
-      Span days = Span.ofYears(base.first() + year, base.first() + year);
-      for (int at = days.length() - 1; at >= 0; at--) { // 28 February overwrites the 29th
-        sampled[year * DAYS + calendarDay(at, days)] = values.get(days.from() + at);
-      }
-    }
-    var byDay = new BasePercentiles[DAYS];
-    Arrays.setAll(byDay, day -> new BasePercentiles(criterion, sampled, day));
+  /** Against the percentile of each calendar day. */
+  Daily hits(Criterion criterion, boolean bootstrap) {
     var hits = new Daily(values.span);
-    for (int day = hits.span.from(); day < hits.span.to(); ) {
-      int year = LocalDate.ofEpochDay(day).getYear();
-      Span days = Span.ofYears(year, year);
-      int resampled = bootstrap && year <= base.last() ? year - base.first() : -1;
-      for (; day < Math.min(days.to(), hits.span.to()); day++) {
-        BasePercentiles own = byDay[calendarDay(day - days.from(), days)];
-        if (values.has(day) && !Double.isNaN(own.percentile)) {
-          hits.offer(day, own.share(values.get(day), resampled), 0);
+    List<Span> years =
+        IntStream.rangeClosed(hits.span.first().getYear(), hits.span.last().getYear())
+            .mapToObj(year -> Span.ofYears(year, year))
+            .toList();
+    int firstYear = hits.span.first().getYear() - base.first();
+    for (int calendarDay = 0; calendarDay < DAYS; calendarDay++) {
+      // The windows of the first and the last day lack the two days beyond the base period.
+      if (!BasePeriod.suffices(sorted[calendarDay].length + WINDOW / 2, (long) base.years() * WINDOW)) {
+        continue;
+      }
+      var limit = new Limit(criterion, calendarDay);
+      for (int i = 0; i < years.size(); i++) {
+        Span year = years.get(i);
+        int resampled = bootstrap && firstYear + i < base.years() ? firstYear + i : -1;
+        for (int at = calendarDay; at <= calendarDay + 1; at++) {
+          if (calendarDay(at, year) == calendarDay && values.has(year.from() + at)) {
+            hits.offer(year.from() + at, limit.share(values.get(year.from() + at), resampled), 0);
+          }
         }
       }
     }
@@ -98,33 +103,55 @@ final class BasePercentiles {
     return year.length() > DAYS && dayOfYear >= 31 + 28 ? dayOfYear - 1 : dayOfYear;
   }
 
-  /**
-   * A year of the base period is compared with the percentiles in which each other year replaces it
-   * (Zhang et al. 2005), or its exceedances would be rarer than those of later years.
-   *
-   * @param year its position in the base period; negative for no such comparison
-   */
-  private double share(double value, int year) {
-    // Exchanging one window moves the percentile by less than this many ranks.
-    int reach = WINDOW + 2;
-    int rank = (int) position(all.length, criterion.threshold());
-    boolean isFar =
-        (rank >= reach && value < all[rank - reach])
-            || (rank + reach < all.length && value > all[rank + reach]);
-    if (year < 0 || isFar) {
-      return criterion.holds(value, percentile) ? 1 : 0;
+  /** The percentile of one calendar day. */
+  private final class Limit {
+    private final Criterion criterion;
+    private final int calendarDay;
+    private final double[] all;
+    private final double percentile;
+
+    /** By year of the base period; empty until a value needs them. */
+    private double[][] windows = {};
+
+    Limit(Criterion criterion, int calendarDay) {
+      this.criterion = criterion;
+      this.calendarDay = calendarDay;
+      this.all = sorted[calendarDay];
+      this.percentile = percentile(all.length, rank -> all[rank], criterion.threshold());
     }
-    double[] rest = without(all, windows[year]);
-    int met = 0;
-    for (int other = 0; other < windows.length; other++) {
-      double[] added = windows[other];
-      int count = rest.length + added.length;
-      if (other != year && count > 0) {
-        double limit = percentile(count, at -> ranked(rest, added, at), criterion.threshold());
-        met += criterion.holds(value, limit) ? 1 : 0;
+
+    /**
+     * A year of the base period is compared with the percentiles in which each other year replaces
+     * it (Zhang et al. 2005), or its exceedances would be rarer than those of later years.
+     *
+     * @param year its position in the base period; negative for no such comparison
+     */
+    double share(double value, int year) {
+      // Exchanging one window moves the percentile by less than this many ranks.
+      int reach = WINDOW + 2;
+      int rank = (int) position(all.length, criterion.threshold());
+      boolean isFar =
+          (rank >= reach && value < all[rank - reach])
+              || (rank + reach < all.length && value > all[rank + reach]);
+      if (year < 0 || isFar) {
+        return criterion.holds(value, percentile) ? 1 : 0;
       }
+      if (windows.length == 0) {
+        windows = new double[base.years()][];
+        Arrays.setAll(windows, one -> windows(calendarDay, one, one + 1));
+      }
+      double[] rest = without(all, windows[year]);
+      int met = 0;
+      for (int other = 0; other < windows.length; other++) {
+        double[] added = windows[other];
+        int count = rest.length + added.length;
+        if (other != year && count > 0) {
+          double limit = percentile(count, at -> ranked(rest, added, at), criterion.threshold());
+          met += criterion.holds(value, limit) ? 1 : 0;
+        }
+      }
+      return (double) met / (windows.length - 1);
     }
-    return (double) met / (windows.length - 1);
   }
 
   private static double[] without(double[] all, double[] some) {

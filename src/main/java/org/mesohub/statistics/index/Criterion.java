@@ -25,17 +25,20 @@ record Criterion(String sign, double threshold, boolean isPercentile) {
    */
   static Daily hits(
       @Nullable Criterion criterion, Element element, StationDays days, boolean bootstrap) {
-    String name = element.name() + " " + Objects.toString(criterion) + " " + bootstrap;
+    if (criterion == null) {
+      return days.memo(element.name() + " known", same -> known(element.of(days)));
+    }
+    String name = element.name() + " " + criterion + " " + (bootstrap && criterion.isPercentile);
     return days.memo(
         name,
         same -> {
           Daily values = element.of(days);
-          if (criterion != null && criterion.isPercentile) {
+          if (criterion.isPercentile) {
             return element.kind() == Element.Kind.AMOUNT
                 ? BasePercentiles.ofWetDays(values, criterion, days.request.base)
-                : BasePercentiles.ofCalendarDays(values, criterion, days.request.base, bootstrap);
+                : days.percentiles(element).hits(criterion, bootstrap);
           }
-          return criterion == null ? known(values) : criterion.against(values, criterion.threshold);
+          return criterion.against(values, criterion.threshold);
         });
   }
 

@@ -44,6 +44,7 @@ final class StationDays {
 
   private final List<Track> tracks = new ArrayList<>();
   private final Map<String, Daily> computed = new HashMap<>();
+  private final Map<String, BasePercentiles> percentiles = new HashMap<>();
   private final List<String> words = new ArrayList<>();
   private int first = Integer.MAX_VALUE;
   private int last = Integer.MIN_VALUE;
@@ -103,6 +104,11 @@ final class StationDays {
       computed.put(name, known);
     }
     return known;
+  }
+
+  BasePercentiles percentiles(Element element) {
+    return percentiles.computeIfAbsent(
+        element.name(), name -> new BasePercentiles(element.of(this), request.base));
   }
 
   /** A statistic of the entries that have enough coverage. */
