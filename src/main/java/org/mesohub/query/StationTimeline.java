@@ -198,7 +198,7 @@ public record StationTimeline(History history, List<Period> selected) {
       }
     }
     throw new InvalidQueryException(
-        "zone: station %s changed from %s to %s at %s, and local periods cannot span that; request the times before and after it separately"
+        "zone: station %s changed from %s to %s at %s, and local periods cannot span that; request the times before and after it separately, or name one zone"
             .formatted(
                 station,
                 zone.apply(before),

@@ -141,6 +141,27 @@ class IndicesTest {
   }
 
   @Test
+  void aSeasonSoFarIsUnknownIfItsStationHasFallenSilent() {
+    add("2001-01-01", "2001-02-01", TN, date -> -1);
+
+    assertThat(lines("index=FD&every=all&from=2001-01-21")).containsExactly("all [NaN]");
+    assertThat(lines("index=FD&every=all")).containsExactly("all [31.0]");
+  }
+
+  @Test
+  void aSeriesIsChosenWithinTheRangeAndNamedByItsHeight() {
+    add("2001-01-01", "2001-02-01", TN, date -> 1);
+    add("2001-02-01", "2001-03-01", "air_temperature_minimum[Cel]@1.5/86400s", date -> -1);
+    add("2001-02-01", "2001-03-01", "wind_speed[m/s]/86400s", date -> 4);
+    add("2001-02-01", "2001-03-01", "wind_speed[m/s]@30/86400s", date -> 6);
+    add("2001-02-01", "2001-03-01", "wind_speed_maximum[m/s]@30/86400s", date -> 9);
+
+    assertThat(
+            lines("index=FD,wind_speed_10m,wind_speed_30m,wind_speed.max&every=month&from=2001-02"))
+        .containsExactly("2001-02 [28.0, 4.0, 6.0, 9.0]");
+  }
+
+  @Test
   void aDrySpellCountsForTheYearInWhichItEndsWhateverTheRange() {
     Predicate<LocalDate> dry =
         between("2001-12-01", "2003-01-10").or(between("2001-03-01", "2001-03-05"));
@@ -152,6 +173,7 @@ class IndicesTest {
         .containsExactly(406, day("2003-01-10"));
     assertThat(lines("index=CDD&every=month&from=2003-01&to=2003-02"))
         .containsExactly("2003-01 [10.0]");
+    assertThat(value("index=CDDend&from=2002&to=2003")).isNaN();
     assertThat(value("index=CDD&every=all")).isEqualTo(406);
   }
 
@@ -435,6 +457,21 @@ class IndicesTest {
         .containsExactly(false, true);
   }
 
+  @Test
+  void aMeanFluxOfTheDaylightIsNotThatOfTheDayWhateverCoverageIsAccepted() {
+    addHours("2001-03-21", 24, "air_temperature[Cel]", hour -> 15 + hour % 12);
+    addHours("2001-03-21", 24, "relative_humidity[%]", hour -> 60);
+    addHours("2001-03-21", 24, "wind_speed[m/s]", hour -> 2);
+    String flux = "surface_downwelling_shortwave_flux_in_air[W/m2]";
+    addHours("2001-03-21", 24, flux, hour -> hour < 6 || hour > 17 ? null : 400);
+    place("0", "0", "100");
+    double resting = value("index=ET0&every=day&min-coverage=0.3");
+
+    addHours("2001-03-21", 24, flux, hour -> hour < 6 || hour > 17 ? 0 : null);
+
+    assertThat(resting).isEqualTo(value("index=ET0&every=day"));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -446,6 +483,8 @@ class IndicesTest {
         "index=window(RR) | take 1 to 366 days",
         "index=GDD50 | add its unit",
         "index=GSL&every=month | needs whole years",
+        "index=GSL&from=2000-10&from-start | from January",
+        "index=first(ET0>1)&every=hour | without dates",
         "index=FD&every=hour | need whole days",
         "index=FD&normals&from=1991 | set by base-period",
         "index=FD&base-period=1961-1990 | needs normals",

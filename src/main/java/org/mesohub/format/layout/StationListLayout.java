@@ -1,6 +1,5 @@
 package org.mesohub.format.layout;
 
-import org.mesohub.format.FormatException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,6 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
 import org.mesohub.format.heading.Heading;
 import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.heading.KeyHeadings;

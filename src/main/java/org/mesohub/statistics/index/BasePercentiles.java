@@ -1,8 +1,7 @@
 package org.mesohub.statistics.index;
 
-import java.util.List;
-import java.time.LocalDate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.mesohub.statistics.series.Digits;
@@ -15,6 +14,10 @@ import org.mesohub.statistics.series.Digits;
 final class BasePercentiles {
   private static final int DAYS = 365;
   private static final int WINDOW = 5;
+
+  /** The heap that it takes for each year of the base period. */
+  static final int YEAR_BYTES = DAYS * (WINDOW + 1) * Double.BYTES;
+
   private static final double WET = 1;
 
   /** The base period's values, 365 a year. */
@@ -82,7 +85,8 @@ final class BasePercentiles {
     int firstYear = hits.span.first().getYear() - base.first();
     for (int calendarDay = 0; calendarDay < DAYS; calendarDay++) {
       // The windows of the first and the last day lack the two days beyond the base period.
-      if (!BasePeriod.suffices(sorted[calendarDay].length + WINDOW / 2, (long) base.years() * WINDOW)) {
+      if (!BasePeriod.suffices(
+          sorted[calendarDay].length + WINDOW / 2, (long) base.years() * WINDOW)) {
         continue;
       }
       var limit = new Limit(criterion, calendarDay);

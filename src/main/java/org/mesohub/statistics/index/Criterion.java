@@ -1,6 +1,5 @@
 package org.mesohub.statistics.index;
 
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -80,7 +80,7 @@ record Element(
                   TN,
                   TM,
                   temperature("DTR", Kind.DIFFERENCE, TM.needs, Element::range),
-                  ofVariable("RR", Subject.PRECIPITATION, "", Measure.SUM, "mm", INCH),
+                  ofVariable("RR", Subject.PRECIPITATION, null, Measure.SUM, "mm", INCH),
                   new Element(
                       "Chill",
                       Kind.AMOUNT,
@@ -151,18 +151,20 @@ record Element(
     String unit = VariableDictionary.variable(variables.get(1)).orElseThrow().unit();
     StationDays.Reading value = days.statistic(measure);
     int count = days.request.position(Measure.COUNT);
+    boolean isOfAir = VariableDictionary.usualLevel(variables.get(1)).equals("2");
+    Predicate<Track> height = isOfAir ? IN_SCREEN : any -> true;
     Daily reported =
         days.read(
             variables.get(0),
             unit,
-            IN_SCREEN.and(
+            height.and(
                 one -> one.intervalSeconds <= 3_600 || one.intervalSeconds >= DAY_SECONDS_MIN),
             value);
     return days.fill(
         reported,
         variables.get(1),
         unit,
-        IN_SCREEN,
+        height,
         (track, entry) ->
             track.value(entry, count) >= SAMPLES_MIN ? value.of(track, entry) : Double.NaN);
   }
@@ -246,17 +248,24 @@ record Element(
 
   private static @Nullable Element variable(String text, String name, @Nullable String statistic) {
     Matcher suffixed = Track.NAME.matcher(name);
-    String series = "";
+    Track.Identity series = null;
     String id = id(name);
     if (id == null && suffixed.matches() && id(suffixed.group(1)) != null) {
       id = id(suffixed.group(1));
-      series = id + name.substring(suffixed.end(1));
+      series = Track.Identity.of(suffixed);
     }
     if (id == null && statistic == null) {
       return null;
     }
     id = id == null ? name : id;
     boolean isAmount = Subject.isAmount(id);
+    if (isAmount && series != null) {
+      throw new InvalidQueryException(
+          "index: amounts are totalled from all their reports; write "
+              + id
+              + " instead of "
+              + name);
+    }
     Measure measure =
         statistic == null
             ? (isAmount ? Measure.SUM : Measure.MEAN)
@@ -290,13 +299,18 @@ record Element(
   }
 
   /**
-   * @param series the name of one level, sensor or interval; empty for the usual one
+   * @param series one level, sensor or interval; null for the usual one
    */
   private static Element ofVariable(
-      String name, String id, String series, Measure measure, String unit, String englishUnit) {
+      String name,
+      String id,
+      Track.@Nullable Identity series,
+      Measure measure,
+      String unit,
+      String englishUnit) {
     String subject = Subject.isPrecipitation(id) ? Subject.PRECIPITATION : id;
     boolean isExtreme = measure == Measure.MIN || measure == Measure.MAX;
-    List<String> reported = isExtreme && series.isEmpty() ? Subject.extremes(id) : List.of();
+    List<String> reported = isExtreme && series == null ? Subject.extremes(id) : List.of();
     String suffix = measure == Measure.MIN ? "_minimum" : "_maximum";
     List<String> variables =
         reported.contains(id + suffix) ? List.of(id + suffix, id) : List.of(subject);
@@ -313,7 +327,7 @@ record Element(
                 : days.read(
                     subject,
                     unit,
-                    track -> series.isEmpty() || track.name.equals(series),
+                    track -> series == null || series.selects(track),
                     days.statistic(measure)));
   }
 }

@@ -268,7 +268,7 @@ final class Evaporation {
             (track, entry) ->
                 isWhole(track, entry)
                     ? track.value(entry, mean)
-                        * (isCovered(track, entry) ? 1 : track.coverage(entry))
+                        * (restsAtNight(track, entry) ? track.coverage(entry) : 1)
                     : Double.NaN);
     Daily sunshine =
         days.read(
@@ -291,14 +291,15 @@ final class Evaporation {
     return result;
   }
 
-  private boolean isCovered(Track track, int entry) {
-    return track.coverage(entry) >= days.request.coverageMin(Measure.SUM);
+  private boolean isWhole(Track track, int entry) {
+    return track.coverage(entry) >= days.request.coverageMin(Measure.SUM)
+        || restsAtNight(track, entry);
   }
 
   /** Some networks report no radiation at night; such a day must have no gap in its daylight. */
-  private boolean isWhole(Track track, int entry) {
-    if (isHourly || isCovered(track, entry)) {
-      return isCovered(track, entry);
+  private boolean restsAtNight(Track track, int entry) {
+    if (isHourly || track.coverage(entry) == 1) {
+      return false;
     }
     Sky sky = sky(track.step(entry));
     double first = track.value(entry, days.request.position(Measure.FIRST_TIME));

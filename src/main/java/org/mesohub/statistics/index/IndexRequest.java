@@ -129,10 +129,13 @@ public final class IndexRequest {
     for (String text : texts) {
       for (Index index : Index.parse(text, isEnglish)) {
         boolean isAnnual = index.operation() == Operation.SEASON;
+        boolean fits = !isAnnual || (isYearly && !options.fromStart);
         refuse(
-            isAnnual && !isYearly && !Index.isCore(text),
-            "index: " + index.name() + " needs whole years; use every year, without accumulate");
-        if ((isYearly || !isAnnual) && !all.contains(index)) {
+            !fits && !Index.isCore(text),
+            "index: "
+                + index.name()
+                + " needs whole years from January; use every year, without accumulate or from-start");
+        if (fits && !all.contains(index)) {
           refuse(
               !names.add(index.name()),
               "index: two columns are named " + index.name() + "; name one as in hot=count(TX>30)");
@@ -176,8 +179,11 @@ public final class IndexRequest {
                 || needsBase()
                 || accumulates
                 || options.fromStart
+                || indices.stream()
+                    .map(Index::operation)
+                    .anyMatch(one -> one.takesDays() || one.result == Operation.Result.DATE)
                 || !elements().allMatch(Evaporation.ELEMENTS::contains)),
-        "every: indices need whole days; only ET0, ETos, ETrs and VPD also take hour, without normals or accumulate");
+        "every: indices need whole days; only ET0, ETos, ETrs and VPD also take hour, without dates, windows, normals or accumulate");
     refuse(
         isNormals
             && (hasDepartures

@@ -80,7 +80,11 @@ final class IndexRows implements Iterator<StatisticsRow> {
     if (!periods.hasStart() && periods.hasEnd() && days.step(range.toMicros()) <= from) {
       return new Span(from, from);
     }
-    return new Span(from, Math.min(to, request.isWhole ? today : today + 1));
+    if (!request.isWhole) {
+      return new Span(from, Math.min(to, today + 1));
+    }
+    // A season so far must not end unnoticed where its station fell silent.
+    return new Span(from, periods.hasStart() && !periods.hasEnd() ? today : Math.min(to, today));
   }
 
   private boolean isKnown(int day) {

@@ -94,10 +94,13 @@ final class IndexSeries {
   }
 
   private double ofYears(Span period) {
-    if (operation.result != Operation.Result.DATE) {
-      return normals.computeIfAbsent(
-          period.endingIn(ANY_YEAR), same -> average(inBaseYears(same, this::metric)));
-    }
+    Span same = period.endingIn(ANY_YEAR);
+    return operation.result == Operation.Result.DATE
+        ? moved(normals.computeIfAbsent(same, this::meanDate), same, period)
+        : normals.computeIfAbsent(same, span -> average(inBaseYears(span, this::metric)));
+  }
+
+  private double meanDate(Span period) {
     double[] dates = inBaseYears(period, other -> moved(metric(other), other, period));
     if (Double.isNaN(average(dates))) {
       return Double.NaN;

@@ -197,7 +197,11 @@ enum Operation {
   }
 
   private static double spellEnd(Input in, Span days) {
-    Span longest = in.longestRun(in.ofEndedRuns(days));
+    Span ended = in.ofEndedRuns(days);
+    if (ended.length() == 0) {
+      return Double.NaN;
+    }
+    Span longest = in.longestRun(ended);
     return longest.length() == 0 ? IndexColumn.NEVER : longest.to() - 1;
   }
 

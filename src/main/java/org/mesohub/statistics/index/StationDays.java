@@ -156,16 +156,26 @@ final class StationDays {
     return into;
   }
 
-  /** The series nearest to the variable's usual height, and of its sensors the first. */
+  /**
+   * Of the series that have values in the requested range, the one nearest to the variable's usual
+   * height, and of its sensors the first.
+   */
   @Nullable Track primary(String variable, String unit, Predicate<Track> usable) {
     String height = VariableDictionary.usualLevel(variable);
     double usual = height.isEmpty() ? 0 : Double.parseDouble(height);
     return candidates(variable, unit, usable).stream()
         .min(
-            Comparator.<Track>comparingDouble(
+            Comparator.<Track, Boolean>comparing(one -> !isInRange(one))
+                .thenComparingDouble(
                     one -> Double.isNaN(one.level) ? -1 : Math.abs(one.level - usual))
                 .thenComparingInt(one -> one.sensor))
         .orElse(null);
+  }
+
+  private boolean isInRange(Track track) {
+    long from = range(track.step(0)).fromMicros();
+    long to = range(track.step(track.size() - 1)).toMicros();
+    return from < periods.range().toMicros() && to > periods.range().fromMicros();
   }
 
   private List<Track> candidates(String variable, String unit, Predicate<Track> usable) {
@@ -203,7 +213,9 @@ final class StationDays {
 
   /** With the elements and conditions that will be computed. */
   long bytes() {
+    long compared = request.indices.stream().filter(Index::needsBase).count();
+    long bases = compared * request.base.years() * BasePercentiles.YEAR_BYTES;
     long series = 4L + 2L * request.indices.size();
-    return tracks.stream().mapToLong(Track::bytes).sum() + 16 * series * span().length();
+    return tracks.stream().mapToLong(Track::bytes).sum() + 16 * series * span().length() + bases;
   }
 }

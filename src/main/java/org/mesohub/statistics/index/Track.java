@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.statistics.StatisticsRow;
 
 /** The daily or hourly statistics of one series, as the aggregation returned them. */
@@ -14,6 +15,30 @@ final class Track {
   static final Pattern NAME =
       Pattern.compile(
           "(.+?)(?:_([0-9]{1,9}(?:s|min|h|d)))?(?:_(m?[0-9]+(?:p[0-9]+)?)m)?(?:_([0-9]{1,3}))?");
+
+  /** What follows the variable in a {@link #NAME}. */
+  record Identity(long intervalSeconds, double level, int sensor) {
+    static Identity of(Matcher name) {
+      String interval = name.group(2);
+      String metres = name.group(3);
+      return new Identity(
+          interval == null ? 0 : TimeExpression.seconds(interval.replace("min", "m")).orElse(0),
+          metres == null
+              ? Double.NaN
+              : Double.parseDouble(metres.replace('m', '-').replace('p', '.')),
+          name.group(4) == null ? 1 : Integer.parseInt(name.group(4)));
+    }
+
+    /** Without an interval it selects any, and the usual height may be stated or not. */
+    boolean selects(Track track) {
+      String height = VariableDictionary.usualLevel(track.variable);
+      double usual = height.isEmpty() ? Double.POSITIVE_INFINITY : Double.parseDouble(height);
+      return (intervalSeconds == 0 || intervalSeconds == track.intervalSeconds)
+          && (Double.isNaN(level) ? usual : level)
+              == (Double.isNaN(track.level) ? usual : track.level)
+          && sensor == track.sensor;
+    }
+  }
 
   final String name;
   final String unit;
@@ -42,16 +67,11 @@ final class Track {
     unit = first.unit();
     Matcher parts = NAME.matcher(name);
     boolean plain = requested.contains(name) || !parts.matches();
+    Identity identity = plain ? new Identity(0, Double.NaN, 1) : Identity.of(parts);
     variable = plain ? name : parts.group(1);
-    String interval = plain ? null : parts.group(2);
-    String metres = plain ? null : parts.group(3);
-    intervalSeconds =
-        interval == null ? 0 : TimeExpression.seconds(interval.replace("min", "m")).orElse(0);
-    level =
-        metres == null
-            ? Double.NaN
-            : Double.parseDouble(metres.replace('m', '-').replace('p', '.'));
-    sensor = plain || parts.group(4) == null ? 1 : Integer.parseInt(parts.group(4));
+    intervalSeconds = identity.intervalSeconds;
+    level = identity.level;
+    sensor = identity.sensor;
     width = first.values().length + 1;
     cells = new double[steps.length * width];
   }
