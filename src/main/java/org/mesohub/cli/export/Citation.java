@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.mesohub.station.Licences;
 import org.mesohub.station.NetworkDescription;
 
 /**
@@ -26,20 +26,6 @@ record Citation(
     long commit) {
   /** Networks named in a line. */
   private static final int NAMED_MAX = 10;
-
-  /** CFF accepts only SPDX ids; these are the ones that data sets have. */
-  private static final Pattern SPDX =
-      Pattern.compile(
-          "CC0-1\\.0|CC-BY(-NC)?(-SA|-ND)?-[34]\\.0|ODbL-1\\.0|ODC-By-1\\.0|PDDL-1\\.0"
-              + "|OGL-UK-3\\.0|OGL-Canada-2\\.0|etalab-2\\.0|MIT|Apache-2\\.0");
-
-  static boolean isSpdx(String licence) {
-    return SPDX.matcher(licence).matches();
-  }
-
-  static boolean isUrl(String licence) {
-    return licence.matches("https?://\\S+");
-  }
 
   /** The distinct texts of a field; none unless every network has one. */
   private List<String> ofAll(Function<NetworkDescription, String> field) {
@@ -110,9 +96,9 @@ record Citation(
     lines.add(entry("abstract", origin));
     // Several licences would mean a choice between them.
     List<String> terms = commonLicences();
-    if (terms.size() == 1 && isSpdx(terms.get(0))) {
+    if (terms.size() == 1 && Licences.isSpdx(terms.get(0))) {
       lines.add(entry("license", terms.get(0)));
-    } else if (terms.size() == 1 && isUrl(terms.get(0))) {
+    } else if (terms.size() == 1 && !Licences.url(terms.get(0)).isEmpty()) {
       lines.add(entry("license-url", terms.get(0)));
     }
     if (networks.values().stream().anyMatch(about -> !about.doi().isEmpty())) {

@@ -30,6 +30,7 @@ import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
+import org.mesohub.station.Licences;
 import org.mesohub.station.NetworkDescription;
 
 /**
@@ -195,12 +196,10 @@ final class DataPackage {
 
   /** Some validators require both a name, which has no spaces, and a path. */
   private static JsonObject licence(String text) {
-    if (Citation.isSpdx(text)) {
-      return JsonObject.of("name", text, "path", "https://spdx.org/licenses/" + text + ".html");
-    }
+    String url = Licences.url(text);
     return new JsonObject()
         .put("name", text.matches("[A-Za-z0-9._-]+") ? text : "other")
-        .put("path", Citation.isUrl(text) ? text : CITATION)
+        .put("path", url.isEmpty() ? CITATION : url)
         .put("title", text);
   }
 

@@ -20,6 +20,7 @@ import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.query.BoundingBox;
+import org.mesohub.station.Licences;
 import org.mesohub.station.NetworkDescription;
 import org.mesohub.web.Site;
 import org.mesohub.web.erddap.Dataset;
@@ -93,9 +94,9 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
       Json link = Json.link("data", mediaType, url + "/" + type, type).and("variables", variables);
       queries.and(type, Json.of("link", link));
     }
-    if (!licenceUrl(about.licence()).isEmpty()) {
+    if (!Licences.url(about.licence()).isEmpty()) {
       String title = about.licence() + ", unless a response names another licence";
-      links.add(Json.link("license", "text/html", licenceUrl(about.licence()), title));
+      links.add(Json.link("license", "text/html", Licences.url(about.licence()), title));
     }
     if (!about.doi().isEmpty()) {
       links.add(Json.link("cite-as", "text/html", about.doiUrl(), about.citation()));
@@ -146,17 +147,6 @@ public record EdrDocuments(String base, Map<String, NetworkDescription> networks
             .distinct()
             .toList();
     return NetworkDescription.NONE.withLicence(licences.size() == 1 ? licences.get(0) : "");
-  }
-
-  /** Empty unless the licence is a URL or has the form of a versioned SPDX id. */
-  private static String licenceUrl(String licence) {
-    if (licence.equals("CC-BY-4.0")) {
-      return "https://creativecommons.org/licenses/by/4.0/";
-    }
-    if (licence.matches("[A-Za-z0-9-]+-[0-9]\\.[0-9]")) {
-      return "https://spdx.org/licenses/" + licence + ".html";
-    }
-    return licence.matches("https?://\\S+") ? licence : "";
   }
 
   private static Json extent(EdrCollection collection, List<Parameter> parameters) {
