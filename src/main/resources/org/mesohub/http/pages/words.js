@@ -24,6 +24,7 @@ const RELATED = {
   heat_index_of_air_temperature: "Heat index",
   wind_chill_of_air_temperature: "Wind chill",
   apparent_air_temperature: "Apparent temperature",
+  water_vapor_saturation_deficit_in_air: "Vapour-pressure deficit",
   lwe_precipitation_rate: "Precipitation rate",
   surface_snow_thickness: "Snow depth",
   lwe_thickness_of_surface_snow_amount: "Snow water equivalent",

@@ -112,6 +112,8 @@ class FieldRequestTest {
                 false,
                 "surface_air_pressure",
                 false,
+                "water_vapor_saturation_deficit_in_air",
+                true,
                 "wet_bulb_temperature",
                 true,
                 "heat_index_of_air_temperature",
