@@ -8,7 +8,7 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"
 old=${1:?upgrade.sh wants the jar of the older release}
 shift
-minutes=4 seed=1
+minutes=6 seed=1
 while [ $# -gt 0 ]; do
   case "$1" in
     --minutes) minutes=${2:?--minutes wants a number} ;;
