@@ -71,7 +71,7 @@ final class ExportRun {
     this.snapshot = source.snapshot(TimeRange.ALL);
   }
 
-  /** Writes the months, and removes the package of an earlier run. */
+  /** Writes the months, and removes any package files from the folder. */
   Outcome run() throws IOException {
     Set<String> decimals = new HashSet<>();
     checkSameStore();
@@ -89,7 +89,7 @@ final class ExportRun {
                 "the files of the earlier package were removed; --package keeps them current"));
   }
 
-  /** Writes the months and their package. No byte depends on earlier runs or later commits. */
+  /** Writes the months and their package, whose bytes depend only on the options and the commit. */
   Outcome runPackaged() throws IOException {
     checkSameStore();
     folder.requireRoomForPackage(old);
