@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.mesohub.api.ApiException;
 import org.mesohub.statistics.Stage;
 import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.Workers;
 import org.mesohub.statistics.Workspace;
 
 /** Passes statistics through a {@link Stage}. At most one {@link #next} is in flight. */
@@ -19,6 +20,11 @@ final class StagedRows {
   /** Applies a function to the next statistics on a worker; at their end there are none. */
   interface Source {
     Future<Boolean> next(Function<List<StatisticsRow>, Boolean> take);
+  }
+
+  /** Creates a stage, which may use the workers and collect {@code bufferBytes} for them. */
+  interface Factory {
+    Stage create(Workers workers, long bufferBytes);
   }
 
   private final Vertx vertx;
@@ -32,9 +38,9 @@ final class StagedRows {
   /**
    * @param workspace closed with this
    */
-  StagedRows(Vertx vertx, Stage stage, Workspace workspace) {
+  StagedRows(Vertx vertx, Factory stage, Workspace workspace) {
     this.vertx = vertx;
-    this.stage = stage;
+    this.stage = stage.create(StatisticsStream.workers(vertx), workspace.bufferBytes());
     this.workspace = workspace;
   }
 

@@ -25,7 +25,6 @@ import org.mesohub.query.Query;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.statistics.OverStations;
-import org.mesohub.statistics.Stage;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
@@ -55,7 +54,7 @@ public final class StatisticsQuery {
    * @param listPeers the outcomes of the clusters that were asked for its stations
    */
   private record Staged(
-      Supplier<Stage> stage,
+      StagedRows.Factory stage,
       List<Statistic> columns,
       List<IndexColumn> indices,
       String variant,
@@ -86,7 +85,7 @@ public final class StatisticsQuery {
             query -> {
               Supplier<OverStations> stage = () -> new OverStations(query.request(), options.by);
               return query.with(
-                  new Staged(stage::get, stage.get().columns(), List.of(), options.by, List.of()));
+                  new Staged((workers, bytes) -> stage.get(), stage.get().columns(), List.of(), options.by, List.of()));
             });
   }
 
@@ -122,7 +121,7 @@ public final class StatisticsQuery {
                           sites.stream().map(one -> List.of(one.key(), one.timeline()))));
               var staged =
                   new Staged(
-                      () -> request.stage(sites),
+                      (workers, bytes) -> request.stage(sites, workers, bytes),
                       request.statisticColumns(),
                       request.columns(),
                       variant,
@@ -221,7 +220,7 @@ public final class StatisticsQuery {
             ? null
             : new MergedStatistics(
                 vertx, plan.node().reaching(Reach.LOCAL), split.read, split.task, workspaces),
-        staged == null ? null : new StagedRows(vertx, staged.stage.get(), workspaces.get()));
+        staged == null ? null : new StagedRows(vertx, staged.stage, workspaces.get()));
   }
 
   /**

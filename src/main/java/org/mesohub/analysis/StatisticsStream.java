@@ -76,15 +76,17 @@ public final class StatisticsStream {
 
   private Future<Aggregation> aggregate(AnswerStream answer) {
     input = answer;
-    Context context = vertx.getOrCreateContext();
-    var workers =
-        new Workers(task -> context.executeBlocking(Executors.callable(task), false), THREADS);
     var aggregation =
         new Aggregation(
-            plan.request(), answer.header().columns(), plan.stations().items(), workspace, workers);
+            plan.request(), answer.header().columns(), plan.stations().items(), workspace, workers(vertx));
     Promise<Void> end = Promise.promise();
     drain(answer, new Feed(aggregation, null), end);
     return end.future().andThen(done -> answer.close()).map(aggregation);
+  }
+
+  static Workers workers(Vertx vertx) {
+    Context context = vertx.getOrCreateContext();
+    return new Workers(task -> context.executeBlocking(Executors.callable(task), false), THREADS);
   }
 
   private void drain(AnswerStream answer, Feed feed, Promise<Void> end) {

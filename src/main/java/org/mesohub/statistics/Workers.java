@@ -16,10 +16,10 @@ import org.mesohub.Internal;
  */
 @Internal(shared = true)
 public record Workers(Executor executor, int threads) {
-  static final Workers NONE = new Workers(Runnable::run, 1);
+  public static final Workers NONE = new Workers(Runnable::run, 1);
 
   /** Applies an action to all items, and throws the failure of the first that has one. */
-  <T> void forEach(List<T> items, Consumer<T> action) {
+  public <T> void forEach(List<T> items, Consumer<T> action) {
     if (threads == 1 || items.size() <= 1) {
       items.forEach(action);
       return;

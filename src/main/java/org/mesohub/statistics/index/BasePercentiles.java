@@ -1,9 +1,9 @@
 package org.mesohub.statistics.index;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.statistics.series.Digits;
 
 /**
@@ -14,13 +14,14 @@ import org.mesohub.statistics.series.Digits;
 final class BasePercentiles {
   private static final int DAYS = 365;
   private static final int WINDOW = 5;
+  private static final int MARGIN = WINDOW / 2;
 
   /** The heap that it takes for each year of the base period. */
   static final int YEAR_BYTES = DAYS * (WINDOW + 1) * Double.BYTES;
 
   private static final double WET = 1;
 
-  /** The base period's values, 365 a year. */
+  /** The base period's values, 365 a year, with {@link #MARGIN} unknown days at both ends. */
   private final double[] sampled;
 
   private final BasePeriod base;
@@ -32,31 +33,53 @@ final class BasePercentiles {
   BasePercentiles(Daily values, BasePeriod base) {
     this.values = values;
     this.base = base;
-    this.sampled = new double[base.years() * DAYS];
+    this.sampled = new double[base.years() * DAYS + 2 * MARGIN];
+    Arrays.fill(sampled, Double.NaN);
     for (int year = 0; year < base.years(); year++) {
       Span days = Span.ofYears(base.first() + year, base.first() + year);
       for (int at = days.length() - 1; at >= 0; at--) { // 28 February overwrites the 29th
-        sampled[year * DAYS + calendarDay(at, days)] = values.get(days.from() + at);
+        sampled[MARGIN + year * DAYS + calendarDay(at, days)] = values.get(days.from() + at);
       }
     }
-    Arrays.setAll(sorted, day -> windows(day, 0, base.years()));
+    var columns = new double[DAYS + 2 * MARGIN][];
+    double[] window = {};
+    for (int at = 0; at < columns.length; at++) {
+      columns[at] = column(at);
+      window = exchange(window, at < WINDOW ? new double[0] : columns[at - WINDOW], columns[at]);
+      sorted[Math.max(0, at - 2 * MARGIN)] = window;
+    }
   }
 
-  /** The values around a calendar day in some years of the base period, ascending. */
-  private double[] windows(int calendarDay, int fromYear, int toYear) {
-    var found = new double[(toYear - fromYear) * WINDOW];
+  /** The known values at one position of {@link #sampled} in all years, ascending. */
+  private double[] column(int at) {
+    var found = new double[base.years()];
     int count = 0;
-    for (int year = fromYear; year < toYear; year++) {
-      int centre = year * DAYS + calendarDay;
-      int end = Math.min(sampled.length, centre + WINDOW / 2 + 1);
-      for (int at = Math.max(0, centre - WINDOW / 2); at < end; at++) {
-        if (!Double.isNaN(sampled[at])) {
-          found[count++] = sampled[at];
-        }
-      }
+    for (int year = 0; year < found.length; year++) {
+      found[count] = sampled[year * DAYS + at];
+      count += Double.isNaN(found[count]) ? 0 : 1;
     }
     Arrays.sort(found, 0, count);
     return count == found.length ? found : Arrays.copyOf(found, count);
+  }
+
+  /** Replaces some values by others. All arrays ascend. */
+  private static double[] exchange(double[] all, double[] leaving, double[] entering) {
+    var result = new double[all.length - leaving.length + entering.length];
+    int left = 0;
+    int entered = 0;
+    int count = 0;
+    for (double value : all) {
+      if (left < leaving.length && value == leaving[left]) {
+        left++;
+        continue;
+      }
+      while (entered < entering.length && entering[entered] < value) {
+        result[count++] = entering[entered++];
+      }
+      result[count++] = value;
+    }
+    System.arraycopy(entering, entered, result, count, entering.length - entered);
+    return result;
   }
 
   /** Against one percentile of the days with at least 1 mm. */
@@ -77,26 +100,24 @@ final class BasePercentiles {
 
   /** Against the percentile of each calendar day. */
   Daily hits(Criterion criterion, boolean bootstrap) {
-    var hits = new Daily(values.span);
-    List<Span> years =
-        IntStream.rangeClosed(hits.span.first().getYear(), hits.span.last().getYear())
-            .mapToObj(year -> Span.ofYears(year, year))
-            .toList();
-    int firstYear = hits.span.first().getYear() - base.first();
-    for (int calendarDay = 0; calendarDay < DAYS; calendarDay++) {
+    var ranks = new int[base.years() * WINDOW + 1];
+    Arrays.setAll(ranks, count -> (int) position(count, criterion.threshold()));
+    @Nullable Limit[] limits = new Limit[DAYS];
+    for (int day = 0; day < DAYS; day++) {
       // The windows of the first and the last day lack the two days beyond the base period.
-      if (!BasePeriod.suffices(
-          sorted[calendarDay].length + WINDOW / 2, (long) base.years() * WINDOW)) {
-        continue;
+      if (BasePeriod.suffices(sorted[day].length + MARGIN, (long) base.years() * WINDOW)) {
+        limits[day] = new Limit(criterion, day, ranks);
       }
-      var limit = new Limit(criterion, calendarDay);
-      for (int i = 0; i < years.size(); i++) {
-        Span year = years.get(i);
-        int resampled = bootstrap && firstYear + i < base.years() ? firstYear + i : -1;
-        for (int at = calendarDay; at <= calendarDay + 1; at++) {
-          if (calendarDay(at, year) == calendarDay && values.has(year.from() + at)) {
-            hits.offer(year.from() + at, limit.share(values.get(year.from() + at), resampled), 0);
-          }
+    }
+    var hits = new Daily(values.span);
+    for (int year = hits.span.first().getYear(); year <= hits.span.last().getYear(); year++) {
+      Span days = Span.ofYears(year, year);
+      int resampled = bootstrap && year <= base.last() ? year - base.first() : -1;
+      for (int at = 0; at < days.length(); at++) {
+        Limit limit = limits[calendarDay(at, days)];
+        double value = values.get(days.from() + at);
+        if (limit != null && !Double.isNaN(value)) {
+          hits.offer(days.from() + at, limit.share(value, resampled), 0);
         }
       }
     }
@@ -114,14 +135,24 @@ final class BasePercentiles {
     private final double[] all;
     private final double percentile;
 
-    /** By year of the base period; empty until a value needs them. */
-    private double[][] windows = {};
+    /** Bounds of the percentile when one year replaces another. */
+    private final double lowest;
 
-    Limit(Criterion criterion, int calendarDay) {
+    private final double highest;
+
+    /** By size of the sample, the rank at or below the percentile. */
+    private final int[] ranks;
+
+    Limit(Criterion criterion, int calendarDay, int[] ranks) {
+      this.ranks = ranks;
       this.criterion = criterion;
       this.calendarDay = calendarDay;
       this.all = sorted[calendarDay];
       this.percentile = percentile(all.length, rank -> all[rank], criterion.threshold());
+      int rank = ranks[all.length];
+      int reach = WINDOW + 2;
+      this.lowest = rank >= reach ? all[rank - reach] : Double.NEGATIVE_INFINITY;
+      this.highest = rank + reach < all.length ? all[rank + reach] : Double.POSITIVE_INFINITY;
     }
 
     /**
@@ -131,56 +162,78 @@ final class BasePercentiles {
      * @param year its position in the base period; negative for no such comparison
      */
     double share(double value, int year) {
-      // Exchanging one window moves the percentile by less than this many ranks.
-      int reach = WINDOW + 2;
-      int rank = (int) position(all.length, criterion.threshold());
-      boolean isFar =
-          (rank >= reach && value < all[rank - reach])
-              || (rank + reach < all.length && value > all[rank + reach]);
-      if (year < 0 || isFar) {
+      if (year < 0 || value < lowest || value > highest) {
         return criterion.holds(value, percentile) ? 1 : 0;
       }
-      if (windows.length == 0) {
-        windows = new double[base.years()][];
-        Arrays.setAll(windows, one -> windows(calendarDay, one, one + 1));
+      return resampledShare(value, year);
+    }
+
+    /**
+     * The comparison depends only on the value's rank and on its two neighbours. The neighbours are
+     * the same in all resamples, because these only repeat values, so none is sorted.
+     */
+    private double resampledShare(double value, int year) {
+      int below = 0;
+      while (below < all.length && all[below] < value) {
+        below++;
       }
-      double[] rest = without(all, windows[year]);
+      int upTo = below;
+      while (upTo < all.length && all[upTo] == value) {
+        upTo++;
+      }
+      double before = neighbour(below - 1, -1, year);
+      double after = neighbour(upTo, 1, year);
+      Rank own = rank(value, year);
       int met = 0;
-      for (int other = 0; other < windows.length; other++) {
-        double[] added = windows[other];
-        int count = rest.length + added.length;
-        if (other != year && count > 0) {
-          double limit = percentile(count, at -> ranked(rest, added, at), criterion.threshold());
-          met += criterion.holds(value, limit) ? 1 : 0;
+      for (int other = 0; other < base.years(); other++) {
+        Rank added = rank(value, other);
+        int count = all.length - own.count + added.count;
+        int less = below - own.below + added.below;
+        int most = upTo - own.upTo + added.upTo;
+        if (other == year || count == 0) {
+          continue;
+        }
+        int rank = ranks[count];
+        double limit =
+            rank + 1 < less
+                ? before
+                : rank >= most
+                    ? after
+                    : percentile(
+                  count, at -> at < less ? before : at < most ? value : after, criterion.threshold());
+        met += criterion.holds(value, limit) ? 1 : 0;
+      }
+      return (double) met / (base.years() - 1);
+    }
+
+    /** The first value from a position on that also occurs outside a year; NaN if there is none. */
+    private double neighbour(int from, int direction, int year) {
+      for (int at = from, equal = 0; at >= 0 && at < all.length; at += direction) {
+        equal = at != from && all[at] == all[at - direction] ? equal + 1 : 1;
+        Rank own = rank(all[at], year);
+        if (equal > own.upTo - own.below) {
+          return all[at];
         }
       }
-      return (double) met / (windows.length - 1);
+      return Double.NaN;
     }
-  }
 
-  private static double[] without(double[] all, double[] some) {
-    var rest = new double[all.length - some.length];
-    for (int i = 0, removed = 0; i < all.length; i++) {
-      if (removed < some.length && all[i] == some[removed]) {
-        removed++;
-      } else {
-        rest[i - removed] = all[i];
+    private Rank rank(double value, int year) {
+      int below = 0;
+      int upTo = 0;
+      int count = 0;
+      for (int i = 0; i < WINDOW; i++) {
+        double other = sampled[year * DAYS + calendarDay + i];
+        below += other < value ? 1 : 0;
+        upTo += other <= value ? 1 : 0;
+        count += Double.isNaN(other) ? 0 : 1;
       }
+      return new Rank(below, upTo, count);
     }
-    return rest;
   }
 
-  /** The value of a rank, from 0, among those of a long and a short ascending array. */
-  private static double ranked(double[] many, double[] few, int rank) {
-    int below = 0;
-    while (below < few.length
-        && below <= rank
-        && (rank - below >= many.length || few[below] < many[rank - below])) {
-      below++;
-    }
-    double ofMany = below <= rank ? many[rank - below] : Double.NEGATIVE_INFINITY;
-    return below == 0 ? ofMany : Math.max(ofMany, few[below - 1]);
-  }
+  /** How many values of one year's window are below a value, not above it, and known. */
+  private record Rank(int below, int upTo, int count) {}
 
   private static double position(int count, double percent) {
     return Math.max(0, Math.min(count - 1, (count + 1.0 / 3) * percent / 100 - 2.0 / 3));

@@ -12,12 +12,13 @@ final class Daily {
   final Span span;
 
   private final double[] values;
-  private final long[] marks;
+
+  /** Empty until a day has some. */
+  private long[] marks = {};
 
   Daily(Span span) {
     this.span = span;
     this.values = new double[span.length()];
-    this.marks = new long[span.length()];
     Arrays.fill(values, Double.NaN);
   }
 
@@ -48,13 +49,22 @@ final class Daily {
     int at = day - span.from();
     if (Double.isNaN(values[at]) && !Double.isNaN(value)) {
       values[at] = value;
-      marks[at] = ofValue;
+      if (ofValue != marks(day)) {
+        setMarks(at, ofValue);
+      }
     }
   }
 
   /** Says why a day has no value. */
   void mark(int day, long reason) {
-    marks[day - span.from()] |= reason;
+    setMarks(day - span.from(), marks(day) | reason);
+  }
+
+  private void setMarks(int at, long bits) {
+    if (marks.length == 0) {
+      marks = new long[values.length];
+    }
+    marks[at] = bits;
   }
 
   int missing(Span days) {

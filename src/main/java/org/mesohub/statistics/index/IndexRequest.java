@@ -29,6 +29,7 @@ import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.Timing;
+import org.mesohub.statistics.Workers;
 import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Micros;
@@ -350,8 +351,15 @@ public final class IndexRequest {
   }
 
   public Stage stage(List<Site> sites) {
+    return stage(sites, Workers.NONE, 0);
+  }
+
+  /**
+   * @param roundBytes heap for the stations that the workers compute together
+   */
+  public Stage stage(List<Site> sites, Workers workers, long roundBytes) {
     return new IndexStage(
-        this, sites.stream().collect(Collectors.toMap(Site::key, Site::timeline)));
+        this, sites.stream().collect(Collectors.toMap(Site::key, Site::timeline)), workers, roundBytes);
   }
 
   /** The columns of the rows of the {@link #stage}. */

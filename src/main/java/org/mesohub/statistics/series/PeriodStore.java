@@ -62,24 +62,28 @@ public final class PeriodStore {
   /** The periods of one series. */
   final class Log {
     private @Nullable ByteBuffer buffer;
+    private SummaryDeltas writer = new SummaryDeltas();
     private Extent spilled = Extent.NONE;
 
     void append(Summary summary) {
+      int needed = SummaryDeltas.bytesMax(summary);
       ByteBuffer out = buffer;
       if (out == null) {
         out =
-            ByteBuffer.allocate(LINK_BYTES + summary.bytes())
+            ByteBuffer.allocate(LINK_BYTES + needed)
                 .putLong(spilled.offset)
                 .putInt(spilled.length);
         bytes += out.capacity();
         buffered.add(this);
-      } else if (out.remaining() < summary.bytes()) {
-        int more = out.capacity() / 2 + summary.bytes();
+      } else if (out.remaining() < needed) {
+        int more = out.capacity() / 2 + needed;
         out = ByteBuffer.allocate(out.capacity() + more).put(out.flip());
         bytes += more;
       }
       buffer = out;
-      summary.write(out);
+      bytes -= writer.bytes();
+      writer.write(summary, out);
+      bytes += writer.bytes();
       if (bytes > workspace.bufferBytes()) {
         spill();
       }
@@ -88,7 +92,8 @@ public final class PeriodStore {
     private @Nullable ByteBuffer release() {
       ByteBuffer released = buffer;
       buffer = null;
-      bytes -= released == null ? 0 : released.capacity();
+      bytes -= released == null ? 0 : released.capacity() + writer.bytes();
+      writer = new SummaryDeltas();
       return released;
     }
 
@@ -107,13 +112,15 @@ public final class PeriodStore {
       }
       return new Supplier<@Nullable Summary>() {
         private ByteBuffer in = ByteBuffer.allocate(0);
+        private SummaryDeltas reader = new SummaryDeltas();
 
         @Override
         public @Nullable Summary get() {
           if (!in.hasRemaining() && !parts.isEmpty()) {
             in = parts.pop().get().position(LINK_BYTES);
+            reader = new SummaryDeltas();
           }
-          return in.hasRemaining() ? Summary.read(in) : null;
+          return in.hasRemaining() ? reader.read(in) : null;
         }
       };
     }
