@@ -85,7 +85,12 @@ public final class StatisticsQuery {
             query -> {
               Supplier<OverStations> stage = () -> new OverStations(query.request(), options.by);
               return query.with(
-                  new Staged((workers, bytes) -> stage.get(), stage.get().columns(), List.of(), options.by, List.of()));
+                  new Staged(
+                      (workers, bytes) -> stage.get(),
+                      stage.get().columns(),
+                      List.of(),
+                      options.by,
+                      List.of()));
             });
   }
 

@@ -78,7 +78,11 @@ public final class StatisticsStream {
     input = answer;
     var aggregation =
         new Aggregation(
-            plan.request(), answer.header().columns(), plan.stations().items(), workspace, workers(vertx));
+            plan.request(),
+            answer.header().columns(),
+            plan.stations().items(),
+            workspace,
+            workers(vertx));
     Promise<Void> end = Promise.promise();
     drain(answer, new Feed(aggregation, null), end);
     return end.future().andThen(done -> answer.close()).map(aggregation);

@@ -35,11 +35,23 @@ public enum Measure {
   /** The length of the time whose amount {@link #MAX} is. */
   MAX_HOURS,
   /** The hours from 32 to 45 °F. */
-  CHILL_HOURS;
+  CHILL_HOURS,
+  /** The bounds of the longest run of consecutive reports. */
+  RUN_START,
+  RUN_END;
 
   /** Whether its values are microseconds since 1970. */
   public boolean isTime() {
-    return this == MIN_TIME || this == MAX_TIME || this == FIRST_TIME || this == LAST_TIME;
+    return this == MIN_TIME
+        || this == MAX_TIME
+        || this == FIRST_TIME
+        || this == LAST_TIME
+        || isRun();
+  }
+
+  @Internal
+  public boolean isRun() {
+    return this == RUN_START || this == RUN_END;
   }
 
   /** Whether it is computed day by day. */
@@ -71,7 +83,7 @@ public enum Measure {
     boolean amount = kind == Subject.Kind.AMOUNT;
     boolean extremes = kind == Subject.Kind.DAILY_EXTREMES;
     return switch (this) {
-      case COUNT, FIRST_TIME, LAST_TIME -> true;
+      case COUNT, FIRST_TIME, LAST_TIME, RUN_START, RUN_END -> true;
       case MEAN -> !amount;
       case MAX, MAX_TIME, DAYS -> !direction;
       case MIN, MIN_TIME, MEAN_MIN, MEAN_MAX -> !direction && !amount;

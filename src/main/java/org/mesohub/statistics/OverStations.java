@@ -101,6 +101,9 @@ public final class OverStations implements Stage {
         !byNetwork && !by.equals("all"), "by: '" + by + "' is not station, network or all");
     StatisticsRequest.refuse(
         request.listsEmpty(), "empty: does not apply with by; the column stations shows gaps");
+    StatisticsRequest.refuse(
+        request.has(Measure::isRun),
+        "stat: run_start and run_end describe one station; leave them out, or leave out by");
     StatisticsRequest.requireExtremes(pooled, "by");
   }
 

@@ -184,6 +184,7 @@ public final class StatisticsRequest {
               || has(
                   one ->
                       one.isDaily()
+                          || one.isRun()
                           || one == Measure.TIME_WEIGHTED_MEAN
                           || one == Measure.CHILL_HOURS),
           "every: hour-of-day has no empty periods, statistics of days or times between values; leave them out");

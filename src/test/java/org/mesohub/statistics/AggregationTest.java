@@ -62,7 +62,7 @@ class AggregationTest {
       strings = {
         "var=TMPF&every=week&stat=min,max,min_time,max_time,mean,std,p25,time_weighted_mean",
         "var=TMPF&every=month&stat=mean_min,mean_max,hdd,days&zone=America/Denver&units=metric",
-        "var=TMPF,SKNT&every=6h&stat=count,first_time,last_time&from=2020-03-01&to=2020-03-05",
+        "var=TMPF,SKNT&every=6h&stat=count,first_time,last_time,run_start,run_end&from=2020-03-01&to=2020-03-05",
         "var=TMPF&normals=1&min-coverage=0.1",
         "var=wind&every=5d&from=2020-02-27&stat=mean,vector_speed,calms,rose&speeds=2,5",
         "var=precipitation&stat=sum,trace,count,max,days&zone=America/Denver&day-starts=07:00",

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.Seeds;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.StationTimeline;
@@ -216,6 +218,54 @@ class IndicesTest {
   }
 
   @Test
+  void hourlyExtremesWithGapsAreCombinedWithTheSamples() {
+    // The extremes lack 12 hours of the first day, 3 of the second and none of the third.
+    IntPredicate missing = hour -> hour < 12 || (hour >= 35 && hour < 38);
+    for (String extreme : List.of("maximum", "minimum")) {
+      int value = extreme.equals("maximum") ? 12 : -1;
+      addHours(
+          "2020-03-01T01:00:00Z",
+          72,
+          "air_temperature_" + extreme + "[Cel]/3600s",
+          hour -> missing.test(hour) ? null : value);
+    }
+    Map<Integer, Integer> peaks = Map.of(36, 15, 37, -4, 60, 15);
+    addHours("2020-03-01", 72, "air_temperature[Cel]", hour -> peaks.getOrDefault(hour, 5));
+
+    assertThat(lines("index=TX,TN&every=day"))
+        .containsExactly(
+            "2020-03-01 [12.0, -1.0]", "2020-03-02 [15.0, -4.0]", "2020-03-03 [12.0, -1.0]");
+  }
+
+  @Test
+  void degreeDaysMeetAThresholdThatTheyEqual() {
+    add("2001-01-01", "2001-01-03", TN, date -> 10);
+    add("2001-01-01", "2001-01-03", TX, date -> 10.2);
+
+    assertThat(value("index=count(GDD>=0.1)&every=all")).isEqualTo(2);
+  }
+
+  @Test
+  void stationsKeepTheirOrderAndValuesInRoundsOfAnySize() {
+    var expected = new ArrayList<String>();
+    for (int station = 0; station < 9; station++) {
+      int days = 3 + 40 * (station % 4);
+      for (int day = 1; day <= days; day++) {
+        data.add(new StationKey("n", "S" + station), day * Micros.DAY - Micros.MINUTE, TN, "-1");
+      }
+      expected.add("S" + station + " " + days);
+    }
+    data.threads = 3;
+
+    for (long bytes : new long[] {0, 12_000, 40_000, 1 << 20}) {
+      data.bufferBytes = bytes;
+      assertThat(data.run("index=FD&every=all"))
+          .extracting(row -> row.station().station() + " " + (int) row.values()[0])
+          .isEqualTo(expected);
+    }
+  }
+
+  @Test
   void oneSampleADayGivesNoExtremesAndAGrassMinimumNoFrostDay() {
     addHours(
         "2020-03-01T07:00:00Z", 240, "air_temperature[Cel]", hour -> hour % 24 == 0 ? -1 : null);
@@ -375,10 +425,9 @@ class IndicesTest {
                               other -> {
                                 var sample = new ArrayList<Double>();
                                 for (int year = 0; year < years; year++) {
-                                  int at = 365 * (year == own ? other : year) + centre;
-                                  base
-                                      .subList(Math.max(0, at - 2), Math.min(base.size(), at + 3))
-                                      .stream()
+                                  int start = 365 * (year == own ? other : year);
+                                  IntStream.rangeClosed(centre - 2, centre + 2)
+                                      .mapToObj(day -> base.get(start + Math.floorMod(day, 365)))
                                       .filter(values::containsKey)
                                       .map(values::get)
                                       .forEach(sample::add);
@@ -457,6 +506,27 @@ class IndicesTest {
         .containsExactly(false, true);
   }
 
+  @ParameterizedTest
+  @CsvSource({SOLAR + "3600s, 1.5", "surface_downwelling_shortwave_flux_in_air[W/m2], 400"})
+  void strayRadiationAtNightIsNoGapAndFillsNone(String label, double daylight) {
+    addHours("2001-03-21", 48, "air_temperature[Cel]", hour -> 15 + hour % 12);
+    addHours("2001-03-21", 48, "relative_humidity[%]", hour -> 60);
+    addHours("2001-03-21", 48, "wind_speed[m/s]", hour -> 2);
+    addHours(
+        "2001-03-21",
+        48,
+        label,
+        hour -> hour % 24 < 7 || hour % 24 > 18 || hour == 36 ? null : daylight);
+    place("0", "0", "100");
+    double resting = value("index=ET0&every=day&to=2001-03-22");
+
+    addHours("2001-03-21", 48, label, hour -> List.of(2, 3, 22).contains(hour % 24) ? 0 : null);
+
+    assertThat(resting).isPositive();
+    assertThat(value("index=ET0&every=day&to=2001-03-22")).isCloseTo(resting, within(1e-3));
+    assertThat(value("index=ET0&every=day&from=2001-03-22")).isNaN();
+  }
+
   @Test
   void aMeanFluxOfTheDaylightIsNotThatOfTheDayWhateverCoverageIsAccepted() {
     addHours("2001-03-21", 24, "air_temperature[Cel]", hour -> 15 + hour % 12);
@@ -492,6 +562,8 @@ class IndicesTest {
         "index=CDD | needs precipitation, which station n/S lacks",
         "index=ET0 | needs an elevation",
         "var=TMPF&departure | only to indices",
+        "var=TMPF&by=all&stat=run_start | describe one station",
+        "var=TMPF&every=hour-of-day&stat=run_end | hour-of-day has no",
         "var=TMPF&by=country | network or all",
         "var=TMPF&by=all&stat=max_time | add min or max",
         "var=TMPF&every=hour-of-day&stat=hdd | hour-of-day has no"

@@ -81,7 +81,8 @@ final class Observations {
       var indices = new IndexRequest(options, nowMicros);
       indices.check(sites);
       return staged(
-          indices.stage(sites), run(new StatisticsRequest(indices.statistics(), nowMicros)));
+          indices.stage(sites, new Workers(ForkJoinPool.commonPool(), threads), bufferBytes),
+          run(new StatisticsRequest(indices.statistics(), nowMicros)));
     }
     var request = new StatisticsRequest(options, nowMicros);
     return options.by.isEmpty()

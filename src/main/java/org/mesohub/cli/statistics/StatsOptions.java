@@ -12,7 +12,7 @@ final class StatsOptions {
       paramLabel = "NAME",
       split = ",",
       description =
-          "min, max, mean, count, sum, std, median, p90, min_time, max_time, first_time, last_time, mean_min, mean_max, days, hdd, cdd, gdd, chill_hours, trace, vector_speed, vector_direction, calms, rose (default: by variable).")
+          "min, max, mean, count, sum, std, median, p90, min_time, max_time, first_time, last_time, run_start, run_end, mean_min, mean_max, days, hdd, cdd, gdd, chill_hours, trace, vector_speed, vector_direction, calms, rose (default: by variable).")
   List<String> statistics = new ArrayList<>();
 
   @Option(

@@ -9,7 +9,8 @@ import org.mesohub.statistics.series.Digits;
 /**
  * Compares days with percentiles of a base period, as ETCCDI defines them: of Hyndman and Fan's
  * type 8, and for temperatures from five days around each calendar day. 29 February is not sampled,
- * and has the percentile of the 28th.
+ * and has the percentile of the 28th. As in climdex, a window wraps around within its calendar
+ * year.
  */
 final class BasePercentiles {
   private static final int DAYS = 365;
@@ -21,8 +22,8 @@ final class BasePercentiles {
 
   private static final double WET = 1;
 
-  /** The base period's values, 365 a year, with {@link #MARGIN} unknown days at both ends. */
-  private final double[] sampled;
+  /** By year of the base period, its 365 values with the wrapped margin at both ends. */
+  private final double[][] sampled;
 
   private final BasePeriod base;
   private final Daily values;
@@ -33,13 +34,14 @@ final class BasePercentiles {
   BasePercentiles(Daily values, BasePeriod base) {
     this.values = values;
     this.base = base;
-    this.sampled = new double[base.years() * DAYS + 2 * MARGIN];
-    Arrays.fill(sampled, Double.NaN);
+    this.sampled = new double[base.years()][DAYS + 2 * MARGIN];
     for (int year = 0; year < base.years(); year++) {
       Span days = Span.ofYears(base.first() + year, base.first() + year);
       for (int at = days.length() - 1; at >= 0; at--) { // 28 February overwrites the 29th
-        sampled[MARGIN + year * DAYS + calendarDay(at, days)] = values.get(days.from() + at);
+        sampled[year][MARGIN + calendarDay(at, days)] = values.get(days.from() + at);
       }
+      System.arraycopy(sampled[year], DAYS, sampled[year], 0, MARGIN);
+      System.arraycopy(sampled[year], MARGIN, sampled[year], MARGIN + DAYS, MARGIN);
     }
     var columns = new double[DAYS + 2 * MARGIN][];
     double[] window = {};
@@ -55,7 +57,7 @@ final class BasePercentiles {
     var found = new double[base.years()];
     int count = 0;
     for (int year = 0; year < found.length; year++) {
-      found[count] = sampled[year * DAYS + at];
+      found[count] = sampled[year][at];
       count += Double.isNaN(found[count]) ? 0 : 1;
     }
     Arrays.sort(found, 0, count);
@@ -104,8 +106,7 @@ final class BasePercentiles {
     Arrays.setAll(ranks, count -> (int) position(count, criterion.threshold()));
     @Nullable Limit[] limits = new Limit[DAYS];
     for (int day = 0; day < DAYS; day++) {
-      // The windows of the first and the last day lack the two days beyond the base period.
-      if (BasePeriod.suffices(sorted[day].length + MARGIN, (long) base.years() * WINDOW)) {
+      if (BasePeriod.suffices(sorted[day].length, (long) base.years() * WINDOW)) {
         limits[day] = new Limit(criterion, day, ranks);
       }
     }
@@ -200,7 +201,9 @@ final class BasePercentiles {
                 : rank >= most
                     ? after
                     : percentile(
-                  count, at -> at < less ? before : at < most ? value : after, criterion.threshold());
+                        count,
+                        at -> at < less ? before : at < most ? value : after,
+                        criterion.threshold());
         met += criterion.holds(value, limit) ? 1 : 0;
       }
       return (double) met / (base.years() - 1);
@@ -223,7 +226,7 @@ final class BasePercentiles {
       int upTo = 0;
       int count = 0;
       for (int i = 0; i < WINDOW; i++) {
-        double other = sampled[year * DAYS + calendarDay + i];
+        double other = sampled[year][calendarDay + i];
         below += other < value ? 1 : 0;
         upTo += other <= value ? 1 : 0;
         count += Double.isNaN(other) ? 0 : 1;

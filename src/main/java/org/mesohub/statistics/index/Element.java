@@ -143,7 +143,8 @@ record Element(
 
   /**
    * The reported extreme of the day, else that of the reported extremes of up to an hour, else that
-   * of the samples. Extremes of six or twelve hours do not follow local days.
+   * of the samples. Extremes of six or twelve hours do not follow local days. Where the short
+   * extremes have gaps, both they and the samples count, because either may have caught the peak.
    *
    * @param variables the reported extreme, then the sampled variable
    */
@@ -153,20 +154,43 @@ record Element(
     int count = days.request.position(Measure.COUNT);
     boolean isOfAir = VariableDictionary.usualLevel(variables.get(1)).equals("2");
     Predicate<Track> height = isOfAir ? IN_SCREEN : any -> true;
-    Daily reported =
+    Predicate<Track> reported =
+        height.and(one -> one.intervalSeconds <= 3_600 || one.intervalSeconds >= DAY_SECONDS_MIN);
+    Daily chosen =
+        days.fill(
+            days.read(variables.get(0), unit, reported, value),
+            variables.get(1),
+            unit,
+            height,
+            (track, entry) ->
+                track.value(entry, count) >= SAMPLES_MIN ? value.of(track, entry) : Double.NaN);
+    Track extremes = days.primary(variables.get(0), unit, reported);
+    Track samples = days.primary(variables.get(1), unit, height);
+    if (extremes == null || samples == null || !extremes.isOfSensor(samples)) {
+      return chosen;
+    }
+    int position = days.request.position(measure);
+    StationDays.Reading any = (track, entry) -> track.value(entry, position);
+    Daily complete =
         days.read(
             variables.get(0),
             unit,
-            height.and(
-                one -> one.intervalSeconds <= 3_600 || one.intervalSeconds >= DAY_SECONDS_MIN),
-            value);
-    return days.fill(
-        reported,
-        variables.get(1),
-        unit,
-        height,
-        (track, entry) ->
-            track.value(entry, count) >= SAMPLES_MIN ? value.of(track, entry) : Double.NaN);
+            reported,
+            (track, entry) ->
+                track.isShort() && track.coverage(entry) < 1 ? Double.NaN : value.of(track, entry));
+    List<Daily> partial =
+        List.of(
+            days.read(variables.get(0), unit, one -> one.isShort() && one.isOfSensor(samples), any),
+            days.read(variables.get(1), unit, height, any));
+    int sign = measure == Measure.MAX ? 1 : -1;
+    for (int day = chosen.span.from(); day < chosen.span.to(); day++) {
+      Daily best = chosen;
+      for (Daily other : partial) {
+        best = sign * other.get(day) > sign * best.get(day) ? other : best;
+      }
+      complete.offer(day, best.get(day), best.marks(day));
+    }
+    return complete;
   }
 
   /** A reported daily mean stands in where an extreme is missing. */
@@ -231,7 +255,8 @@ record Element(
                     ? DegreeDays.below(base, mean)
                     : DegreeDays.above(
                         base, cap, in.apply(lows.get(day)), mean, in.apply(highs.get(day)));
-            result.offer(day, fahrenheit ? converted(value) : value, means.marks(day));
+            result.offer(
+                day, fahrenheit ? converted(value) : Digits.round(value), means.marks(day));
           }
           return result;
         });

@@ -87,7 +87,9 @@ final class Evaporation {
             Measure.MEAN,
             Measure.SUM,
             Measure.FIRST_TIME,
-            Measure.LAST_TIME),
+            Measure.LAST_TIME,
+            Measure.RUN_START,
+            Measure.RUN_END),
         days -> new Evaporation(days).of(variant));
   }
 
@@ -296,14 +298,23 @@ final class Evaporation {
         || restsAtNight(track, entry);
   }
 
-  /** Some networks report no radiation at night; such a day must have no gap in its daylight. */
+  /**
+   * Some networks report no radiation at night, or only its few positive values; such a day must
+   * have no gap in its daylight.
+   */
   private boolean restsAtNight(Track track, int entry) {
     if (isHourly || track.coverage(entry) == 1) {
       return false;
     }
+    // Irregular reports without a gap form no long run.
+    return coversDaylight(track, entry, Measure.FIRST_TIME, Measure.LAST_TIME)
+        || coversDaylight(track, entry, Measure.RUN_START, Measure.RUN_END);
+  }
+
+  private boolean coversDaylight(Track track, int entry, Measure from, Measure to) {
     Sky sky = sky(track.step(entry));
-    double first = track.value(entry, days.request.position(Measure.FIRST_TIME));
-    double last = track.value(entry, days.request.position(Measure.LAST_TIME));
+    double first = track.value(entry, days.request.position(from));
+    double last = track.value(entry, days.request.position(to));
     double covered = track.coverage(entry) * (double) Micros.length(sky.range);
     return covered + Micros.MINUTE >= last - first && sky.spansDaylight(first, last);
   }

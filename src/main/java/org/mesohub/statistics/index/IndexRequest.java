@@ -359,7 +359,10 @@ public final class IndexRequest {
    */
   public Stage stage(List<Site> sites, Workers workers, long roundBytes) {
     return new IndexStage(
-        this, sites.stream().collect(Collectors.toMap(Site::key, Site::timeline)), workers, roundBytes);
+        this,
+        sites.stream().collect(Collectors.toMap(Site::key, Site::timeline)),
+        workers,
+        roundBytes);
   }
 
   /** The columns of the rows of the {@link #stage}. */

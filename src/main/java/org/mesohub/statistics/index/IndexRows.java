@@ -64,17 +64,18 @@ final class IndexRows implements Iterator<StatisticsRow> {
       return new Span(from, from + year.length());
     }
     Span stored = days.span();
-    int first = stored.from();
-    int end = stored.to();
+    TimeRange range = periods.range();
+    int first =
+        periods.hasStart() ? Math.max(stored.from(), days.step(range.fromMicros())) : stored.from();
+    int end = periods.hasEnd() ? Math.min(stored.to(), days.step(range.toMicros())) : stored.to();
     while (first < end && !isKnown(first)) {
       first++;
     }
     while (first < end && !isKnown(end - 1)) {
       end--;
     }
-    // Without any value, the rows say so for the days that have statistics.
+    // Without any value in the range, the rows say so for the days that have statistics.
     Span known = first < end ? new Span(first, end) : stored;
-    TimeRange range = periods.range();
     int from = periods.hasStart() ? days.step(range.fromMicros()) : known.from();
     int to = periods.hasEnd() ? Math.max(from + 1, days.step(range.toMicros())) : known.to();
     if (!periods.hasStart() && periods.hasEnd() && days.step(range.toMicros()) <= from) {

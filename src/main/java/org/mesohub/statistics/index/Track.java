@@ -88,6 +88,16 @@ final class Track {
     bases.add(repeats ? bases.get(size - 2) : row.basis());
   }
 
+  /** Whether each of its reports stands for an interval of up to an hour. */
+  boolean isShort() {
+    return intervalSeconds > 0 && intervalSeconds <= 3_600;
+  }
+
+  /** Whether it has the level and the sensor of another series. */
+  boolean isOfSensor(Track other) {
+    return new Identity(0, level, sensor).selects(other);
+  }
+
   int size() {
     return size;
   }

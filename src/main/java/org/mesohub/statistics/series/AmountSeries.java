@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
@@ -101,7 +102,11 @@ final class AmountSeries implements Series {
     this.store = store;
     this.channels = new Channel[kinds.size()];
     this.log = store.new Log();
-    this.direct = kinds.size() == 1 ? new PeriodTotals(1, periods, log::append) : null;
+    this.direct = kinds.size() == 1 ? totals(log::append) : null;
+  }
+
+  private PeriodTotals totals(Consumer<Summary> out) {
+    return new PeriodTotals(kinds.size(), periods, input.request.has(Measure::isRun), out);
   }
 
   @Override
@@ -191,7 +196,7 @@ final class AmountSeries implements Series {
     }
     Supplier<@Nullable Amount> amounts = Reconciliation.of(kinds, layers, periods);
     var finished = new ArrayDeque<Summary>();
-    var totals = new PeriodTotals(kinds.size(), periods, finished::add);
+    PeriodTotals totals = totals(finished::add);
     return () -> {
       while (finished.isEmpty()) {
         Amount amount = amounts.get();
@@ -247,6 +252,8 @@ final class AmountSeries implements Series {
       case COUNT -> (double) total.count();
       case FIRST_TIME -> (double) total.summary().first();
       case LAST_TIME -> (double) total.summary().last();
+      case RUN_START -> (double) total.longestRun().fromMicros();
+      case RUN_END -> (double) total.longestRun().toMicros();
       default -> Double.NaN;
     };
   }

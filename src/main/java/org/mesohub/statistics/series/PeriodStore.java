@@ -70,9 +70,7 @@ public final class PeriodStore {
       ByteBuffer out = buffer;
       if (out == null) {
         out =
-            ByteBuffer.allocate(LINK_BYTES + needed)
-                .putLong(spilled.offset)
-                .putInt(spilled.length);
+            ByteBuffer.allocate(LINK_BYTES + needed).putLong(spilled.offset).putInt(spilled.length);
         bytes += out.capacity();
         buffered.add(this);
       } else if (out.remaining() < needed) {

@@ -2,6 +2,7 @@ package org.mesohub.statistics.series;
 
 import java.util.Arrays;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
@@ -15,6 +16,7 @@ final class PeriodTotals {
 
   private final Periods periods;
   private final Consumer<Summary> out;
+  private final @Nullable LongestRun run;
 
   /** By kind: the millimetres and the time that it contributes. */
   private final double[] wetByKind;
@@ -54,6 +56,11 @@ final class PeriodTotals {
       return (int) summary.timing()[1];
     }
 
+    /** Only if runs were requested. */
+    TimeRange longestRun() {
+      return new TimeRange(summary.timing()[4], summary.timing()[5]);
+    }
+
     double millimetres() {
       return summary.values()[0];
     }
@@ -86,7 +93,8 @@ final class PeriodTotals {
     }
   }
 
-  PeriodTotals(int kinds, Periods periods, Consumer<Summary> out) {
+  PeriodTotals(int kinds, Periods periods, boolean findsRuns, Consumer<Summary> out) {
+    this.run = findsRuns ? new LongestRun() : null;
     this.periods = periods;
     this.out = out;
     this.wetByKind = new double[kinds];
@@ -143,8 +151,11 @@ final class PeriodTotals {
     first = count++ == 0 ? amount.start() : first;
     last = amount.end();
     lastLength = amount.length();
+    if (run != null) {
+      run.addAmount(amount.start(), amount.end());
+    }
     repeatsUntil =
-        lastLength > 0 && lastLength <= span
+        run == null && lastLength > 0 && lastLength <= span
             ? Math.min(period.toMicros(), periods.range().toMicros())
             : Long.MIN_VALUE;
     timeByKind[amount.kind()] += lastLength;
@@ -191,7 +202,9 @@ final class PeriodTotals {
             first,
             last,
             false,
-            new long[] {count, kind, covered, lastLength},
+            run == null
+                ? new long[] {count, kind, covered, lastLength}
+                : new long[] {count, kind, covered, lastLength, run.start(), run.end()},
             new double[] {
               millimetres,
               trace && millimetres == 0 ? 1 : 0,
@@ -199,6 +212,9 @@ final class PeriodTotals {
               daily ? wettest : Double.NaN,
               daily && wettest > 0 ? (double) wettestStart : Double.NaN
             }));
+    if (run != null) {
+      run.clear();
+    }
     Arrays.fill(wetByKind, 0);
     Arrays.fill(timeByKind, 0);
     count = 0;

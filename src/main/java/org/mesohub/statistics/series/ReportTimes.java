@@ -1,5 +1,6 @@
 package org.mesohub.statistics.series;
 
+import org.jspecify.annotations.Nullable;
 import org.mesohub.statistics.time.Gaps;
 
 /** The times of a series' values: those of the open period, and the gaps of the whole series. */
@@ -8,6 +9,7 @@ final class ReportTimes {
   private final long interval;
   private final Gaps ofPeriod = new Gaps();
   private final Gaps ofSeries = new Gaps();
+  private final @Nullable LongestRun run;
   private long count;
   private long first;
   private long lastOutside = Long.MIN_VALUE;
@@ -21,13 +23,18 @@ final class ReportTimes {
   /**
    * @param requested the cadence of the request, 0 to detect it
    * @param interval the time that each value stands for, 0 for an instant
+   * @param run also gets the times of each period
    */
-  ReportTimes(long requested, long interval) {
+  ReportTimes(long requested, long interval, @Nullable LongestRun run) {
+    this.run = run;
     this.requested = requested;
     this.interval = interval;
   }
 
   void add(long time) {
+    if (run != null) {
+      run.addSample(time);
+    }
     if (count++ == 0) {
       first = time;
       addOutside(time);
@@ -47,7 +54,8 @@ final class ReportTimes {
     for (int i = samples.from, end = samples.to; i < end; ) {
       add(times[i++]);
       int start = i;
-      for (long step = count > 1 ? gap : -1; i < end && times[i] - times[i - 1] == step; ) {
+      for (long step = count > 1 && run == null ? gap : -1;
+          i < end && times[i] - times[i - 1] == step; ) {
         i++;
       }
       count += i - start;
@@ -89,6 +97,9 @@ final class ReportTimes {
   long[] drain() {
     endRun();
     count = 0;
+    if (run != null) {
+      run.clear();
+    }
     return ofPeriod.drain();
   }
 

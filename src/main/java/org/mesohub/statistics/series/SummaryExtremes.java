@@ -75,7 +75,7 @@ final class SummaryExtremes {
       case MIN, MIN_TIME, MEAN_MIN -> low.reported > 0 ? low.reported : means;
       case MAX, MAX_TIME, MEAN_MAX -> high.reported > 0 ? high.reported : means;
       case HDD, CDD, GDD -> Math.max(means, Math.min(low.reported, high.reported));
-      case COUNT, DAYS, FIRST_TIME, LAST_TIME -> 0;
+      case COUNT, DAYS, FIRST_TIME, LAST_TIME, RUN_START, RUN_END -> 0;
       default -> means;
     };
   }

@@ -38,6 +38,7 @@ final class ValueSeries implements Series {
   private final long shift;
 
   private final ReportTimes times;
+  private final @Nullable LongestRun run;
   private final Scalars scalars;
   private final @Nullable DailyExtremes days;
   private final @Nullable WindVectors wind;
@@ -77,7 +78,8 @@ final class ValueSeries implements Series {
     this.periods = periods;
     this.log = log;
     this.shift = -Micros.anchor(-interval, 0);
-    this.times = new ReportTimes(request.cadence(), interval);
+    this.run = request.has(Measure::isRun) ? new LongestRun() : null;
+    this.times = new ReportTimes(request.cadence(), interval, run);
     this.scalars = new Scalars(request, column.variable(), storedUnit, unit);
     this.weights = request.has(one -> one == Measure.TIME_WEIGHTED_MEAN) ? new TimeWeights() : null;
     boolean chills = kind == Subject.Kind.TEMPERATURE && Units.convertible(storedUnit, "K");
@@ -370,6 +372,9 @@ final class ValueSeries implements Series {
     }
     if (measure == Measure.FIRST_TIME || measure == Measure.LAST_TIME) {
       return (double) (measure == Measure.FIRST_TIME ? times.first() : times.last());
+    }
+    if (run != null && measure.isRun()) {
+      return (double) (measure == Measure.RUN_START ? run.start() : run.end());
     }
     if (wind != null && (measure.isWind() || kind == Subject.Kind.DIRECTION)) {
       return wind.value(statistic);

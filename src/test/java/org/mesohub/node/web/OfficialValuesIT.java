@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -181,7 +182,7 @@ class OfficialValuesIT {
 
   /** The figures are those of xclim 0.60 for 2022, and NOAA's normal of the precipitation. */
   @Test
-  void jfkHasTheIndicesOfXclim() throws IOException {
+  void jfkHasTheIndicesOfXclimAndClimdex() throws IOException {
     put("network=ghcn&format=ghcnd-cdo-standard", official("jfk_ghcn_daily_1990.csv.xz"));
     String[] expected =
         """
@@ -202,6 +203,28 @@ class OfficialValuesIT {
     assertThat(years.get(11).getFields()).containsSequence("2023", "NaN");
     assertThat(number(indices("network=ghcn&index=RR&normals&units=english").get(0), "RR"))
         .isCloseTo(43.29, within(0.05));
+
+    // From climdex.pcic: the bootstrap at both ends of a year.
+    List<NamedCsvRecord> months = indices("network=ghcn&index=TN10p&every=month&from=2009&to=2010");
+    assertThat(number(months.get(0), "TN10p")).isCloseTo(12.68076, within(1e-5));
+    assertThat(number(months.get(11), "TN10p")).isCloseTo(14.68298, within(1e-5));
+  }
+
+  /** The total is that of the Python package refet. The nights have stray values of radiation. */
+  @Test
+  void seropedicaHasAnEvapotranspirationForEveryDay() throws IOException {
+    Path archive = SharedData.file("inmet/rio_de_janeiro_2021_2022.tar.xz");
+    try (var in = new TarArchiveInputStream(new XZInputStream(Files.newInputStream(archive)))) {
+      for (var entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+        if (entry.getName().contains("_A601_")) {
+          put("network=inmet", new String(in.readAllBytes(), StandardCharsets.ISO_8859_1));
+        }
+      }
+    }
+
+    NamedCsvRecord year = indices("network=inmet&index=ETos&from=2021&to=2022").get(0);
+    assertThat(number(year, "ETos")).isCloseTo(1356.41, within(0.02));
+    assertThat(number(year, "coverage")).isEqualTo(1);
   }
 
   /** REF-ET has another clear-sky radiation, and fills in the wind of 22 April. */
