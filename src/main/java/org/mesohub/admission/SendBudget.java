@@ -20,7 +20,8 @@ import org.mesohub.api.ApiException;
  * <pre>
  *   10/16  any new response
  *   11/16  the only one on its connection
- *   13/16  a small one, or its caller's only one on that path
+ *   12/16  a small one
+ *   13/16  its caller's only one on that path
  *   14/16  its caller's only one
  *   16/16  one that has begun
  * </pre>
@@ -41,6 +42,7 @@ public final class SendBudget {
   private static final int TIGHT = 4;
   private static final int ANY = 10;
   private static final int FIRST_OF_CONNECTION = 11;
+  private static final int SMALL = 12;
   private static final int FIRST_OF_PATH = 13;
   private static final int FIRST_OF_CALLER = 14;
 
@@ -230,8 +232,11 @@ public final class SendBudget {
       if (isOnly(caller)) {
         return FIRST_OF_CALLER;
       }
-      if (cost <= SMALL_BYTES || isOnly(List.of(caller, path))) {
+      if (isOnly(List.of(caller, path))) {
         return FIRST_OF_PATH;
+      }
+      if (cost <= SMALL_BYTES) {
+        return SMALL;
       }
       return isOnly(connection) ? FIRST_OF_CONNECTION : ANY;
     }

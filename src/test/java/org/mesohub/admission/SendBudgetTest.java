@@ -30,8 +30,8 @@ class SendBudgetTest {
     assertThat(admitted("a", "/rows", 1)).isEqualTo(10);
     assertThat(admitted("a", "/rows", 2)).isEqualTo(1);
     assertThat(admitted("a", "/rows", 3)).isZero();
-    assertThat(admitted("a", "/list", 1)).isEqualTo(1);
     assertThat(budget.open("a", "/rows", 1).tryAdd(List.of(Charge.of(20_000)), false)).isTrue();
+    assertThat(admitted("a", "/list", 1)).isEqualTo(1);
     assertThat(admitted("b", "/rows", 4)).isEqualTo(1);
     Account begun = budget.open("a", "/rows", 1);
     assertThat(begun.tryAdd(List.of(Charge.of(2 * MIB)), true)).isTrue();
@@ -39,6 +39,16 @@ class SendBudgetTest {
 
     assertThat(budget.isCrowded()).isTrue();
     assertThat(budget.rejections()).isEqualTo(6);
+  }
+
+  @Test
+  void a_flood_of_small_responses_leaves_room_for_another_path_of_its_caller() {
+    for (int i = 0; i < 1_000; i++) {
+      budget.open("a", "/page", 1).tryAdd(List.of(Charge.of(90_000)), false);
+    }
+
+    assertThat(budget.isCrowded()).isTrue();
+    assertThat(admitted("a", "/rows", 2)).isEqualTo(1);
   }
 
   @Test
