@@ -7,7 +7,11 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 . deploy/tools.sh
 
-install_missing
+install_test_tools
+[ -n "${MESOHUB_CHROMIUM:-}" ] || install_program chromium chromium chromium-browser google-chrome
+install_mongod
+install_erddapy
+install_js_clients
 install_windninja
 install_parquet_readers
 install_forged spark bin/python MESOHUB_SPARK_PYTHON python=3.12 pyspark

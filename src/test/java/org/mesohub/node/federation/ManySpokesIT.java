@@ -24,6 +24,7 @@ import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.federation.ScriptedPeer.Row;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.DigestsRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
@@ -76,12 +77,12 @@ class ManySpokesIT {
               assertThat(told).hasSize(SPOKES);
               return 0;
             });
-        List<Integer> before = spokes.stream().map(spoke -> spoke.asked.size()).toList();
+        List<Long> before = spokes.stream().map(ManySpokesIT::queries).toList();
         for (int i = 0; i < 5; i++) {
           assertThat(rows(hub, query(Scope.SCOPE_AUTO))).hasSize(SPOKES);
         }
         for (int i = 0; i < SPOKES; i++) {
-          assertThat(spokes.get(i).asked).hasSize(before.get(i) + 5);
+          assertThat(queries(spokes.get(i))).isEqualTo(before.get(i) + 5);
         }
         hub.stop();
         told.clear();
@@ -92,6 +93,13 @@ class ManySpokesIT {
       spoke.close();
     }
     vertx.close().await(60, TimeUnit.SECONDS);
+  }
+
+  /** Without the circuit breaker's probes, which follow any long pause of this JVM. */
+  private static long queries(ScriptedPeer spoke) {
+    return spoke.asked.stream()
+        .filter(call -> call.getQuery().getSelection().getToUs() != TimeRange.TIME_MIN_MICROS + 1)
+        .count();
   }
 
   private static List<PeerStatus> states(NodeFixture hub) {

@@ -15,6 +15,7 @@ import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.StreamResetException;
 import io.vertx.core.internal.buffer.BufferInternal;
+import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -84,6 +85,7 @@ final class Flood implements AutoCloseable {
   private final Reading reading;
   private final CountDownLatch ended;
   private final CountDownLatch sent;
+  private volatile @Nullable String lastRejection;
 
   /** Returns when as many requests are sent as the connections carry at once. */
   Flood(
@@ -150,7 +152,8 @@ final class Flood implements AutoCloseable {
   static String one(String from, int port, HttpVersion version, Ask ask)
       throws InterruptedException {
     try (var single = new Flood(from, port, version, 1, 1, Reading.FAST, i -> ask)) {
-      return single.outcomes().keySet().iterator().next();
+      String outcome = single.outcomes().keySet().iterator().next();
+      return outcome.equals(EXHAUSTED) ? outcome + ": " + single.lastRejection : outcome;
     }
   }
 
@@ -199,28 +202,45 @@ final class Flood implements AutoCloseable {
       tail = last(last(tail).appendBuffer(last(bytes)));
     }
 
+    /** Base64, in which any group of four may be padded. */
+    String decodedTail() {
+      Buffer bytes = Buffer.buffer();
+      for (int at = 0; at + 4 <= tail.length(); at += 4) {
+        bytes.appendBytes(Base64.getDecoder().decode(tail.getBytes(at, at + 4)));
+      }
+      return bytes.toString();
+    }
+
     private static Buffer last(Buffer bytes) {
       return bytes.getBuffer(Math.max(0, bytes.length() - TAIL_BYTES), bytes.length());
     }
   }
 
-  private static String outcome(HttpClientResponse response, Ask ask, Body body) {
-    String status =
-        response.getHeader("grpc-status") == null
-            ? response.getTrailer("grpc-status")
-            : response.getHeader("grpc-status");
+  private String outcome(HttpClientResponse response, Ask ask, Body body) {
+    String type = String.valueOf(ask.type);
+    String tail = type.endsWith("-text") ? body.decodedTail() : body.tail.toString();
+    String status = trailer(response, tail, "grpc-status");
     if (response.statusCode() == 429
         || "8".equals(status)
-        || OVERLOAD_SUMMARY.matcher(body.tail.toString()).find()
-        || body.tail.toString().contains("grpc-status: 8\r\n")) {
+        || OVERLOAD_SUMMARY.matcher(tail).find()) {
+      lastRejection = trailer(response, tail, "grpc-message");
       return EXHAUSTED;
     }
     if (response.statusCode() != 200
-        || ("application/grpc".equals(ask.type) && !"0".equals(status))) {
+        || (type.startsWith("application/grpc") && !"0".equals(status))) {
       return "HTTP %d, gRPC %s %s"
-          .formatted(response.statusCode(), status, response.getHeader("grpc-message"));
+          .formatted(response.statusCode(), status, trailer(response, tail, "grpc-message"));
     }
     return "ok: %d bytes, crc %x".formatted(body.length, body.checksum.getValue());
+  }
+
+  /** gRPC-Web has its trailers at the end of the body. */
+  private static @Nullable String trailer(HttpClientResponse response, String tail, String name) {
+    var inBody = Pattern.compile(name + ": (.*)\r\n").matcher(tail);
+    if (inBody.find()) {
+      return inBody.group(1);
+    }
+    return response.getHeader(name) == null ? response.getTrailer(name) : response.getHeader(name);
   }
 
   private static String outcome(Throwable failure) {
