@@ -118,12 +118,6 @@ class UrlFuzz {
         // as it should be
       }
     }
-  }
-
-  @MethodSource("seeds")
-  @FuzzTest
-  void any_text_is_a_picture_or_a_map_or_an_invalid_query(byte[] input) {
-    String text = text(input);
     for (Consumer<Params> page :
         List.<Consumer<Params>>of(
             params -> SeriesRequest.parse(params, NOW, Set.of("width")).query(true),
