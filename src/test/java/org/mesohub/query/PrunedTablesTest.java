@@ -95,7 +95,15 @@ class PrunedTablesTest {
   }
 
   private static QueryEngine engine(World world) {
-    ListedStations listed = (at, box) -> Set.copyOf(World.STATIONS.subList(0, 14));
+    // As in the node's index, a renamed station is inside under all its ids.
+    ListedStations listed =
+        (at, box) -> {
+          var renames = at.edits().ledger().renames();
+          return Set.copyOf(
+              World.STATIONS.subList(0, 14).stream()
+                  .flatMap(key -> renames.idsOf(renames.current(key)).stream())
+                  .toList());
+        };
     return new QueryEngine(world, new VersionRank(Set.of()), listed, ForkJoinPool.commonPool(), 2);
   }
 
