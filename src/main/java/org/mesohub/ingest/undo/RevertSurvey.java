@@ -121,7 +121,10 @@ final class RevertSurvey {
     }
     refuse.requireAllowed(concerned.networks());
     refuse.requireHistory(oldest, state);
-    if (reverts.contains(oldest) ? days.isEmpty() : found.isEmpty() && !onlyRepeated()) {
+    // A revert that concerned no rows has no days to lose.
+    if (reverts.contains(oldest)
+        ? days.isEmpty() && !target.range().isEmpty()
+        : found.isEmpty() && !onlyRepeated()) {
       throw target.onlyPuts() && target.days() == 0
           ? refuse.because(
               Reason.NOT_FOUND,

@@ -99,6 +99,17 @@ class RepeatedCellsTest {
   }
 
   @Test
+  void a_revert_that_changed_no_rows_can_be_reverted_repeatedly() {
+    at.put("first", List.of(file(0, 6)));
+    at.put("second", List.of(file(2, 6)));
+    long commit = at.revert(revert(0, "second")).commit();
+
+    assertThat(at.revert(revert(commit, "")).alreadyReverted()).isFalse();
+    assertThat(at.revert(revert(commit, "")).alreadyReverted()).isTrue();
+    assertThat(at.rows(0)).isEqualTo(file(0, 6));
+  }
+
+  @Test
   void a_file_that_is_put_twice_is_not_recorded_again_and_does_not_keep_itself() {
     at.put("wrong", List.of(file(0, 6)));
     var once = at.state().retention();
