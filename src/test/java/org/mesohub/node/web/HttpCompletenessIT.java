@@ -221,9 +221,9 @@ class HttpCompletenessIT {
       // The banner resizes the canvas, which clears it.
       browser.until(
           "(map => new Set(map.getContext('2d').getImageData(0, 0, map.width, map.height).data).size > 20)(document.getElementById('map'))");
-      browser.click("nav a:nth-child(3)");
+      browser.click("nav a[href$=upload]");
       browser.until(banner + ".hidden");
-      browser.click("nav a:nth-child(2)");
+      browser.click("nav a[href$=cluster]");
       browser.until("!" + banner + ".hidden");
       assertThat(browser.complaints()).isEmpty();
 
