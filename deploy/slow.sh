@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # The slow suite: real kills, huge inputs, the unit tests with all their seeds, five minutes of faults in a test cluster, members that
-# come and go, five clusters that ask each other in every topology, and every fuzz target for 15 s. An hour and a half;
+# come and go, five clusters that ask each other in every topology, and every fuzz target for 15 s. Two hours on two cores;
 # CI does not run it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."

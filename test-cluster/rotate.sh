@@ -56,12 +56,13 @@ client() {
 
 java -jar "$jar" cert authority -o . >/dev/null
 issue_certificates
-for name in ops backup feed next; do secret >"$name.token"; done
-cp feed.token current.token
 # shellcheck disable=SC2016  # the node expands ${NODE}
 sed -n '/^   node: /,/^   log: /s/^   //p' "$root/docs/operations/public-server.md" |
   sed -E 's/n([123])\.example\.org/127.0.77.\1/g; s/0\.0\.0\.0/127.0.77.${NODE}/; s|/var/lib/mesohub/data|data${NODE}|; s|/var/log/mesohub/||
     s/^security:/&\n  rateLimit: {burst: 1000000}/' >node.yaml
+grep -oE '[a-z]+\.token' node.yaml | while read -r file; do secret >"$file"; done
+secret >next.token
+cp feed.token current.token
 for n in 1 2 3; do
   NODE=$n env --default-signal=HUP java "${jvm[@]}" -jar "$jar" serve --config node.yaml >"n$n.log" 2>&1 &
   nodes+=($!)
