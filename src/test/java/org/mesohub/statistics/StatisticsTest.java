@@ -113,6 +113,25 @@ class StatisticsTest {
             75, 70, Observations.micros("2001-07-04"), 99, Observations.micros("2003-07-04"), 2);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "TMPF, 05:00, 05:00, 05:00",
+    "TMPF, 01:00 07:00 08:00 09:00 23:00, 07:00, 09:00",
+    "TMPF, 01:00 02:00 03:00 07:00 08:00 09:00, 01:00, 03:00",
+    "TMPF, 01:00 02:00 03:00 07:00 08:05 09:00 10:00, 07:00, 10:00",
+    "precipitation, 01:00 02:00 07:00 08:00 09:00 11:00, 06:00, 09:00"
+  })
+  void theLongestRunExcludesStrayReports(String variable, String times, String start, String end) {
+    String label =
+        variable.equals("TMPF") ? variable : "lwe_thickness_of_precipitation_amount[mm]/3600s";
+    data.add(label, times.replaceAll("\\S+", "1T$0=1"));
+
+    assertThat(data.run("stat=run_start,run_end&var=" + variable).get(0).values())
+        .containsExactly(
+            (double) Observations.micros("2020-03-01T" + start + "Z"),
+            (double) Observations.micros("2020-03-01T" + end + "Z"));
+  }
+
   @Test
   void calmsHaveNoDirection() {
     data.add("SKNT", "1T01:00=0 1T02:00=0 1T03:00=6 2T01:00=0")
