@@ -1,6 +1,7 @@
 package org.mesohub.api;
 
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException.Reason;
@@ -34,6 +35,11 @@ public record Refusal(Reason reason, String text) {
     }
     if (cause instanceof InvalidQueryException query) {
       return of(query.isTooLarge() ? Reason.TOO_LARGE : Reason.INVALID, query.getMessage());
+    }
+    if (cause instanceof RejectedExecutionException) { // the workers have ended during the call
+      return of(
+          Reason.INDETERMINATE,
+          "the node is shutting down; retry on another node, with the same token for a put");
     }
     // Raised below the API, and often wrapped as an internal failure on the way up.
     for (Throwable inner = cause; inner != null; inner = inner.getCause()) {

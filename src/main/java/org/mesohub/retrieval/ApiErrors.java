@@ -6,6 +6,7 @@ import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.Refusal;
 import org.mesohub.cluster.LogException;
 import org.mesohub.quality.InapplicableRuleException;
 import org.mesohub.query.HistoryExpiredException;
@@ -59,11 +60,9 @@ public final class ApiErrors {
     if (failure instanceof CorruptChunkException) {
       return new ApiException(Reason.CORRUPT, message, failure);
     }
-    if (failure instanceof RejectedExecutionException) { // its workers have ended amid the call
-      return new ApiException(
-          Reason.INDETERMINATE,
-          "the node is shutting down; retry on another node, with the same token for a put",
-          failure);
+    if (failure instanceof RejectedExecutionException) {
+      Refusal refusal = Refusal.of(failure);
+      return new ApiException(refusal.reason(), refusal.text(), failure);
     }
     return new ApiException(Reason.INTERNAL, message, failure);
   }

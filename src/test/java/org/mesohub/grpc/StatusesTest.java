@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.grpc.common.GrpcStatus;
 import java.util.Arrays;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -33,6 +34,13 @@ class StatusesTest {
         .isEqualTo(GrpcStatus.NOT_FOUND);
     assertThat(Statuses.of(new InvalidQueryException("limit")).status())
         .isEqualTo(GrpcStatus.INVALID_ARGUMENT);
+  }
+
+  @Test
+  void aCallDuringShutdownIsNoInternalError() {
+    var failure = Statuses.of(new RejectedExecutionException("pool terminated"));
+    assertThat(failure.status()).isEqualTo(GrpcStatus.UNKNOWN);
+    assertThat(failure.description()).contains("shutting down");
   }
 
   @Test
