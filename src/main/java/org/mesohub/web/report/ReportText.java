@@ -125,7 +125,7 @@ final class ReportText {
     }
     if (climate.request.zone().isEmpty() && site().timeZone().isEmpty() && !site().hasPosition()) {
       warnings.add(
-          "Days are in UTC, as the station has no time zone or position. Record one, or set the option zone.");
+          "Days are in UTC, except those of daily tables: the station has no time zone or position. Record one, or set the option zone.");
     }
     if (climate.daysWithData() == 0) {
       warnings.add(
@@ -169,7 +169,7 @@ final class ReportText {
   }
 
   private String days() {
-    return "Days begin at %s, %s. A day without enough reports is missing.%s"
+    return "Days begin at %s, %s; daily tables keep their own days. A day without enough reports is missing.%s"
         .formatted(
             climate.request.dayStarts().isEmpty() ? "00:00" : climate.request.dayStarts(),
             climate.zone,

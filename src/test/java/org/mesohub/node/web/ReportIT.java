@@ -208,7 +208,9 @@ class ReportIT {
   @Test
   void zeroATraceAndAGapDifferAndAnIncompleteTotalIsMarkedOrWithheld() {
     String may = html("station=uni/G");
-    assertThat(may).contains("Days are in UTC").doesNotContain("Temperature");
+    assertThat(may)
+        .contains("Days are in UTC, except those of daily tables")
+        .doesNotContain("Temperature");
     assertThat(List.of("1", "2", "3", "4", "Month", "Days with data"))
         .map(name -> rows(may).get(name).get(0))
         .containsExactly("T", "M", "4.5", "0.0", "4.5*", "30");
