@@ -227,17 +227,17 @@ class ReportIT {
     HttpProbe.Reply before = http.get(url).expect(200);
     http.get(url, "if-none-match", before.header("etag")).expect(304);
     cli.ok(
-        "flag uni/F --var precipitation --as bad --from 2024-04-30 --to 2024-05-02 --reason <b>hose");
+        "flag uni/F --var precipitation --as bad --from 2024-04-30 --to 2024-05-02 --reason <b>sprinkler");
 
     String anonymous = http.get(url, "if-none-match", before.header("etag")).expect(200).text();
     assertThat(rows(before.text()).get("1")).containsExactly("30.0");
     assertThat(rows(anonymous).get("1")).containsExactly("M");
-    assertThat(anonymous).contains("only readers with a token").doesNotContain("hose");
+    assertThat(anonymous).contains("only readers with a token").doesNotContain("sprinkler");
     assertThat(new Client(node.port(), "", List.of()).ok("report -s F --month 2024-05"))
         .contains("only readers with a token");
     assertThat(html("station=F"))
-        .contains("bad, from 2024-04-30 00:00 until 2024-05-02 00:00: &lt;b&gt;hose");
-    assertThat(cli.ok("report -s F --month 2024-05 -f table")).contains(": <b>hose");
+        .contains("bad, from 2024-04-30 00:00 until 2024-05-02 00:00: &lt;b&gt;sprinkler");
+    assertThat(cli.ok("report -s F --month 2024-05 -f table")).contains(": <b>sprinkler");
   }
 
   @Test
