@@ -7,8 +7,8 @@ import org.mesohub.routing.Scope;
  * The context of a read: its federation scope, deadline and cancellation.
  *
  * @param deadlineNanos of the client, by {@link System#nanoTime}, or {@link #NO_DEADLINE}
- * @param whenGone registers an action to run on the read's context when the client disconnects;
- *     each replaces the previous one
+ * @param whenGone registers an action to run on the read's context when the client disconnects or
+ *     the call ends; all registered actions run
  * @param anonymous whether peers must withhold the networks that their policies restrict
  */
 public record Reach(

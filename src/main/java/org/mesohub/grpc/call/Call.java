@@ -21,6 +21,7 @@ import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.Refusal;
+import org.mesohub.concurrent.Cleanups;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Statuses;
@@ -93,7 +94,7 @@ public final class Call {
 
   private boolean longErrors;
 
-  private Runnable cleanup = () -> {};
+  private final Cleanups cleanups = new Cleanups();
   private @Nullable ReadProfile profile;
 
   Call(
@@ -231,13 +232,12 @@ public final class Call {
     return done;
   }
 
-  /** What to let go of when the call ends, however it ends. */
+  /**
+   * Adds an action that runs once when the call ends, in reverse order of registration, or at once
+   * if it has ended.
+   */
   public void cleanup(Runnable action) {
-    if (done) {
-      action.run();
-    } else {
-      cleanup = action;
-    }
+    cleanups.add(action);
   }
 
   public MultiMap trailers() {
@@ -455,7 +455,7 @@ public final class Call {
     bytes.leave();
     request.resume();
     resumeBytes();
-    cleanup.run();
+    cleanups.run();
     return true;
   }
 }

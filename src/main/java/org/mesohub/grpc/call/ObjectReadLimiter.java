@@ -38,16 +38,10 @@ public record ObjectReadLimiter(RelayTurns places) {
                 Inbound.attempt(open)
                     .onComplete(
                         found -> {
-                          if (call.isDone()) {
-                            close.accept(found);
-                            return;
+                          call.cleanup(() -> close.accept(found));
+                          if (!call.isDone()) {
+                            opened.accept(found);
                           }
-                          call.cleanup(
-                              () -> {
-                                close.accept(found);
-                                turns.leave(caller);
-                              });
-                          opened.accept(found);
                         },
                         failed::accept);
               }

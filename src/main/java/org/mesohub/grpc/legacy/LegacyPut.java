@@ -133,13 +133,6 @@ final class LegacyPut {
     }
   }
 
-  private void release() {
-    closeObject();
-    if (rows != null) {
-      rows.cancel();
-    }
-  }
-
   private PutSession rows() {
     PutSession open = rows;
     if (open == null) {
@@ -147,7 +140,7 @@ final class LegacyPut {
           node.put(
               PutOptions.builder(call.principal().name()).caller(call.caller().name()).build());
       rows = open;
-      call.cleanup(this::release);
+      call.cleanup(open::cancel);
     }
     return open;
   }
@@ -159,7 +152,7 @@ final class LegacyPut {
         .map(
             begun -> {
               object = begun;
-              call.cleanup(this::release);
+              call.cleanup(this::closeObject);
               return begun;
             });
   }

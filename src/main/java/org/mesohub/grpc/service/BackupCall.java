@@ -101,15 +101,12 @@ final class BackupCall {
   }
 
   private void opened(Backups.Copy opened) {
+    call.cleanup(opened::close);
     copy = opened;
     listed = opened.chunks().entrySet().iterator();
     heardNanos = System.nanoTime();
     long timer = call.vertx().setPeriodic(SILENCE_MS_MAX / 10, id -> checkSilence());
-    call.cleanup(
-        () -> {
-          call.vertx().cancelTimer(timer);
-          opened.close();
-        });
+    call.cleanup(() -> call.vertx().cancelTimer(timer));
     Outbound.pumpLater(call, () -> next(opened));
   }
 

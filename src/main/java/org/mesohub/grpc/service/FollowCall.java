@@ -71,15 +71,12 @@ final class FollowCall {
           "%d Follow streams are open; the limit is %d, lower for a single client; try again later"
               .formatted(followers.taken(), FOLLOWERS_MAX));
     }
+    call.cleanup(() -> followers.give(caller, 1));
     var follow =
         new FollowCall(
             call, new NewRounds(call.vertx(), reader, query, afterCommit, call.caller()));
+    call.cleanup(follow::close);
     Outbound.pumpLater(call, follow::next);
-    call.cleanup(
-        () -> {
-          followers.give(caller, 1);
-          follow.close();
-        });
     return follow;
   }
 
