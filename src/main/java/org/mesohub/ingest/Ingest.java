@@ -15,6 +15,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
@@ -447,9 +448,15 @@ public final class Ingest implements AutoCloseable {
         }
         return replacing.put(info, rows);
       }
-      return stations.isEmpty()
-          ? put(info, rows)
-          : committer.exclusively(() -> putStations(info, stations));
+      if (stations.isEmpty()) {
+        return put(info, rows);
+      }
+      try {
+        // A long list takes seconds, for which the committer would hold up all other puts.
+        return CompletableFuture.supplyAsync(() -> putStations(info, stations), editors);
+      } catch (RejectedExecutionException closed) {
+        return CompletableFuture.failedFuture(Committer.shuttingDown());
+      }
     }
 
     private PutOutcome putStations(PutInfo info, List<Edit> list) {

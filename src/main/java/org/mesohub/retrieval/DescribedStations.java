@@ -18,6 +18,7 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
 import org.mesohub.station.History;
+import org.mesohub.station.HistoryBuilder;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Stamp;
 
@@ -138,12 +139,10 @@ public final class DescribedStations {
   /** The history that a station would have with other entries. */
   public History history(StationKey key, List<Edit> edits) {
     StationDescription base = undated(key);
-    History history = base(base);
-    for (Edit edit : heeded(base, edits)) {
-      history = history.with(edit);
-    }
-    return history.withFormerIds(
-        ledger.renames().idsOf(key).stream().skip(1).map(StationKey::station).toList());
+    return base(base)
+        .withAll(heeded(base, edits))
+        .withFormerIds(
+            ledger.renames().idsOf(key).stream().skip(1).map(StationKey::station).toList());
   }
 
   /**
@@ -155,15 +154,20 @@ public final class DescribedStations {
       return null;
     }
     History history = base(undated.get(key));
+    var pending = new ArrayList<Edit>();
     for (Edit edit : entries(key)) {
       if (edit.station().network().equals(key.network())) {
-        history = history.with(edit);
-      } else if (edit.change() instanceof Change.Describe other && !history.isDetailed()) {
-        history =
-            History.of(history.periods().get(0).description().withoutChangesOf(other.values()));
+        pending.add(edit);
+      } else if (edit.change() instanceof Change.Describe other) {
+        history = history.withAll(pending);
+        pending.clear();
+        if (!history.isDetailed()) {
+          history =
+              History.of(history.periods().get(0).description().withoutChangesOf(other.values()));
+        }
       }
     }
-    return history;
+    return history.withAll(pending);
   }
 
   /** An undated line that another cluster has copied here leaves this cluster's undated fields. */
@@ -203,14 +207,13 @@ public final class DescribedStations {
   String source(StationKey key) {
     StationDescription base = undated(key);
     String source = base == null ? null : base.source();
-    History history = base(base);
+    var history = new HistoryBuilder(base(base));
     List<Edit> edits = heeded(base, entries(key));
     for (Edit edit : edits) {
-      History before = history;
-      history = base == null && edits.size() == 1 ? before : before.with(edit);
+      boolean changes = (base == null && edits.size() == 1) || history.add(edit);
       if (edit.change() instanceof Change.Remove) {
         source = null;
-      } else if (source == null || (edit.stamp().isOfList() && !history.equals(before))) {
+      } else if (source == null || (edit.stamp().isOfList() && changes)) {
         source = edit.stamp().isOfList() ? edit.stamp().source() : EDITED;
       }
     }

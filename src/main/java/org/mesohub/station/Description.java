@@ -57,7 +57,9 @@ public record Description(List<String> texts) {
 
   /** Fills the unknown fields from another description. */
   public Description orElse(Description other) {
-    return from(field -> get(field).isEmpty() ? other.get(field) : get(field));
+    return equals(NONE)
+        ? other
+        : from(field -> get(field).isEmpty() ? other.get(field) : get(field));
   }
 
   /** Replaces all coordinates with those of another description, known or not. */
@@ -70,7 +72,9 @@ public record Description(List<String> texts) {
    * number in another spelling.
    */
   public Description updatedBy(Description update) {
-    return from(field -> isChangedBy(update, field) ? update.get(field) : get(field));
+    return equals(NONE)
+        ? update
+        : from(field -> isChangedBy(update, field) ? update.get(field) : get(field));
   }
 
   /** Clears the fields that {@link #updatedBy} would change. */
@@ -79,8 +83,11 @@ public record Description(List<String> texts) {
   }
 
   boolean isChangedBy(Description update, Field field) {
-    String old = get(field);
-    String text = update.get(field);
+    return changes(field, get(field), update.get(field));
+  }
+
+  /** Whether a text replaces the old one of a field; see {@link #updatedBy}. */
+  static boolean changes(Field field, String old, String text) {
     return !text.isEmpty()
         && (field.isCoordinate() && !old.isEmpty()
             ? new BigDecimal(old).compareTo(new BigDecimal(text)) != 0

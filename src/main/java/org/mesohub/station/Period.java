@@ -50,8 +50,13 @@ public record Period(
   }
 
   Period with(Sensor sensor) {
+    return new Period(range, description, identifiers, attributes, installed(sensors, sensor));
+  }
+
+  /** The sensors after one more is installed or removed, by variable and height. */
+  static List<Sensor> installed(List<Sensor> sensors, Sensor sensor) {
     if (sensors.contains(sensor)) {
-      return this;
+      return sensors;
     }
     var installed = new ArrayList<>(sensors);
     installed.removeIf(sensor::replaces);
@@ -59,7 +64,7 @@ public record Period(
       installed.add(sensor);
     }
     installed.sort(Comparator.comparing(Sensor::variable).thenComparing(Sensor::height));
-    return new Period(range, description, identifiers, attributes, List.copyOf(installed));
+    return List.copyOf(installed);
   }
 
   private static Map<String, String> updated(Map<String, String> old, Map<String, String> update) {

@@ -154,16 +154,14 @@ public final class StationListing implements FederatedListing<StationInfo, Stati
   /** The records of one cluster over those of another; undated ones do not hide a move. */
   private static History overlaid(StationInfo top, StationInfo bottom) {
     History upper = history(top);
-    History all = history(bottom);
+    var edits = new ArrayList<Edit>();
     for (Period period : upper.periods()) {
       for (Change change : PeerEditCodec.changes(period, upper.periods().size() == 1).toList()) {
-        all = all.with(new Edit(top.key(), period.range(), change, ""));
+        edits.add(new Edit(top.key(), period.range(), change, ""));
       }
     }
-    for (Edit note : upper.notes()) {
-      all = all.with(note);
-    }
-    return all;
+    edits.addAll(upper.notes());
+    return history(bottom).withAll(edits);
   }
 
   /**

@@ -38,7 +38,7 @@ import org.mesohub.store.RejectStore;
 
 /**
  * Commits a station list as one batch of edits. Until all members can read those, it rewrites the
- * undated descriptions instead. Blocks; for the committer's thread.
+ * undated descriptions instead. Blocks.
  */
 public record StationPut(EditWriter writer, RejectStore rejects) {
   /** Longest wait for the store to keep rejects, milliseconds. */

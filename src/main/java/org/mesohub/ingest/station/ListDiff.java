@@ -7,18 +7,20 @@ import static java.util.stream.Collectors.toList;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.mesohub.catalog.Edits;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.retrieval.DescribedStations;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.History;
+import org.mesohub.station.HistoryBuilder;
 import org.mesohub.station.Period;
 import org.mesohub.station.Stamp;
 
@@ -36,6 +38,9 @@ public final class ListDiff {
   static final int SHORTENED_MAX = 32;
 
   private static final int NAMED_MAX = 5;
+
+  /** Limits {@link HistoryBuilder#visits} and {@link HistoryBuilder#details} of a station. */
+  private static final int OVERLAPS_MAX = 2_000_000;
 
   private final DescribedStations described;
   private final List<Edit> edits = new ArrayList<>();
@@ -62,22 +67,28 @@ public final class ListDiff {
     List<Edit> known = described.entries(key);
     boolean isNew = !described.keys().contains(key);
     History before = described.history(key, known);
-    History after = before;
+    var history = new HistoryBuilder(before);
+    Set<String> swapped = history.swappedVariables();
+    Set<Map.Entry<TimeRange, Change>> beforeCommand = beforeLastCommand(known);
     History ownBefore = described.ownHistory(key);
-    History own = ownBefore;
+    HistoryBuilder own = ownBefore == null ? null : new HistoryBuilder(ownBefore);
     boolean isDated = lines.stream().anyMatch(ListDiff::isDated);
     long count = 0;
     long first = 0;
     long changing = 0;
     for (Edit line : lines) {
       boolean changes = false;
-      if (!wouldUndoCommand(line, known) && !wouldUndoSwap(line, before)) {
+      // A repeated dated line must not undo a command, nor an undated one a swap of sensors.
+      boolean wouldUndo =
+          isDated(line)
+              ? beforeCommand.contains(Map.entry(line.period(), line.change()))
+              : line.change() instanceof Change.Sensor sensor
+                  && swapped.contains(sensor.variable());
+      if (!wouldUndo) {
         edits.add(line);
-        History next = after.with(line);
-        History ownNext = own == null ? null : own.with(line);
-        changes = !next.equals(after) || !Objects.equals(ownNext, own);
-        after = next;
-        own = ownNext;
+        changes = history.add(line);
+        changes |= own != null && own.add(line);
+        requireWithinLimit(key, history.visits());
       }
       if (line.change() instanceof Change.Describe) {
         if (isNew && (isDated || count == 0)) {
@@ -88,10 +99,12 @@ public final class ListDiff {
         count++;
       }
     }
+    requireWithinLimit(key, history.details());
+    History after = history.build();
     if (isNew) {
       newStations++;
     } else {
-      boolean changed = !after.equals(before) || !Objects.equals(own, ownBefore);
+      boolean changed = !after.equals(before) || (own != null && !own.build().equals(ownBefore));
       changing = changed ? Math.min(count, Math.max(1, changing)) : 0;
     }
     stored += first;
@@ -107,44 +120,38 @@ public final class ListDiff {
     return !line.period().equals(TimeRange.ALL);
   }
 
-  /** Whether a dated line is in force already, and a command has changed the station since. */
-  private static boolean wouldUndoCommand(Edit line, List<Edit> known) {
-    boolean repeated = false;
-    boolean edited = false;
-    for (Edit edit : isDated(line) ? known : List.<Edit>of()) {
-      if (edit.change() instanceof Change.Remove) {
-        repeated = false;
-        edited = false;
-      }
-      edited |= repeated && !edit.stamp().isOfList();
-      repeated |= edit.period().equals(line.period()) && edit.change().equals(line.change());
+  private static void requireWithinLimit(StationKey key, long overlaps) {
+    if (overlaps > OVERLAPS_MAX) {
+      throw InvalidQueryException.tooLarge(
+          "the records of %s would overlap in more than %,d ways, which is the limit; nothing was stored: give its lines periods with the columns 'from' and 'to', or put the positions of a moving station with its observations"
+              .formatted(key, OVERLAPS_MAX));
     }
-    return edited;
   }
 
-  /** Whether an undated line names a sensor of a variable whose sensors differ over time. */
-  private static boolean wouldUndoSwap(Edit line, History history) {
-    return !isDated(line)
-        && line.change() instanceof Change.Sensor listed
-        && history.periods().stream()
-                .map(
-                    period ->
-                        period.sensors().stream()
-                            .filter(sensor -> sensor.variable().equals(listed.variable()))
-                            .toList())
-                .distinct()
-                .count()
-            > 1;
+  /** The entries in force after which a command has changed the station. */
+  private static Set<Map.Entry<TimeRange, Change>> beforeLastCommand(List<Edit> known) {
+    var found = new HashSet<Map.Entry<TimeRange, Change>>();
+    boolean edited = false;
+    for (int i = known.size() - 1;
+        i >= 0 && !(known.get(i).change() instanceof Change.Remove);
+        i--) {
+      Edit edit = known.get(i);
+      if (edited) {
+        found.add(Map.entry(edit.period(), edit.change()));
+      }
+      edited |= !edit.stamp().isOfList();
+    }
+    return found;
   }
 
   /** Whether an undated line says something that holds in no period. */
   private static boolean isOverruled(List<Edit> lines, History history) {
     return lines.stream()
-        .anyMatch(
-            line ->
-                !isDated(line)
-                    && history.periods().stream()
-                        .noneMatch(period -> holds(line.change(), period)));
+        .filter(line -> !isDated(line))
+        .map(Edit::change)
+        .distinct()
+        .limit(OVERLAPS_MAX / history.periods().size())
+        .anyMatch(change -> history.periods().stream().noneMatch(period -> holds(change, period)));
   }
 
   private static boolean holds(Change change, Period period) {
