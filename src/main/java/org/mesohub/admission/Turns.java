@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 
@@ -112,7 +113,8 @@ public final class Turns {
   }
 
   /** Places taken now. */
-  synchronized int taken() {
+  @Internal(shared = true)
+  public synchronized int taken() {
     return taken;
   }
 

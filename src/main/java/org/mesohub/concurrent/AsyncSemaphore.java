@@ -6,6 +6,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
+import org.mesohub.Internal;
 
 /**
  * A weighted FIFO semaphore that calls back instead of blocking. Thread-safe. A callback runs
@@ -39,9 +40,11 @@ public final class AsyncSemaphore {
   }
 
   private final ArrayDeque<Permit> waiting = new ArrayDeque<>();
+  private final long permits;
   private long free;
 
   public AsyncSemaphore(long permits) {
+    this.permits = permits;
     this.free = permits;
   }
 
@@ -79,6 +82,12 @@ public final class AsyncSemaphore {
 
   public synchronized long free() {
     return free;
+  }
+
+  /** The permits that are granted and not released. */
+  @Internal(shared = true)
+  public synchronized long taken() {
+    return permits - free;
   }
 
   private boolean enter(Permit permit, int waitingMax) {

@@ -134,6 +134,18 @@ public final class PortGuard {
     connections.whenOver(request, () -> calls.give(caller, 1));
   }
 
+  /** The number of calls in progress. */
+  @Internal(shared = true)
+  public long activeCalls() {
+    return calls.taken();
+  }
+
+  /** The memory of messages that have not arrived completely. */
+  @Internal(shared = true)
+  public long unfinishedBytes() {
+    return unfinished.taken();
+  }
+
   /** Calls in progress, by caller. */
   @Internal
   public Shares calls() {

@@ -99,6 +99,18 @@ public final class WebGuard {
     return memory.heldBytes();
   }
 
+  /** The number of plots in progress. */
+  @Internal(shared = true)
+  public int activePlots() {
+    return plots.taken();
+  }
+
+  /** The number of spool files that a response is writing or reading. */
+  @Internal(shared = true)
+  public long heldFiles() {
+    return spool.heldFiles();
+  }
+
   /** The number of open event streams. */
   public long listening() {
     return listeners.taken();

@@ -56,6 +56,12 @@ public final class Leases {
     ids.forEach(id -> held.computeIfPresent(id, (i, count) -> count == 1 ? null : count - 1));
   }
 
+  /** The number of leased chunks. */
+  @Internal(shared = true)
+  public synchronized int count() {
+    return held.size();
+  }
+
   /** What is held now. */
   public synchronized Set<ChunkId> held() {
     return Set.copyOf(held.keySet());

@@ -35,6 +35,10 @@ final class ActiveUploads {
     this.places = new Shares(max);
   }
 
+  long count() {
+    return places.taken();
+  }
+
   /** Takes a place. Fails as UNAVAILABLE when the upload has one, as OVERLOADED without any. */
   synchronized void enter(ChunkId name, String caller) {
     Place same = open.get(name);

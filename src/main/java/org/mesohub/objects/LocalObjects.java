@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -92,6 +93,18 @@ public final class LocalObjects implements ObjectApi {
   /** The same from this node's state as it is, however old; limits are shared. */
   public LocalObjects asItIs() {
     return new LocalObjects(parts, index, Future::succeededFuture, room, ahead, uploads);
+  }
+
+  /** The number of uploads in progress. */
+  @Internal(shared = true)
+  public long activeUploads() {
+    return uploads.count();
+  }
+
+  /** The blocks in memory that are being stored or were read ahead. */
+  @Internal(shared = true)
+  public long heldBlocks() {
+    return room.taken() + ahead.taken();
   }
 
   @Override

@@ -1,10 +1,12 @@
 package org.mesohub.retrieval;
 
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Comparator;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 
 /**
@@ -12,7 +14,21 @@ import org.mesohub.catalog.CatalogueState;
  * chunks; collection condemns nothing that a pinned state may refer to. Thread-safe.
  */
 public final class Pins {
-  private final ConcurrentSkipListMap<Long, AtomicLong> pinsByEpoch = new ConcurrentSkipListMap<>();
+  private record Entry(long epoch, long sequence, long sinceNanos) {}
+
+  private final ConcurrentSkipListSet<Entry> open =
+      new ConcurrentSkipListSet<>(
+          Comparator.comparingLong(Entry::epoch).thenComparingLong(Entry::sequence));
+  private final AtomicLong sequence = new AtomicLong();
+  private final LongSupplier clockNanos;
+
+  public Pins() {
+    this(System::nanoTime);
+  }
+
+  Pins(LongSupplier clockNanos) {
+    this.clockNanos = clockNanos;
+  }
 
   /** Holds back collection of what a state refers to until closed. */
   public interface Pin extends AutoCloseable {
@@ -48,7 +64,12 @@ public final class Pins {
    */
   public Pinned pin(Supplier<CatalogueState> current) {
     Pin pin = pin(current.get().runsEpoch());
-    return new Pinned(current.get(), pin);
+    try {
+      return new Pinned(current.get(), pin);
+    } catch (Throwable e) {
+      pin.close();
+      throw e;
+    }
   }
 
   /** One more pin on a state that is pinned, for as long as the other is not closed. */
@@ -57,29 +78,25 @@ public final class Pins {
   }
 
   private Pin pin(long epoch) {
-    pinsByEpoch.compute(
-        epoch,
-        (e, count) -> {
-          AtomicLong pins = count == null ? new AtomicLong() : count;
-          pins.incrementAndGet();
-          return pins;
-        });
-    var open = new AtomicBoolean(true);
-    return () -> {
-      if (open.compareAndSet(true, false)) {
-        pinsByEpoch.computeIfPresent(epoch, (e, pins) -> pins.decrementAndGet() == 0 ? null : pins);
-      }
-    };
+    var entry = new Entry(epoch, sequence.incrementAndGet(), clockNanos.getAsLong());
+    open.add(entry);
+    return () -> open.remove(entry);
   }
 
   /** Whether a reader may hold a state with references from before an epoch of them. */
   public boolean anyBefore(long runsEpoch) {
-    var oldest = pinsByEpoch.firstEntry();
-    return oldest != null && oldest.getKey() < runsEpoch;
+    return open.lower(new Entry(runsEpoch, 0, 0)) != null;
   }
 
   /** Number of pins held. */
   public long held() {
-    return pinsByEpoch.values().stream().mapToLong(AtomicLong::get).sum();
+    return open.size();
+  }
+
+  /** How long the oldest pin has been held; 0 without pins. */
+  @Internal(shared = true)
+  public long oldestAgeNanos() {
+    long now = clockNanos.getAsLong();
+    return open.stream().mapToLong(pin -> now - pin.sinceNanos).reduce(0, Math::max);
   }
 }

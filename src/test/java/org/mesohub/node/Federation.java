@@ -8,11 +8,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.FreePorts;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigFile;
+import org.mesohub.host.SystemClock;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
@@ -22,10 +24,16 @@ import org.mesohub.proto.v1.PeersRequest;
 /** Clusters of one node each in this process, configured by YAML. */
 public final class Federation implements AutoCloseable {
   private final Path folder;
+  private final LongSupplier clockMicros;
   private final Map<String, Integer> ports = new LinkedHashMap<>();
   private final Map<String, NodeFixture> nodes = new ConcurrentHashMap<>();
 
   public Federation(Path folder, List<String> names) throws IOException {
+    this(folder, names, SystemClock::micros);
+  }
+
+  public Federation(Path folder, List<String> names, LongSupplier clockMicros) throws IOException {
+    this.clockMicros = clockMicros;
     this.folder = folder;
     List<Integer> free = FreePorts.some(names.size());
     names.forEach(name -> ports.put(name, free.get(ports.size())));
@@ -46,7 +54,7 @@ public final class Federation implements AutoCloseable {
     String text =
         "cluster: {id: %s}%ndata: %s%nlisten: 127.0.0.1:%d%npeers: %s%n%s"
             .formatted(name, folder.resolve(name), ports.get(name), List.of(peers), yaml);
-    nodes.put(name, new NodeFixture(ConfigFile.parse(name, text, folder)));
+    nodes.put(name, new NodeFixture(ConfigFile.parse(name, text, folder), clockMicros));
     return at(name);
   }
 

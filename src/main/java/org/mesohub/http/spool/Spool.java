@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.admission.Shares;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -167,6 +168,12 @@ public final class Spool {
   /** Deletes all files. */
   public synchronized void close() {
     List.copyOf(files.keySet()).forEach(this::delete);
+  }
+
+  /** The number of files that were not released, and therefore cannot expire. */
+  @Internal
+  public synchronized long heldFiles() {
+    return files.values().stream().filter(use -> use.holders != 0).count();
   }
 
   public long usedBytes() {

@@ -33,6 +33,11 @@ public final class LargePutLimiter {
     this.repeats = Shares.allowingOne(placesMax);
   }
 
+  /** The large puts in progress, and the retries that wait for them. */
+  public long taken() {
+    return places.taken() + repeats.taken();
+  }
+
   public boolean isEmpty() {
     return places.taken() == 0;
   }
