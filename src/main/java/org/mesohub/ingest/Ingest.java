@@ -429,6 +429,18 @@ public final class Ingest implements AutoCloseable {
     return rowsInMemory.get();
   }
 
+  /** The large puts in progress. */
+  @Internal(shared = true)
+  public long largePuts() {
+    return largePuts.taken();
+  }
+
+  /** The heap that puts hold in rows, buffers and tables. Takes no lock. */
+  @Internal(shared = true)
+  public long reservedBytes() {
+    return memory.reservedBytes() + rowsInMemory.get() * IngestLimits.ROW_BYTES;
+  }
+
   /** Whether clients wait for puts of any size. */
   public boolean isBusy() {
     return !largePuts.isEmpty()

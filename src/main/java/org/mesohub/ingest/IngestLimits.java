@@ -23,7 +23,7 @@ public record IngestLimits(
    * Heap that a buffered row of a MesoWest file takes while it is sorted: cells, keys and the
    * sorted copy, bytes.
    */
-  private static final int ROW_BYTES = 320;
+  static final int ROW_BYTES = 320;
 
   /** Cells of small puts that are committed together, unless they are narrow. */
   @Internal public static final int GROUP_CELLS_MAX = 1 << 19;

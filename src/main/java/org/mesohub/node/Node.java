@@ -510,6 +510,10 @@ public final class Node {
         engine.chunks, () -> engine.pins.pin(engine.catalogue::rows), clockMicros);
     metrics.tiles(started(tiles), started(preparer));
     metrics.reads(engine.retrieval.totals());
+    var resources = new ResourceMetrics(registry);
+    resources.engine(engine.pins, engine.leases, engine.retrieval, objects.local());
+    resources.slots("large_puts", started(ingest)::largePuts);
+    resources.bytes("puts", started(ingest)::reservedBytes);
     metrics.edits(engine.catalogue);
     metrics.damage(started(damage));
     metrics.recovery(started(guard));
@@ -781,5 +785,13 @@ public final class Node {
       throw new IllegalStateException("this component is not started yet");
     }
     return component;
+  }
+
+  NodeRegistry registry() {
+    return registry;
+  }
+
+  NodeConfig config() {
+    return config;
   }
 }

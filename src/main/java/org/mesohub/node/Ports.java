@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -80,6 +81,7 @@ final class Ports {
           "objects are being read");
   private final SendBudget sendBudget =
       SendBudget.of(Runtime.getRuntime().maxMemory(), PlatformDependent.maxDirectMemory());
+  private final List<PortGuard> guards = new CopyOnWriteArrayList<>();
   private final Spool spool;
   private final WebGuard webGuard;
   private final InfluxState influx = new InfluxState();
@@ -105,6 +107,7 @@ final class Ports {
     this.spool =
         new Spool(config.data().resolve("spill"), config.http().spoolBytes(), System::nanoTime);
     this.webGuard = new WebGuard(Runtime.getRuntime().maxMemory(), sendBudget, spool);
+    new ResourceMetrics(registry).ports(guards, webGuard, objects);
     Gauge.builder("mesohub.http.spool.bytes", spool, Spool::usedBytes)
         .description("Disk space of binary files held for downloads")
         .register(registry);
@@ -310,12 +313,15 @@ final class Ports {
   }
 
   private PortGuard guard() {
-    return new PortGuard(
-        PortLimits.of(Runtime.getRuntime().maxMemory()),
-        crowded,
-        expectedNanos,
-        sendBudget,
-        config.http().allowPartial());
+    var guard =
+        new PortGuard(
+            PortLimits.of(Runtime.getRuntime().maxMemory()),
+            crowded,
+            expectedNanos,
+            sendBudget,
+            config.http().allowPartial());
+    guards.add(guard);
+    return guard;
   }
 
   /** Applies the keys of consoles and the station tag. */

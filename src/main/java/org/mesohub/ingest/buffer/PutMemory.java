@@ -33,7 +33,7 @@ public final class PutMemory {
   private static final class Pool {
     final long bytesMax;
     final Map<String, Long> byCaller = new HashMap<>();
-    long reserved;
+    volatile long reserved;
 
     Pool(long bytesMax) {
       this.bytesMax = bytesMax;
@@ -124,6 +124,11 @@ public final class PutMemory {
         resize(0);
       }
     }
+  }
+
+  /** What all puts have reserved. Takes no lock. */
+  public long reservedBytes() {
+    return buffers.reserved + stations.reserved;
   }
 
   Reservation reservation(String caller) {
