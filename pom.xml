@@ -32,12 +32,14 @@
     <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
     <!-- Most code runs only a few times in a test, and the optimizing compiler would take a third of the CPU.
          MVStore's compaction has an assertion that does not hold: see ExtentMoveTest. -->
-    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -da:org.h2.mvstore.RandomAccessStore -Djava.io.tmpdir=${test.tmpdir}</test.jvm.options>
+    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -da:org.h2.mvstore.RandomAccessStore -Djava.io.tmpdir=${test.tmpdir} ${test.timeout.option}</test.jvm.options>
+    <!-- Overrides junit-platform.properties. -->
+    <test.timeout.option/>
     <test.jvm.heap.max>1g</test.jvm.heap.max>
     <!-- A process of the integration tests runs dozens of nodes. -->
     <it.jvm.heap.max>2g</it.jvm.heap.max>
 
-    <!-- Versions that work together. -->
+    <!-- Versions that work together. docs/design/016 says why those of Vert.x differ, and why H2 is not the newest. -->
     <vertx.version>5.0.12</vertx.version>
     <vertx.mongo.version>5.0.10</vertx.mongo.version>
     <vertx.hazelcast.version>5.0.10</vertx.hazelcast.version>
@@ -49,16 +51,16 @@
     <mongodb.driver.version>5.15.0</mongodb.driver.version>
     <mongo.java.server.version>1.47.0</mongo.java.server.version>
     <h2.version>2.3.232</h2.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <ratis.version>3.3.0</ratis.version>
-    <protobuf.version>4.29.3</protobuf.version>
-    <guava.version>32.1.2-jre</guava.version>
-    <gson.version>2.13.2</gson.version>
+    <protobuf.version>4.36.2</protobuf.version>
+    <guava.version>33.8.0-jre</guava.version>
+    <gson.version>2.15.0</gson.version>
     <bloom-filter.version>2.2.5</bloom-filter.version>
     <re2j.version>1.8</re2j.version>
     <caffeine.version>3.3.1</caffeine.version>
     <xmemcached.version>2.4.9</xmemcached.version>
-    <zstd.version>1.5.7-9</zstd.version>
+    <zstd.version>1.5.7-28</zstd.version>
     <picocli.version>4.7.7</picocli.version>
     <jackson.version>2.23.0</jackson.version>
     <fastcsv.version>4.4.0</fastcsv.version>
@@ -73,12 +75,12 @@
     <aalto.version>1.4.0</aalto.version>
     <parquet.version>1.18.2</parquet.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <micrometer.version>1.17.0</micrometer.version>
-    <logback.version>1.6.0</logback.version>
+    <micrometer.version>1.17.3</micrometer.version>
+    <logback.version>1.6.8</logback.version>
     <slf4j.version>2.0.18</slf4j.version>
     <pcollections.version>5.0.0</pcollections.version>
     <jspecify.version>1.0.0</jspecify.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <!-- Also in StaticAssets. -->
     <uplot.version>1.6.30</uplot.version>
     <junit.version>5.14.4</junit.version>
@@ -1197,6 +1199,7 @@
     <profile>
       <id>slow</id>
       <properties>
+        <test.timeout.option>-Djunit.jupiter.execution.timeout.default=2h</test.timeout.option>
         <groups>slow</groups>
         <excludedGroups/>
       </properties>
@@ -1208,7 +1211,7 @@
     <profile>
       <id>fuzz</id>
       <properties>
-        <test.jvm.options/>
+        <test.jvm.options>-Djunit.jupiter.execution.timeout.mode=disabled</test.jvm.options>
         <fuzz.test>*Fuzz</fuzz.test>
         <fuzz.duration>15s</fuzz.duration>
       </properties>

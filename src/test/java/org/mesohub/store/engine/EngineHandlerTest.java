@@ -32,7 +32,7 @@ class EngineHandlerTest {
       channel.writeInbound(new MongoMessage(channel, new MessageHeader(1, 0), command));
       MongoMessage answer = channel.readOutbound();
       while (answer == null) {
-        Thread.onSpinWait();
+        Thread.sleep(1);
         channel.runPendingTasks();
         answer = channel.readOutbound();
       }
