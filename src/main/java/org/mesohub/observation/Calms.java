@@ -40,4 +40,14 @@ public final class Calms {
                 other -> Math.abs(other.intervalSeconds() - direction.intervalSeconds())))
         .toList();
   }
+
+  /** The {@link #speedsOf} the directions among some columns. */
+  @Internal(shared = true)
+  public static List<Column> speedsOfAll(Collection<Column> some, Collection<Column> columns) {
+    return some.stream()
+        .filter(column -> SPEEDS.containsKey(column.variable()))
+        .flatMap(direction -> speedsOf(direction, columns).stream())
+        .distinct()
+        .toList();
+  }
 }

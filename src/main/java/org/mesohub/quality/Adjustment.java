@@ -2,11 +2,13 @@ package org.mesohub.quality;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.station.Change;
@@ -27,6 +29,8 @@ final class Adjustment {
   /** The product of two smaller numbers, plus a third, has fewer digits than a cell. */
   private static final long SMALL_END = 1 << 29;
 
+  private static final Target ANEMOMETER = new Target("wind_speed", null, Target.ANY, Target.ANY);
+
   private final BigDecimal gain;
   private final BigDecimal offset;
   private final long gainDigits;
@@ -36,14 +40,22 @@ final class Adjustment {
   private final boolean rotates;
   private final @Nullable Trace trace;
 
+  /** Whether it is an offset of wind speeds, which leaves calms and gives no negative speed. */
+  private final boolean keepsCalms;
+
   /** Throws {@link IllegalArgumentException} if the column's unit is of another quantity. */
   Adjustment(Change.Adjust rule, Column column) {
     String unit = column.unit();
     this.rotates = rule.operation() == Operation.ROTATE;
     this.trace = Trace.of(column);
+    this.keepsCalms = rule.operation() == Operation.OFFSET && ANEMOMETER.covers(column);
     if (rule.operation() == Operation.GAIN) {
+      LoggedStatistic logged = LoggedStatistic.of(column);
+      boolean isDifference = logged != null && logged.kind() == LoggedStatistic.Kind.DEVIATION;
       BigDecimal zero =
-          Units.convertible("Cel", unit) ? convert(BigDecimal.ZERO, "Cel", unit) : BigDecimal.ZERO;
+          !isDifference && Units.convertible("Cel", unit)
+              ? convert(BigDecimal.ZERO, "Cel", unit)
+              : BigDecimal.ZERO;
       this.gain = plain(rule.amount());
       this.offset = plain(zero.multiply(BigDecimal.ONE.subtract(gain)));
     } else {
@@ -78,11 +90,19 @@ final class Adjustment {
     return BigDecimal.valueOf(converted.unscaled(), converted.scale());
   }
 
+  /** Equal for adjustments that change the column's values alike. */
+  List<Double> effect() {
+    return List.of(binaryGain, rotates && binaryOffset < 0 ? binaryOffset + CIRCLE : binaryOffset);
+  }
+
   Bounds apply(Bounds before) {
     if (rotates) {
       return before.union(Bounds.of(0, CIRCLE));
     }
     Bounds after = before.mapped(binaryGain, binaryOffset);
+    if (keepsCalms && Math.min(before.lower(), after.lower()) <= 0) {
+      return after.union(Bounds.of(Math.min(0, before.lower()), 0));
+    }
     return trace != null && trace.mayLieIn(before.lower(), before.upper())
         ? after.union(before)
         : after;
@@ -90,12 +110,47 @@ final class Adjustment {
 
   /** Adjusts the values of some rows in place. */
   void apply(ColumnVector cells, int from, int to) {
+    if (!keepsCalms) {
+      applyToAll(cells, from, to);
+      return;
+    }
+    for (int start = from, end; start < to; start = end + 1) {
+      for (end = start; end < to && sign(cells, end) > 0; ) {
+        end++;
+      }
+      applyToAll(cells, start, end);
+      for (int row = start; row < end; row++) {
+        if (sign(cells, row) < 0) {
+          setZero(cells, row, cells.states()[row]);
+        }
+      }
+    }
+  }
+
+  /** The sign of a number; arbitrary for a cell without one. */
+  static float sign(ColumnVector cells, int row) {
+    return cells instanceof ColumnVector.Floats floats
+        ? Math.signum(floats.values()[row])
+        : Long.signum(((ColumnVector.Decimals) cells).unscaled()[row]);
+  }
+
+  static void setZero(ColumnVector cells, int row, byte state) {
+    cells.states()[row] = state;
+    if (cells instanceof ColumnVector.Floats floats) {
+      floats.values()[row] = 0;
+    } else {
+      ((ColumnVector.Decimals) cells).unscaled()[row] = 0;
+    }
+  }
+
+  private void applyToAll(ColumnVector cells, int from, int to) {
     byte[] states = cells.states();
     for (int row = from; row < to; ) {
       if (states[row] < 0 || (trace != null && trace.matches(cells, row))) {
         row++;
       } else if (cells instanceof ColumnVector.Floats floats) {
         floats.values()[row] = apply(floats.values()[row]);
+        states[row] = Float.isFinite(floats.values()[row]) ? states[row] : CellState.MISSING;
         row++;
       } else {
         long[] unscaled = ((ColumnVector.Decimals) cells).unscaled();

@@ -4,10 +4,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Calms;
+import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.IntervalExtremes;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Change.Grade;
 
@@ -18,15 +24,75 @@ public final class Coverage {
 
   /**
    * The rows {@code from} to {@code to - 1}. The spans of a row are in the order of their rules.
+   *
+   * @param ofSummaries whether it holds for values over a day or more, or for all others
    */
-  record Span(Rule rule, int from, int to) {}
+  record Span(Rule rule, int from, int to, boolean ofSummaries) {}
 
   private final int rows;
   private final List<Span> spans;
+  private final List<Column> speeds;
+  private final Function<Column, @Nullable ColumnVector> stored;
 
   Coverage(int rows, List<Span> spans) {
+    this(rows, spans, List.of(), column -> null);
+  }
+
+  private Coverage(
+      int rows,
+      List<Span> spans,
+      List<Column> speeds,
+      Function<Column, @Nullable ColumnVector> stored) {
     this.rows = rows;
     this.spans = spans;
+    this.speeds = speeds;
+    this.stored = stored;
+  }
+
+  /** Adds the spans of a rule among rows of its station whose times ascend. */
+  static void addSpans(Rule rule, long[] times, int from, int to, List<Span> spans) {
+    for (boolean ofSummaries : new boolean[] {false, true}) {
+      TimeRange period = ofSummaries ? rule.summaries : rule.edit.period();
+      int start = Rules.firstAfter(times, from, to, period.fromMicros() - 1);
+      int end = Rules.firstAfter(times, start, to, period.toMicros() - 1);
+      if (start < end) {
+        spans.add(new Span(rule, start, end, ofSummaries));
+      }
+    }
+  }
+
+  /**
+   * Recognizes calms by the stored speeds. Their direction 0 is not rotated, and their direction is
+   * bad if their speed is, since it would otherwise count as a wind.
+   *
+   * @param cells the stored cells of a column in these rows; null if all are absent
+   */
+  public Coverage withSpeeds(List<Column> columns, Function<Column, @Nullable ColumnVector> cells) {
+    return columns.isEmpty() || isEmpty() ? this : new Coverage(rows, spans, columns, cells);
+  }
+
+  private List<Column> speedsOf(Column direction) {
+    return speeds.isEmpty() ? speeds : Calms.speedsOf(direction, speeds);
+  }
+
+  /** The rows in which the stored speed of a direction is 0; none for other columns. */
+  private BitSet calms(Column direction, boolean onlyBad) {
+    var calms = new BitSet();
+    var decided = new BitSet();
+    for (Column speed : speedsOf(direction)) {
+      ColumnVector cells = stored.apply(speed);
+      @Nullable Grade[] grades = onlyBad ? grades(speed) : null;
+      for (int row = 0; cells != null && row < rows; row++) {
+        if (cells.isPresent(row) && !decided.get(row)) {
+          decided.set(row);
+          calms.set(
+              row,
+              Adjustment.sign(cells, row) == 0
+                  && (!onlyBad || (grades != null && grades[row] == Grade.BAD)));
+        }
+      }
+    }
+    return calms;
   }
 
   private List<Span> spans(Column column) {
@@ -42,7 +108,7 @@ public final class Coverage {
         seen.set(number);
         covers.set(number, span.rule.target.covers(column));
       }
-      if (covers.get(number)) {
+      if (covers.get(number) && span.ofSummaries == IntervalExtremes.coversDay(column)) {
         own.add(span);
       }
     }
@@ -55,23 +121,86 @@ public final class Coverage {
 
   /** Whether a rule covers a cell of a column. */
   public boolean covers(Column column) {
-    return !spans(column).isEmpty();
+    return !spans(column).isEmpty() || coversSpeed(column);
+  }
+
+  private boolean coversSpeed(Column direction) {
+    return !speeds.isEmpty() && speedsOf(direction).stream().anyMatch(this::covers);
   }
 
   /**
    * The cells after all adjustments; the same object if none covers them. Throws {@link
    * InapplicableRuleException}.
    */
-  @SuppressWarnings("ReferenceEquality") // the cells are copied before their first change
   public ColumnVector adjust(ColumnVector cells) {
-    ColumnVector result = cells;
+    return adjust(cells, true, (result, from, to) -> {});
+  }
+
+  /** As {@link #adjust}, but a value to which an adjustment cannot be applied is missing. */
+  public ColumnVector adjustOrMissing(ColumnVector cells) {
+    return adjustOrMissing(cells, (result, from, to) -> {});
+  }
+
+  /** Sees the rows {@code from} to {@code to - 1} after each of their adjustments. */
+  @Internal(shared = true)
+  public interface Step {
+    void accept(ColumnVector cells, int from, int to);
+  }
+
+  public ColumnVector adjustOrMissing(ColumnVector cells, Step step) {
+    return adjust(cells, false, step);
+  }
+
+  private ColumnVector adjust(ColumnVector cells, boolean strict, Step step) {
+    var own = new ArrayList<Span>();
+    boolean overlap = false;
     for (Span span : spans(cells.column())) {
       if (span.rule.adjusts() && hasValue(cells, span)) {
-        result = result == cells ? copy(cells) : result;
-        span.rule.adjustment(cells.column()).apply(result, span.from, span.to);
+        overlap |= !own.isEmpty() && span.from < own.get(own.size() - 1).to;
+        own.add(span);
       }
     }
+    if (own.isEmpty()) {
+      return cells;
+    }
+    ColumnVector result = copy(cells);
+    BitSet calms = calms(cells.column(), false);
+    Repeats repeats = overlap ? new Repeats() : null;
+    for (Span span : own) {
+      try {
+        apply(span, result, repeats);
+      } catch (InapplicableRuleException e) {
+        if (strict) {
+          throw e;
+        }
+        IntStream.range(span.from, span.to)
+            .filter(result::isPresent)
+            .forEach(row -> result.states()[row] = CellState.MISSING);
+      }
+      step.accept(result, span.from, span.to);
+    }
+    calms.stream()
+        .filter(row -> result.isPresent(row) && Adjustment.sign(cells, row) == 0)
+        .forEach(row -> Adjustment.setZero(result, row, cells.states()[row]));
     return result;
+  }
+
+  /**
+   * @param repeats null if no adjustments overlap
+   */
+  private static void apply(Span span, ColumnVector cells, @Nullable Repeats repeats) {
+    Rule rule = span.rule;
+    Adjustment adjustment = rule.adjustment(cells.column());
+    if (repeats == null) {
+      adjustment.apply(cells, span.from, span.to);
+    } else {
+      repeats.add(
+          adjustment.effect(),
+          new Repeats.Entry(rule.edit.stamp().cluster(), rule.target, rule.edit.period()),
+          span.from,
+          span.to,
+          (from, to) -> adjustment.apply(cells, (int) from, (int) to));
+    }
   }
 
   private static boolean hasValue(ColumnVector cells, Span span) {
@@ -117,6 +246,9 @@ public final class Coverage {
       if (span.rule.edit.change() instanceof Change.Flag flag) {
         flags.add(new Flagged(span.from, span.to, flag.grade()));
       }
+    }
+    if (coversSpeed(column)) {
+      calms(column, true).stream().forEach(row -> flags.add(new Flagged(row, row + 1, Grade.BAD)));
     }
     return flags;
   }

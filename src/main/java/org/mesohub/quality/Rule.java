@@ -3,7 +3,9 @@ package org.mesohub.quality;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 
@@ -14,6 +16,9 @@ final class Rule {
   final Edit edit;
   final Target target;
   final int targetNumber;
+
+  /** The times of the daily and longer summaries that it covers. */
+  final TimeRange summaries;
 
   /** The hash of its id. */
   final long hashHigh;
@@ -31,8 +36,10 @@ final class Rule {
     this.order = order;
     this.target = target;
     this.targetNumber = targetNumber;
-    this.hashHigh = hash(edit.id(), 1);
-    this.hashLow = hash(edit.id(), 2);
+    this.summaries = RulePeriod.summaries(edit.period(), adjusts());
+    // New seeds invalidate cached results and exports when rules are applied in another way.
+    this.hashHigh = hash(edit.id(), 3);
+    this.hashLow = hash(edit.id(), 4);
   }
 
   /** Applies a step of SplitMix64 for each character. Ids are random, so it need not be secure. */
@@ -56,6 +63,14 @@ final class Rule {
     }
   }
 
+  /** Whether it covers a column, or is a flag that may cover the calms of that direction. */
+  boolean concerns(Column column) {
+    return target.covers(column)
+        || (!adjusts()
+            && !Calms.speedOf(column.variable()).isEmpty()
+            && target.mayChange(column.variable()));
+  }
+
   boolean adjusts() {
     return edit.change() instanceof Change.Adjust;
   }
@@ -68,7 +83,7 @@ final class Rule {
     } catch (IllegalArgumentException | ArithmeticException e) {
       throw new InapplicableRuleException(
           ("adjustment %s of %s has the unit '%s', and cannot be applied to %s in '%s'; withdraw it"
-                  + " with 'mesohub adjust --withdraw %1$s', or read the raw values")
+                  + " with 'mesohub adjust --withdraw %1$s', leave such values out with --qc remove, or read the raw values")
               .formatted(
                   edit.id(), edit.station(), adjust.unit(), column.variable(), column.unit()));
     }

@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
@@ -57,13 +56,14 @@ final class RuleIndex {
 
   private SortedMap<StationKey, List<Rule>> byStation(Ledger ledger) {
     var lists = new TreeMap<StationKey, List<Rule>>();
-    var numbers = new HashMap<String, Integer>();
+    var numbers = new HashMap<Target, Integer>();
     int order = 0;
     for (Edit edit : ledger.inForce()) {
       if (edit.change() instanceof Change.Rule change) {
-        int number = numbers.computeIfAbsent(change.variable(), absent -> targets.size());
+        Target target = Target.of(change);
+        int number = numbers.computeIfAbsent(target, absent -> targets.size());
         if (number == targets.size()) {
-          targets.add(Objects.requireNonNull(Target.parse(change.variable()), change.variable()));
+          targets.add(target);
         }
         var rule = new Rule(edit, order++, targets.get(number), number);
         for (StationKey id : ledger.renames().idsOf(edit.station())) {
@@ -86,7 +86,7 @@ final class RuleIndex {
       rules[entry] = rule;
       stationOf[entry] = station;
       fromMicros[entry] = rule.edit.period().fromMicros();
-      toMicros[entry] = rule.edit.period().toMicros();
+      toMicros[entry] = rule.summaries.toMicros();
       reachMicros[entry] = reach = Math.max(reach, toMicros[entry]);
       adjusting.set(entry++, rule.adjusts());
     }

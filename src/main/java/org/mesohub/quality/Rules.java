@@ -9,6 +9,7 @@ import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import org.mesohub.Internal;
+import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -96,6 +97,19 @@ public final class Rules {
     return new Rules(index, found);
   }
 
+  /**
+   * The stored speeds that must be read with some columns, because a rule treats the direction of a
+   * calm differently. See {@link Coverage#withSpeeds}.
+   */
+  public List<Column> speeds(Collection<Column> columns, Collection<Column> stored) {
+    List<Column> speeds = isEmpty() ? List.of() : Calms.speedsOfAll(columns, stored);
+    List<Column> directions =
+        columns.stream().filter(column -> !Calms.speedOf(column.variable()).isEmpty()).toList();
+    return speeds.isEmpty() || (covering(speeds).isEmpty() && covering(directions).isEmpty())
+        ? List.of()
+        : speeds;
+  }
+
   /** Without the flags. */
   public Rules adjustments() {
     if (isEmpty()) {
@@ -172,11 +186,14 @@ public final class Rules {
   private Bounds bounds(
       Bounds stored, Column column, RuleIndex.Station station, long first, long last) {
     Bounds bounds = stored;
+    boolean mayRepeat = false;
     for (Rule rule : overlapping(station, first, last)) {
-      if (rule.target.covers(column)) {
+      if (rule.concerns(column)) {
         Bounds after = rule.apply(bounds, column);
-        TimeRange period = rule.edit.period();
-        bounds = period.contains(first) && period.contains(last) ? after : bounds.union(after);
+        TimeRange period = RulePeriod.rows(rule.edit.period(), rule.adjusts(), column);
+        boolean changesAll = !mayRepeat && period.contains(first) && period.contains(last);
+        bounds = changesAll ? after : bounds.union(after);
+        mayRepeat |= rule.adjusts();
       }
     }
     return bounds;
@@ -228,11 +245,7 @@ public final class Rules {
   private void addSpans(
       RuleIndex.Station station, long[] times, int from, int to, List<Coverage.Span> spans) {
     for (Rule rule : overlapping(station, times[from], times[to - 1])) {
-      int start = firstAfter(times, from, to, rule.edit.period().fromMicros() - 1);
-      int end = firstAfter(times, start, to, rule.edit.period().toMicros() - 1);
-      if (start < end) {
-        spans.add(new Coverage.Span(rule, start, end));
-      }
+      Coverage.addSpans(rule, times, from, to, spans);
     }
   }
 

@@ -4,28 +4,36 @@ import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.IntervalExtremes;
+import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.station.Change;
 
 /**
  * The columns that a rule covers, written {@code VARIABLE[@LEVEL][#SENSOR][/SECONDSs]}. A rule is
- * about an instrument: without an interval, a variable includes its extremes, and any variable of
- * precipitation includes the others.
+ * about an instrument: without an interval, a variable includes what else its instrument reports,
+ * such as its extremes, and any variable of precipitation includes the others.
  *
  * @param variable a dictionary id, the name of a user's own column, or {@link #ALL}
  * @param level null for any; empty for columns that state none
  * @param sensor {@link #ANY} or a number, like {@code intervalSeconds}
+ * @param shifts whether the rule is an offset or a rotation, which leaves deviations and sums over
+ *     time alone
  */
 @Internal(shared = true)
-public record Target(String variable, @Nullable String level, int sensor, int intervalSeconds) {
+public record Target(
+    String variable, @Nullable String level, int sensor, int intervalSeconds, boolean shifts) {
   /** Every number but the position. */
   public static final String ALL = "all";
 
@@ -40,6 +48,16 @@ public record Target(String variable, @Nullable String level, int sensor, int in
   /** By variable, the others that its instrument reports. */
   private static final Map<String, List<String>> INCLUDED = new HashMap<>();
 
+  /** By variable, what its instrument also reports, and only flags and gains cover. */
+  private static final Map<String, String> UNSHIFTED =
+      Map.of(
+          "wind_speed",
+          "wind_speed_standard_deviation",
+          "wind_from_direction",
+          "wind_from_direction_standard_deviation",
+          PlainNames.RADIATION,
+          "integral_wrt_time_of_" + PlainNames.RADIATION);
+
   static {
     List<String> gauge =
         List.of(
@@ -49,11 +67,34 @@ public record Target(String variable, @Nullable String level, int sensor, int in
             "precipitation_gauge_total",
             "lwe_precipitation_rate");
     gauge.forEach(variable -> INCLUDED.put(variable, gauge));
-    for (String variable :
-        List.of("air_temperature", "surface_temperature", "relative_humidity", "wind_speed")) {
+    for (String variable : List.of("air_temperature", "surface_temperature", "relative_humidity")) {
       INCLUDED.put(
           variable, List.of(variable + "_maximum", variable + "_minimum", variable + "_midrange"));
     }
+    INCLUDED.put(
+        "wind_speed",
+        List.of(
+            "wind_speed_maximum",
+            "wind_speed_minimum",
+            "wind_speed_midrange",
+            "wind_speed_of_gust",
+            "peak_wind_speed",
+            "wind_speed_vector_mean"));
+    INCLUDED.put(
+        "wind_from_direction", List.of("wind_gust_from_direction", "peak_wind_from_direction"));
+  }
+
+  /** The target of a flag. */
+  public Target(String variable, @Nullable String level, int sensor, int intervalSeconds) {
+    this(variable, level, sensor, intervalSeconds, false);
+  }
+
+  /** The target of a rule that {@link EditCheck} has accepted. */
+  public static Target of(Change.Rule rule) {
+    Target named = Objects.requireNonNull(parse(rule.variable()), rule.variable());
+    boolean shifts =
+        rule instanceof Change.Adjust adjust && adjust.operation() != Change.Operation.GAIN;
+    return new Target(named.variable, named.level, named.sensor, named.intervalSeconds, shifts);
   }
 
   /** Null if the text does not have the form. Names are not resolved. */
@@ -75,10 +116,49 @@ public record Target(String variable, @Nullable String level, int sensor, int in
 
   public boolean covers(Column column) {
     return column.kind() != ValueKind.TEXT
-        && includes(column.variable())
-        && (level == null || isSameLevel(level, column.level()))
-        && (sensor == ANY || sensor == column.sensor())
-        && (intervalSeconds == ANY || intervalSeconds == column.intervalSeconds());
+        && (intervalSeconds == ANY || intervalSeconds == column.intervalSeconds())
+        && (includes(column.variable())
+            ? isAt(column.level(), column.sensor())
+            : coversLogged(column));
+  }
+
+  private boolean isAt(String otherLevel, int otherSensor) {
+    return (level == null || isSameLevel(level, otherLevel))
+        && (sensor == ANY || sensor == otherSensor);
+  }
+
+  private boolean coversLogged(Column column) {
+    LoggedStatistic logged = LoggedStatistic.of(column);
+    if (logged == null || (shifts && logged.kind() == LoggedStatistic.Kind.DEVIATION)) {
+      return false;
+    }
+    Column extreme = LoggedStatistic.asExtreme(column);
+    if (variable.equals(extreme.variable())) {
+      return isAt(extreme.level(), extreme.sensor());
+    }
+    if (intervalSeconds != ANY) {
+      return false;
+    }
+    if (variable.equals(logged.variable())) {
+      String known = logged.level();
+      return known == null ? level == null && sensor == ANY : isAt(known, column.sensor());
+    }
+    // A logger's own mean, such as T107_C_Avg beside T107_C_Max.
+    return variable.contains("_Avg")
+        && variable.replace("_Avg", "").equals(logged.stem())
+        && isAt(column.level(), column.sensor());
+  }
+
+  /**
+   * Whether the rule may change what a query reads under a name, also by a calm or a logger's
+   * column.
+   */
+  public boolean mayChange(String name) {
+    String id = VariableDictionary.named(name).map(named -> named.variable().id()).orElse(name);
+    return includes(id)
+        || includes(Calms.speedOf(id))
+        || LoggedStatistic.of(Column.decimal(name, 0, "")) != null
+        || (IntervalExtremes.includes(id) && VariableDictionary.variable(variable).isEmpty());
   }
 
   /** Whether some column may be covered by both. */
@@ -107,7 +187,8 @@ public record Target(String variable, @Nullable String level, int sensor, int in
         ? !POSITION.contains(other)
         : variable.equals(other)
             || (intervalSeconds == ANY
-                && INCLUDED.getOrDefault(variable, List.of()).contains(other));
+                && (INCLUDED.getOrDefault(variable, List.of()).contains(other)
+                    || (!shifts && other.equals(UNSHIFTED.get(variable)))));
   }
 
   private static boolean isSameLevel(String a, String b) {

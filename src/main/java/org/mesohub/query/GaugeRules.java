@@ -10,6 +10,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
@@ -20,6 +22,8 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.quality.Repeats;
+import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Rules;
 import org.mesohub.quality.Target;
 import org.mesohub.query.result.Hits;
@@ -37,7 +41,8 @@ import org.mesohub.station.Edit;
 public final class GaugeRules {
   /**
    * In a result {@link RuleMode#WITHOUT_BAD}: the rules of the station's gauges in the range of the
-   * query, in their order. Each is a line {@code TARGET FROM TO EFFECT}, with a grade or a gain.
+   * query, in their order. Each is a line {@code TARGET FROM TO EFFECT CLUSTER}, with a grade or a
+   * gain, and a number that is equal for rules of one cluster. Peers of 0.3.0 omit that.
    */
   public static final Column COLUMN = new Column("(gauge rules)", "", 0, 0, "", ValueKind.TEXT);
 
@@ -48,11 +53,22 @@ public final class GaugeRules {
 
   public static final GaugeRules NONE = new GaugeRules("", METAR_HOUR);
 
-  private record State(@Nullable Grade grade, double gain) {
-    State with(String effect) {
-      return Character.isDigit(effect.charAt(0))
-          ? new State(grade, gain * Double.parseDouble(effect))
-          : new State(Grade.valueOf(effect), gain);
+  /**
+   * @param badHours whether a flag that is not one of {@link RulePeriod#isDates dates} makes it bad
+   * @param rowGrade that of a report whose row has this time
+   */
+  private record State(boolean bad, boolean badHours, @Nullable Grade rowGrade, double gain) {
+    State flagged(Grade grade, boolean dates) {
+      return new State(
+          grade == Grade.BAD, grade == Grade.BAD && (badHours || !dates), rowGrade, gain);
+    }
+
+    State withRow(Grade grade) {
+      return new State(bad, badHours, grade, gain);
+    }
+
+    State times(double factor) {
+      return new State(bad, badHours, rowGrade, gain * factor);
     }
   }
 
@@ -63,17 +79,41 @@ public final class GaugeRules {
    * @param cell of {@link #COLUMN}; empty for none
    */
   public GaugeRules(String cell, Column kind) {
-    states.put(Long.MIN_VALUE, new State(null, 1));
+    states.put(Long.MIN_VALUE, new State(false, false, null, 1));
+    var repeats = new Repeats();
     for (String line : cell.lines().toList()) {
       String[] words = line.split(" ", -1);
-      if (Objects.requireNonNull(Target.parse(words[0]), line).covers(kind)) {
-        long from = Long.parseLong(words[1]);
-        long to = Long.parseLong(words[2]);
-        states.put(from, at(from));
-        states.put(to, at(to));
-        states.subMap(from, to).replaceAll((time, state) -> state.with(words[3]));
+      Target target = Objects.requireNonNull(Target.parse(words[0]), line);
+      if (!target.covers(kind)) {
+        continue;
+      }
+      var period = new TimeRange(Long.parseLong(words[1]), Long.parseLong(words[2]));
+      boolean adjusts = Character.isDigit(words[3].charAt(0));
+      TimeRange rows = RulePeriod.rows(period, adjusts, kind);
+      if (adjusts) {
+        double gain = Double.parseDouble(words[3]);
+        // A peer of 0.3.0 has applied repeated gains too.
+        (words.length > 4 ? repeats : new Repeats())
+            .add(
+                gain,
+                new Repeats.Entry(words[words.length - 1], target, period),
+                rows.fromMicros(),
+                rows.toMicros(),
+                (from, to) -> change(new TimeRange(from, to), state -> state.times(gain)));
+      } else {
+        Grade grade = Grade.valueOf(words[3]);
+        change(period, state -> state.flagged(grade, RulePeriod.isDates(period)));
+        change(rows, state -> state.withRow(grade));
       }
     }
+  }
+
+  private void change(TimeRange times, UnaryOperator<State> change) {
+    states.put(times.fromMicros(), at(times.fromMicros()));
+    states.put(times.toMicros(), at(times.toMicros()));
+    states
+        .subMap(times.fromMicros(), times.toMicros())
+        .replaceAll((time, state) -> change.apply(state));
   }
 
   private State at(long time) {
@@ -85,11 +125,11 @@ public final class GaugeRules {
   }
 
   public boolean isBad(long time) {
-    return at(time).grade == Grade.BAD;
+    return at(time).rowGrade == Grade.BAD;
   }
 
   public boolean isGood(long time) {
-    return at(time).grade == Grade.GOOD;
+    return at(time).rowGrade == Grade.GOOD;
   }
 
   public double gain(long time) {
@@ -98,10 +138,19 @@ public final class GaugeRules {
 
   /** Whether some instant from {@code first} to {@code last} is flagged as bad. */
   public boolean hasBad(long first, long last) {
+    return has(first, last, State::bad);
+  }
+
+  /** As {@link #hasBad}, without the flags of whole dates, which a daily table has by its rows. */
+  public boolean hasBadHours(long first, long last) {
+    return has(first, last, State::badHours);
+  }
+
+  private boolean has(long first, long last, Predicate<State> test) {
     for (Map.Entry<Long, State> one = states.floorEntry(first);
         one != null && one.getKey() <= last;
         one = states.higherEntry(one.getKey())) {
-      if (one.getValue().grade == Grade.BAD) {
+      if (test.test(one.getValue())) {
         return true;
       }
     }
@@ -161,6 +210,7 @@ public final class GaugeRules {
   /** A cell of {@link #COLUMN}. */
   public static String text(List<Edit> rules) {
     var lines = new StringJoiner("\n");
+    List<String> clusters = rules.stream().map(edit -> edit.stamp().cluster()).distinct().toList();
     for (Edit edit : rules) {
       String effect =
           edit.change() instanceof Change.Flag flag
@@ -172,7 +222,9 @@ public final class GaugeRules {
       if (!effect.isEmpty()) {
         String target = ((Change.Rule) edit.change()).variable();
         TimeRange period = edit.period();
-        lines.add(target + " " + period.fromMicros() + " " + period.toMicros() + " " + effect);
+        String times = period.fromMicros() + " " + period.toMicros();
+        lines.add(
+            target + " " + times + " " + effect + " " + clusters.indexOf(edit.stamp().cluster()));
       }
     }
     return lines.toString();

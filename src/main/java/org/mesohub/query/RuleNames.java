@@ -34,7 +34,11 @@ public final class RuleNames {
     }
     List<String> common = CommonNames.variables(given.variable());
     if (!common.isEmpty()) {
-      List<String> included = renamed(given, common.get(0)).variables();
+      // Peers of 0.3.0 do not include the gust in the speed, so "wind" names it.
+      List<String> included =
+          renamed(given, common.get(0)).variables().stream()
+              .filter(id -> !id.equals("wind_speed_of_gust"))
+              .toList();
       return common.stream()
           .filter(id -> id.equals(common.get(0)) || !included.contains(id))
           .map(id -> renamed(given, id))

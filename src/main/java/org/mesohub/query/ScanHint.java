@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.IntervalExtremes;
+import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.aggregate.TimeKey;
 
@@ -73,7 +74,7 @@ public sealed interface ScanHint {
     return !equals(Order.STATIONS_WITHOUT_SHORT_EXTREMES)
         || column.intervalSeconds() == 0
         || IntervalExtremes.coversDay(column)
-        || !IntervalExtremes.includes(column.variable());
+        || !IntervalExtremes.includes(LoggedStatistic.asExtreme(column).variable());
   }
 
   /**

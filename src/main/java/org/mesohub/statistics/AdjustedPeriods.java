@@ -52,7 +52,9 @@ final class AdjustedPeriods {
     Subject subject = input.subject();
     return switch (subject.kind()) {
       case AMOUNT, DAILY_EXTREMES -> subject.reads(column);
-      default -> input.name().equals(VariableNames.of(column)) || input.readsExtreme(column);
+      default ->
+          input.name().equals(VariableNames.of(subject.meaning(column)))
+              || input.readsExtreme(column);
     };
   }
 

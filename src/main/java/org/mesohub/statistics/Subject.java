@@ -8,6 +8,7 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.IntervalExtremes;
+import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.ValueKind;
@@ -190,8 +191,15 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
             || intervalSeconds == column.intervalSeconds());
   }
 
+  /** A logger's extreme counts as the dictionary's, unless it is requested under its own name. */
+  @Internal
+  public Column meaning(Column column) {
+    return kind == Kind.UNKNOWN ? column : LoggedStatistic.asExtreme(column);
+  }
+
   /** Whether a column holds its values or their companions. */
-  boolean reads(Column column) {
+  boolean reads(Column stored) {
+    Column column = meaning(stored);
     return matches(column)
         || column.variable().equals(companion())
         || column.variable().equals(name);

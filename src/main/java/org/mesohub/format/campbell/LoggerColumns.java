@@ -12,6 +12,7 @@ import org.mesohub.format.heading.HeadingVocabulary;
 import org.mesohub.format.heading.UnitNames;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.LoggerNames;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
@@ -28,31 +29,6 @@ public final class LoggerColumns {
 
   /** Longer names are not matched against the patterns, which take quadratic time. */
   private static final int NAME_CHARS_MAX = 256;
-
-  private record Usual(Pattern name, String variable) {
-    static Usual of(String name, String variable) {
-      return new Usual(Pattern.compile(name), variable);
-    }
-  }
-
-  /** The names of Campbell's program generator, in lower case. */
-  private static final List<Usual> USUAL =
-      List.of(
-          Usual.of("(airt[cf]?|air_?temp.*|temp_c|tair)(_.*)?", "air_temperature"),
-          Usual.of("(rh|relhum.*)(_.*)?", "relative_humidity"),
-          Usual.of("(dewpt.*|tdc|tdf|dewpoint.*)(_.*)?", "dew_point_temperature"),
-          Usual.of("(ws|windspeed|wind_speed)(_.*)?", "wind_speed"),
-          Usual.of("(winddir|wd|wind_dir.*)(_.*)?", DIRECTION),
-          Usual.of("(bp|baro.*|press.*)(_.*)?", "surface_air_pressure"),
-          Usual.of("(rain|precip)(_.*)?", AMOUNT),
-          Usual.of("(slrw|slrfd|solar.*)(_.*)?", "surface_downwelling_shortwave_flux_in_air"));
-
-  /** Words that make a column something else than the variable with which its name begins. */
-  private static final Pattern OTHER_QUANTITY =
-      Pattern.compile(
-          "(?:max|mx|(?<![0-9])min|std|stdev|stddev|sigma|tmx|tmn|smm|change|tend|diff|delta|trend|raw|offset"
-              + "|sealevel|slp|msl|qnh|vap|soil|panel|indoor|inside|internal|encl|logger|yesterday|gust|refl|direct|net)"
-              + "|_(?:sd[0-9u]*|u_wvt|u_wvc)(?:_|\\(|$)");
 
   /** What release 0.1.0 did not take for a variable. */
   private static final Pattern FORMERLY_OTHER =
@@ -81,7 +57,7 @@ public final class LoggerColumns {
     }
     String folded = name.toLowerCase(Locale.ROOT);
     String kind = processing.toLowerCase(Locale.ROOT);
-    String variable = byName(folded).orElse("");
+    String variable = LoggerNames.variable(folded).orElse("");
     boolean isMaximum = kind.equals("max") || (kind.isEmpty() && folded.endsWith("_max"));
     if (isMaximum && (variable.equals("wind_speed") || folded.matches("ws.*_max"))) {
       return inUnit(GUST, unit);
@@ -90,7 +66,7 @@ public final class LoggerColumns {
         variable.equals(AMOUNT)
             ? kind.equals("tot") || (kind.isEmpty() && folded.endsWith("_tot"))
             : LEVELS.contains(kind);
-    boolean isOther = OTHER_QUANTITY.matcher(folded.replace("direction", "dir")).find();
+    boolean isOther = LoggerNames.isOtherQuantity(folded);
     return fits && !isOther && !(array.matches() && variable.equals(DIRECTION))
         ? inUnit(variable, unit)
         : Optional.empty();
@@ -140,7 +116,7 @@ public final class LoggerColumns {
             && !folded.contains(suffix)
             && !(suffix.equals("std") && folded.matches(".*(stdev|sd|sigma).*"))
             && name.length() <= NAME_CHARS_MAX
-            && byName(folded).isPresent();
+            && LoggerNames.variable(folded).isPresent();
     // The unit of a wind vector's array is that of its first element.
     Matcher array = WIND_ARRAY.matcher(name.length() > NAME_CHARS_MAX ? "" : name);
     Column column =
@@ -159,7 +135,7 @@ public final class LoggerColumns {
       variable =
           folded.matches("ws.*_max")
               ? Optional.of(GUST)
-              : byName(folded).filter(any -> !FORMERLY_OTHER.matcher(name).matches());
+              : LoggerNames.variable(folded).filter(any -> !FORMERLY_OTHER.matcher(name).matches());
     }
     boolean isText = unit.isEmpty() && folded.contains("time");
     return variable
@@ -168,13 +144,6 @@ public final class LoggerColumns {
             () ->
                 TableCellParser.column(
                     "toa5", name, unit, isText ? ValueKind.TEXT : ValueKind.DECIMAL));
-  }
-
-  private static Optional<String> byName(String folded) {
-    return USUAL.stream()
-        .filter(usual -> usual.name.matcher(folded).matches())
-        .map(Usual::variable)
-        .findFirst();
   }
 
   private static Optional<Column> inUnit(String variable, String unit) {

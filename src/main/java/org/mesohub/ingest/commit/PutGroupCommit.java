@@ -219,6 +219,14 @@ public final class PutGroupCommit {
   }
 
   private List<PutJob> propose(List<PutJob> jobs, PreparedCommit draft, int attempt) {
+    if (hasRefusal(draft)) {
+      for (int i = 0; i < jobs.size(); i++) {
+        fail(List.of(jobs.get(i)), draft.tallies().get(i).adjusted().refusal());
+      }
+      List<PutJob> others = jobs.stream().filter(job -> !job.done().isDone()).toList();
+      commit(others);
+      return List.of();
+    }
     if (isDryRun(jobs)) {
       for (int i = 0; i < jobs.size(); i++) {
         complete(jobs.get(i), draft, i, 0);
@@ -269,14 +277,15 @@ public final class PutGroupCommit {
    * Commits the puts of a {@link FileGroup}, all or none, and releases their draft. Needs the
    * feature level of shared sources.
    *
-   * @return false if the draft is outdated, a token stops a put, or the entry cannot record as much
-   *     as the puts would alone; the jobs are then left as they were
+   * @return false if the draft is outdated, a put is refused, or the entry cannot record as much as
+   *     the puts would alone; the jobs are then left as they were
    */
   public boolean commitPrepared(List<PutJob> jobs, PreparedCommit early) {
     boolean settled = true;
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       PreparedCommit draft = drafter.rebased(early, pinned.state(), REREAD_ROWS_MAX);
       if (draft == null
+          || hasRefusal(draft)
           || shortage(space) != null
           || jobs.stream().anyMatch(job -> hasToken(pinned.state(), job))) {
         return false;
@@ -295,6 +304,10 @@ public final class PutGroupCommit {
         early.release();
       }
     }
+  }
+
+  private static boolean hasRefusal(PreparedCommit draft) {
+    return draft.tallies().stream().anyMatch(tally -> tally.adjusted().refusal() != null);
   }
 
   private static boolean hasToken(CatalogueState state, PutJob job) {

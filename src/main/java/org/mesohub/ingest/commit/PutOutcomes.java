@@ -29,7 +29,8 @@ public final class PutOutcomes {
   }
 
   static PutOutcome of(PutInfo info, PutTally tally, long commit, Conflicts conflicts) {
-    PutFindings findings = ConflictReport.addTo(info.findings(), info.format(), conflicts);
+    PutFindings own = info.with(List.of(), tally.adjusted().warnings()).findings();
+    PutFindings findings = ConflictReport.addTo(own, info.format(), conflicts);
     return of(info, tally, commit, false, "", findings);
   }
 

@@ -40,6 +40,14 @@ public record EditService(
 
   @Override
   public Future<Outcome> edit(Request request) {
+    for (Edit edit : request.edits()) {
+      // The refusal has the name as it was given, so that it does not reveal an alias's network.
+      String given = edit.station().network();
+      if (!(edit.change() instanceof Change.Withdraw)
+          && !request.networks().test(networks.network(given))) {
+        return Future.failedFuture(Editor.forbidden(given));
+      }
+    }
     List<Edit> edits =
         request.edits().stream()
             .map(

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +22,11 @@ import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.Done;
 import org.mesohub.proto.internal.v1.RecordedPut;
 import org.mesohub.quality.EditCheck;
+import org.mesohub.quality.Overlaps;
 import org.mesohub.quality.Target;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
-import org.mesohub.station.History;
+import org.mesohub.station.HistoryBuilder;
 import org.mesohub.station.Ledger;
 
 /** One attempt to commit the edits of a request, without those that change nothing. Blocks. */
@@ -39,7 +39,7 @@ final class Editor {
   private final List<Edit> added = new ArrayList<>();
   private final Set<Edit> withdrawn = new LinkedHashSet<>();
   private final Set<String> warnings = new LinkedHashSet<>();
-  private final Map<StationKey, History> histories = new HashMap<>();
+  private final Map<StationKey, HistoryBuilder> histories = new HashMap<>();
   private final Map<StationKey, List<Edit>> addedRules = new HashMap<>();
 
   /** The edits of the request that are still to come, without their reasons. */
@@ -66,6 +66,9 @@ final class Editor {
       unchanged += changes ? 0 : 1;
     }
     dropEntriesWithoutEffect();
+    withdrawn.stream()
+        .filter(edit -> edit.change() instanceof Change.Adjust)
+        .forEach(this::warnOfRepeats);
     if (added.isEmpty() || request.dryRun()) {
       return writer.isCurrent(state) ? outcome(0, added) : null;
     }
@@ -80,6 +83,19 @@ final class Editor {
         done.getCommit(), batch.stream().map(edit -> edit.stamped(stamp, edit.index())).toList());
   }
 
+  /** Withdrawing an adjustment changes no value to which a repetition of it applies. */
+  private void warnOfRepeats(Edit undone) {
+    var station = new StationSelector(undone.station().network(), undone.station().station());
+    for (Edit other :
+        state.edits().rules().select(undone.period(), List.of(station), Set.of()).edits()) {
+      if (!withdrawn.contains(other) && Overlaps.countOnce(undone, other)) {
+        warnings.add(
+            "%s repeats %s, and still applies; withdraw it too"
+                .formatted(Overlaps.name(other), undone.id()));
+      }
+    }
+  }
+
   private Edit content(Edit edit) {
     StationKey station = state.edits().ledger().renames().current(edit.station());
     return new Edit(station, edit.period(), edit.change(), "");
@@ -90,7 +106,7 @@ final class Editor {
     var same = new HashSet<StationKey>();
     histories.forEach(
         (station, after) -> {
-          if (after.equals(writer.described(state).history(station))) {
+          if (after.build().equals(writer.described(state).history(station))) {
             same.add(station);
           }
         });
@@ -169,12 +185,15 @@ final class Editor {
     return !inForce.isEmpty();
   }
 
+  static ApiException forbidden(String network) {
+    return new ApiException(
+        Reason.FORBIDDEN,
+        "this token may not change network '%.64s'; use a token for it".formatted(network));
+  }
+
   private Edit checked(Edit edit) {
     if (!request.networks().test(edit.station().network())) {
-      throw new ApiException(
-          Reason.FORBIDDEN,
-          "this token may not change network '%.64s'; use a token for it"
-              .formatted(edit.station().network()));
+      throw forbidden(edit.station().network());
     }
     try {
       EditCheck.check(edit);
@@ -197,12 +216,12 @@ final class Editor {
         addedRules.computeIfAbsent(station, absent -> new ArrayList<>()).add(edit);
       }
     } else {
-      History before = histories.computeIfAbsent(station, writer.described(state)::history);
-      History after = before.with(edit);
-      histories.put(station, after);
+      HistoryBuilder history =
+          histories.computeIfAbsent(
+              station, key -> new HistoryBuilder(writer.described(state).history(key)));
       // A list may name a station and say nothing else about it.
       changes =
-          !after.equals(before)
+          history.add(edit)
               || !withdrawn.isEmpty()
               || (edit.change() instanceof Change.Remove
                   && writer.described(state).describes(station));
@@ -219,11 +238,11 @@ final class Editor {
    */
   private boolean isNewRule(Edit edit, Change.Rule rule) {
     var station = new StationSelector(edit.station().network(), edit.station().station());
-    Target target = target(rule);
+    Target target = Target.of(rule);
     var others =
         new ArrayList<>(
             state.edits().rules().select(edit.period(), List.of(station), Set.of()).edits());
-    others.removeIf(withdrawn::contains);
+    others.removeIf(other -> withdrawn.contains(other) || !other.overlaps(edit.period()));
     int committed = others.size();
     addedRules.getOrDefault(edit.station(), List.of()).stream()
         .filter(other -> other.overlaps(edit.period()))
@@ -235,7 +254,7 @@ final class Editor {
       var known = (Change.Rule) other.change();
       if (known.equals(rule) && other.period().equals(edit.period())) {
         repeated = true;
-      } else if (conflict(rule, known) && target.overlaps(target(known))) {
+      } else if (conflict(rule, known) && target.overlaps(Target.of(known))) {
         repeated &=
             rule instanceof Change.Adjust || (i < committed && pending.containsKey(content(other)));
         if (i < committed) {
@@ -244,13 +263,12 @@ final class Editor {
       }
     }
     if (!repeated) {
-      overlapping.stream().limit(WARNINGS_MAX).map(Editor::warning).forEach(warnings::add);
+      overlapping.stream()
+          .limit(WARNINGS_MAX)
+          .map(other -> warning(edit, other))
+          .forEach(warnings::add);
     }
     return !repeated;
-  }
-
-  private static Target target(Change.Rule rule) {
-    return Objects.requireNonNull(Target.parse(rule.variable()));
   }
 
   private static boolean conflict(Change.Rule a, Change.Rule b) {
@@ -259,11 +277,10 @@ final class Editor {
         : b instanceof Change.Adjust;
   }
 
-  private static String warning(Edit overlapped) {
+  private static String warning(Edit edit, Edit overlapped) {
     return overlapped.change() instanceof Change.Flag flag
         ? "flag %s of %s (%s) is overridden where the periods overlap"
             .formatted(overlapped.id(), overlapped.station(), flag.grade())
-        : "adjustment %s of %s overlaps this one, and both apply; withdraw it if this one replaces it"
-            .formatted(overlapped.id(), overlapped.station());
+        : Overlaps.warning(edit, overlapped);
   }
 }

@@ -7,7 +7,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.RulePeriod;
 import org.mesohub.query.GaugeRules;
 import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Micros;
@@ -80,8 +82,7 @@ public final class Gauge {
       rules = cell.isEmpty() ? rules : new GaugeRules(cell, kind);
     }
     if (!rules.isEmpty()
-        && (rules.isBad(rowTime)
-            || (!counts && interval > 0 && includesBad(rowTime - interval, rowTime)))) {
+        && (rules.isBad(rowTime) || (!counts && interval > 0 && isBadAmount(rowTime)))) {
       return false;
     }
     if (counts && lastRow == NEVER) {
@@ -127,7 +128,23 @@ public final class Gauge {
   private boolean isBadIncrement(long start, long end) {
     return end == lastTime
         ? includesBad(start, end)
-        : rules.hasBad(lastRow, lastRow + Micros.DAY - Micros.LAG);
+        : rules.hasBadHours(lastRow, lastRow + Micros.DAY - Micros.LAG);
+  }
+
+  /**
+   * For an amount with an interval. That of a daily table is not lost to a flag of another date.
+   */
+  private boolean isBadAmount(long end) {
+    if (!IntervalExtremes.coversDay(kind)) {
+      return includesBad(end - interval, end);
+    }
+    long start = end - interval + SLACK;
+    if (interval > Micros.DAY) {
+      return rules.hasBad(start, end - 1);
+    }
+    // A day on which the clocks go forward starts an hour later than its interval.
+    return rules.hasBadHours(start, end - 1)
+        || (!RulePeriod.isLastMinute(end) && rules.hasBad(start + Micros.HOUR, end - 1));
   }
 
   /** A flag's end is exclusive, so a report of up to an hour at that very time is a good one. */

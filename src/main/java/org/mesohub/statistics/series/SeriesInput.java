@@ -12,10 +12,11 @@ import org.mesohub.statistics.time.Periods;
 /** The columns of the current batch from which one series of each station is fed. */
 public interface SeriesInput {
   /** One for totals; otherwise one for each level, sensor and interval, which are never mixed. */
-  static List<SeriesInput> of(StatisticsRequest request, Subject subject, List<Column> columns) {
+  static List<SeriesInput> of(StatisticsRequest request, Subject subject, List<Column> header) {
     if (subject.kind() == Subject.Kind.AMOUNT) {
-      return List.of(new AmountInput(request, subject, columns));
+      return List.of(new AmountInput(request, subject, header));
     }
+    List<Column> columns = header.stream().map(subject::meaning).toList();
     List<Column> means = ReportedExtremes.means(request, subject, columns);
     return QuantityCells.of(columns, means, subject::matches).stream()
         .<SeriesInput>map(cells -> new ValueInput(request, subject, cells, columns))

@@ -111,7 +111,7 @@ final class ValueInput implements SeriesInput {
 
   @Override
   public boolean readsExtreme(Column column) {
-    return holdsMeans && reported.reads(column);
+    return holdsMeans && reported.reads(subject.meaning(column));
   }
 
   /** The companion's cells in the current batch: each row's first value. */

@@ -1,0 +1,212 @@
+package org.mesohub.ingest.commit;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Decimal;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.quality.Coverage;
+import org.mesohub.quality.Rules;
+import org.mesohub.query.StoredVersions;
+import org.mesohub.segment.Fold;
+import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.RowKey;
+import org.mesohub.segment.VersionBatch;
+import org.mesohub.segment.VersionCursor;
+import org.mesohub.station.Renames;
+
+/**
+ * Finds the {@link AdjustedValues} of puts, since most tables cannot mark them. It reads stored
+ * rows only where a put corrects rows that an adjustment covers, or names a renamed station with
+ * one. Blocks.
+ */
+final class AdjustedValueSearch {
+  /** Keys that are looked up at once. */
+  private static final int KEYS_MAX = 1 << 14;
+
+  /** Tables that round or convert a value keep at least two decimals. */
+  private static final double STEP_MAX = 0.01;
+
+  /** Above the relative error of a float. */
+  private static final double FLOAT_ERROR = 2e-7;
+
+  /**
+   * An incoming column, and per row whether an adjustment covers it, whether it equals the stored
+   * value, and whether it equals that after some of its adjustments.
+   */
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Incoming(
+      ColumnVector cells, boolean[] covered, boolean[] raw, boolean[] adjusted) {
+    boolean has(int row) {
+      return covered[row] && cells.isPresent(row);
+    }
+  }
+
+  private final StoredVersions store;
+  private final Rules rules;
+  private final ObservationBatch rows;
+  private final List<Incoming> incoming = new ArrayList<>();
+
+  private AdjustedValueSearch(StoredVersions store, ObservationBatch rows) {
+    this.store = store;
+    this.rules = store.at().edits().rules().adjustments();
+    this.rows = rows;
+    Coverage coverage = cover(rows);
+    for (ColumnVector cells : rows.columns()) {
+      boolean[] covered = coverage.adjusted(cells.column());
+      if (covered != null) {
+        incoming.add(
+            new Incoming(cells, covered, new boolean[rows.rows()], new boolean[rows.rows()]));
+      }
+    }
+  }
+
+  /**
+   * Adds the evidence of some compared rows to the tallies of their puts.
+   *
+   * @param putOf per row, the index of its tally
+   */
+  static void count(
+      StoredVersions store,
+      ObservationBatch rows,
+      PutDiff.Result diff,
+      int[] putOf,
+      PutTally[] tallies) {
+    if (diff.changed() == null || store.at().edits().isEmpty()) {
+      return;
+    }
+    // A download has the current id, so it is new beside the rows of a former one.
+    Renames renames = store.at().edits().ledger().renames();
+    if (diff.counts().stream().anyMatch(put -> put.corrected() > 0)
+        || (!renames.isEmpty() && rows.stations().stream().anyMatch(renames.renamed()::contains))) {
+      var search = new AdjustedValueSearch(store, rows);
+      search.compare(renames);
+      search.incoming.forEach(column -> search.tally(column, putOf, tallies));
+    }
+  }
+
+  private Coverage cover(ObservationBatch batch) {
+    return rules.isEmpty()
+        ? Coverage.NONE
+        : rules.cover(batch.rows(), batch::stationAt, batch.station(), batch.timeMicros());
+  }
+
+  private void compare(Renames renames) {
+    NavigableMap<RowKey, List<Integer>> byKey = new TreeMap<>();
+    for (int row = 0; !incoming.isEmpty() && row < rows.rows(); row++) {
+      if (isCovered(row)) {
+        for (StationKey id : renames.idsOf(rows.stationAt(row))) {
+          byKey
+              .computeIfAbsent(new RowKey(id, rows.timeMicros()[row]), absent -> new ArrayList<>(1))
+              .add(row);
+        }
+      }
+      if (byKey.size() >= KEYS_MAX || (row == rows.rows() - 1 && !byKey.isEmpty())) {
+        compare(byKey);
+        byKey.clear();
+      }
+    }
+  }
+
+  private boolean isCovered(int row) {
+    return incoming.stream().anyMatch(column -> column.has(row));
+  }
+
+  private void compare(NavigableMap<RowKey, List<Integer>> byKey) {
+    var fold = new Fold(Long.MAX_VALUE, List.of(), store.rank());
+    try (VersionCursor versions = store.of(byKey.navigableKeySet())) {
+      for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
+        ObservationBatch stored = fold.fold(batch).rows();
+        Coverage coverage = cover(stored);
+        List<List<Integer>> matches =
+            IntStream.range(0, stored.rows())
+                .mapToObj(row -> byKey.getOrDefault(RowKey.of(stored, row), List.of()))
+                .toList();
+        for (Incoming column : incoming) {
+          for (ColumnVector cells : stored.columns()) {
+            if (mayShow(column.cells.column(), cells.column())) {
+              marker(column.cells, matches, column.raw).accept(cells, 0, stored.rows());
+              coverage.adjustOrMissing(cells, marker(column.cells, matches, column.adjusted));
+            }
+          }
+        }
+      }
+    }
+  }
+
+  /** Whether an incoming column may be a stored one, of which tables omit the level or interval. */
+  private boolean mayShow(Column shown, Column stored) {
+    return stored.kind() != ValueKind.TEXT
+        && (shown.supersedes(stored)
+            || (shown.variable().equals(PlainNames.plainVariable(stored.variable()))
+                && Units.convertible(stored.unit(), shown.unit())
+                && (shown.intervalSeconds() == 0
+                    || shown.intervalSeconds() == stored.intervalSeconds())
+                && (shown.level().equals(stored.level())
+                    ? shown.sensor() == stored.sensor()
+                    : shown.level().isEmpty())
+                && rows.columns().stream().noneMatch(other -> other.column().supersedes(stored))));
+  }
+
+  /**
+   * Marks the incoming values that equal other cells, as far as their digits show.
+   *
+   * @param matches per row of the other cells, the incoming rows with its key
+   */
+  private static Coverage.Step marker(
+      ColumnVector given, List<List<Integer>> matches, boolean[] equal) {
+    return (cells, from, to) -> {
+      Units.Conversion conversion = Units.conversion(cells.column().unit(), given.column().unit());
+      for (int at = from; at < to; at++) {
+        for (int row : matches.get(at)) {
+          if (cells.isPresent(at) && given.isPresent(row)) {
+            double value = value(given, row);
+            double step =
+                given instanceof ColumnVector.Decimals
+                    ? Math.min(STEP_MAX, Decimal.toDouble(1, given.states()[row]))
+                    : 0;
+            equal[row] |=
+                Math.abs(value - conversion.apply(value(cells, at)))
+                    <= step / 2 + FLOAT_ERROR * Math.abs(value);
+          }
+        }
+      }
+    };
+  }
+
+  private static double value(ColumnVector cells, int row) {
+    return cells instanceof ColumnVector.Decimals decimals
+        ? Decimal.toDouble(decimals.unscaled()[row], decimals.states()[row])
+        : ((ColumnVector.Floats) cells).values()[row];
+  }
+
+  /** A value that no adjustment changes, such as a dry hour, is no evidence. */
+  private void tally(Incoming column, int[] putOf, PutTally[] tallies) {
+    for (int row = 0; row < rows.rows(); row++) {
+      PutTally tally = tallies[putOf[row]];
+      if (column.has(row) && !column.adjusted[row]) {
+        tallies[putOf[row]] = tally.plus(new AdjustedValues(0, 1, ""));
+      } else if (column.has(row) && !column.raw[row]) {
+        String example = tally.adjusted().equal() == 0 ? example(column.cells, row) : "";
+        tallies[putOf[row]] = tally.plus(new AdjustedValues(1, 0, example));
+      }
+    }
+  }
+
+  private String example(ColumnVector cells, int row) {
+    return "%s of %s at %s"
+        .formatted(
+            cells.column().variable(),
+            rows.stationAt(row),
+            Instant.ofEpochMilli(rows.timeMicros()[row] / 1_000));
+  }
+}

@@ -1,0 +1,45 @@
+package org.mesohub.ingest.commit;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+
+/**
+ * The evidence that a put is a download of adjusted values, which reads would adjust again.
+ *
+ * @param equal the values that equal the adjusted reading of the stored one, and not that itself
+ * @param others the values under an adjustment that are new, or differ from that reading
+ * @param example describes the first equal value; empty for none
+ */
+public record AdjustedValues(long equal, long others, String example) {
+  static final AdjustedValues NONE = new AdjustedValues(0, 0, "");
+
+  AdjustedValues plus(AdjustedValues more) {
+    return new AdjustedValues(
+        equal + more.equal, others + more.others, equal > 0 ? example : more.example);
+  }
+
+  /** Null if the equal values are a minority, and may be so by chance. */
+  @Nullable ApiException refusal() {
+    return equal == 0 || equal < others
+        ? null
+        : new ApiException(
+            ApiException.Reason.INVALID,
+            finding()
+                + ", and would be adjusted twice; nothing was stored: get the rows with --raw"
+                + " (&.raw=true); if these are new readings, first delete the stored rows or withdraw the adjustment");
+  }
+
+  List<String> warnings() {
+    return equal == 0
+        ? List.of()
+        : List.of(
+            finding()
+                + "; if the input is a download, they are now adjusted twice: revert this put, and get the rows with --raw");
+  }
+
+  private String finding() {
+    return "%d of the values equal what adjustments make of the stored ones (%s)"
+        .formatted(equal, example);
+  }
+}

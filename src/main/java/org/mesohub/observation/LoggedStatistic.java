@@ -1,0 +1,114 @@
+package org.mesohub.observation;
+
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+
+/**
+ * What a column outside the dictionary says about an instrument, by its name: {@code AirTC_Max} is
+ * the maximum of the air temperature.
+ *
+ * @param stem the name without the statistic, such as {@code AirTC}
+ * @param variable the dictionary id of what the instrument measures; empty if it is not known
+ * @param level as {@link Column#level}; null if the name may mean any level and sensor, as {@code
+ *     AirTC_2_Max} does
+ */
+@Internal(shared = true)
+public record LoggedStatistic(String stem, Kind kind, String variable, @Nullable String level) {
+  @Internal(shared = true)
+  public enum Kind {
+    MAXIMUM,
+    MINIMUM,
+    DEVIATION,
+    /** A vector mean, or the sample at another column's extreme. */
+    VALUE
+  }
+
+  /** The groups are the stem, one for each {@link Kind}, and an index or a height. */
+  private static final Pattern NAME =
+      Pattern.compile(
+          "(?i)(.{1,64}?)_?(?:(max(?:imum)?)|((?<![0-9])min(?:imum)?)"
+              + "|(std(?:d?ev)?|standard_deviation|sd[0-9u]*_wvt)|((?<=_)(?:smm|u_wvt)))"
+              + "[cfk]?(_[0-9]{1,3}m?_?|)");
+
+  /** A name with at most a unit and a height. */
+  private static final Pattern UNQUALIFIED =
+      Pattern.compile(
+          "(?:air_|wind_)?[a-z]+(?:_(?:(?:deg)?[cfk]|pct|ms|mph|kph|knots|mbar|[hk]pa|(?:mm|in)hg))?"
+              + "(?:_([1-9][0-9]{0,2})m)?");
+
+  /** Stems that become a further sensor in a table that also has a usual name. */
+  private static final Map<String, String> EVERYDAY =
+      Map.of(
+          "t2m",
+          "air_temperature",
+          "temp",
+          "air_temperature",
+          "temperature",
+          "air_temperature",
+          "humidity",
+          "relative_humidity");
+
+  /** The length of a day on which the clocks go back. */
+  private static final int DAY_SECONDS_MAX = 25 * 3_600;
+
+  /** Null for a column of the dictionary, and for one whose name states no statistic. */
+  public static @Nullable LoggedStatistic of(Column column) {
+    if (column.kind() == ValueKind.TEXT
+        || VariableDictionary.variable(column.variable()).isPresent()) {
+      return null;
+    }
+    Matcher parts = NAME.matcher(column.variable());
+    if (!parts.matches()) {
+      return null;
+    }
+    int kind = 0;
+    while (parts.group(2 + kind) == null) {
+      kind++;
+    }
+    return of(column, parts.group(1) + parts.group(parts.groupCount()), Kind.values()[kind]);
+  }
+
+  private static LoggedStatistic of(Column column, String stem, Kind kind) {
+    if (isInUnitOf(column, stem)) {
+      return new LoggedStatistic(stem, kind, stem, column.level());
+    }
+    String name = stem.toLowerCase(Locale.ROOT);
+    String variable = LoggerNames.variable(name).orElse(EVERYDAY.getOrDefault(name, ""));
+    if (LoggerNames.isOtherQuantity(name) || !isInUnitOf(column, variable)) {
+      return new LoggedStatistic(stem, kind, "", null);
+    }
+    Matcher plain = UNQUALIFIED.matcher(name);
+    if (!plain.matches() || EVERYDAY.containsKey(name)) {
+      return new LoggedStatistic(stem, kind, variable, null);
+    }
+    String height = plain.group(1);
+    boolean isUsual = height == null || height.equals(VariableDictionary.usualLevel(variable));
+    return new LoggedStatistic(stem, kind, variable, isUsual ? column.level() : height);
+  }
+
+  private static boolean isInUnitOf(Column column, String variable) {
+    return VariableDictionary.variable(variable)
+        .filter(one -> Units.convertible(column.unit(), one.unit()))
+        .isPresent();
+  }
+
+  /**
+   * The dictionary's column for a known sensor's extreme over at most a day; any other column is
+   * returned as it is. A month's "maximum" is usually a mean of daily ones.
+   */
+  public static Column asExtreme(Column column) {
+    int interval = column.intervalSeconds();
+    LoggedStatistic logged = interval > 0 && interval <= DAY_SECONDS_MAX ? of(column) : null;
+    if (logged == null || logged.level == null) {
+      return column;
+    }
+    String id = logged.variable + "_" + logged.kind.name().toLowerCase(Locale.ROOT);
+    return IntervalExtremes.includes(id)
+        ? new Column(id, logged.level, column.sensor(), interval, column.unit(), column.kind())
+        : column;
+  }
+}

@@ -1,0 +1,79 @@
+package org.mesohub.quality;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import org.mesohub.Internal;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+
+/**
+ * Finds where the adjustments of one column repeat each other. Those with an equal effect add up
+ * only if one cluster made them for one variable and different periods, as the steps of a drift.
+ * Otherwise they are one correction that was entered twice, and count once. Not thread-safe.
+ */
+@Internal(shared = true)
+public final class Repeats {
+  /** What distinguishes adjustments with an equal effect. */
+  @Internal(shared = true)
+  public record Entry(String cluster, Target target, TimeRange period) {
+    public static Entry of(Edit edit) {
+      return new Entry(
+          edit.stamp().cluster(), Target.of((Change.Rule) edit.change()), edit.period());
+    }
+
+    /** Whether the two count once where both cover a value. */
+    public boolean repeats(Entry other) {
+      return equals(other) || !origin().equals(other.origin());
+    }
+
+    private List<String> origin() {
+      return List.of(cluster, target.variable());
+    }
+  }
+
+  /** Receives the positions {@code from} to {@code to - 1}. */
+  @Internal(shared = true)
+  public interface Part {
+    void accept(long from, long to);
+  }
+
+  /**
+   * By effect, and by the position from which they hold: the number of adjustments of each origin.
+   */
+  private final Map<Object, NavigableMap<Long, Map<List<String>, Integer>>> counts =
+      new HashMap<>();
+
+  private final Set<List<Object>> seen = new HashSet<>();
+
+  /**
+   * Takes the next adjustment, and passes on the parts of its rows or times in which it counts.
+   *
+   * @param effect equal for adjustments that change a value alike
+   */
+  public void add(Object effect, Entry entry, long from, long to, Part counted) {
+    if (!seen.add(List.of(effect, entry, from))) {
+      return;
+    }
+    var parts =
+        counts.computeIfAbsent(effect, absent -> new TreeMap<>(Map.of(Long.MIN_VALUE, Map.of())));
+    for (long cut : new long[] {from, to}) {
+      parts.put(cut, new HashMap<>(Objects.requireNonNull(parts.floorEntry(cut)).getValue()));
+    }
+    parts
+        .subMap(from, to)
+        .forEach(
+            (start, byOrigin) -> {
+              int applied = byOrigin.values().stream().reduce(0, Math::max);
+              if (byOrigin.merge(entry.origin(), 1, Integer::sum) > applied) {
+                counted.accept(start, Objects.requireNonNull(parts.higherKey(start)));
+              }
+            });
+  }
+}

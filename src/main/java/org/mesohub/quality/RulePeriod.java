@@ -1,0 +1,95 @@
+package org.mesohub.quality;
+
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.IntervalExtremes;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
+
+/**
+ * The times of the rows that a rule covers. A summary of a day or more is stamped at its end, in a
+ * zone that need not be the rule's, so a rule for dates covers it by the middle of its last day.
+ */
+@Internal(shared = true)
+public final class RulePeriod {
+  private static final long MINUTE = 60_000_000L;
+  private static final long HOUR = 60 * MINUTE;
+
+  /** Offsets from UTC are multiples of this. */
+  private static final long OFFSET_STEP = 15 * MINUTE;
+
+  /** A time of day stands for zones 24 hours apart; those up to this offset are assumed. */
+  private static final long OFFSET_MAX = 13 * HOUR;
+
+  private RulePeriod() {}
+
+  /** The times of the rows whose values of a column a rule covers. */
+  public static TimeRange rows(TimeRange period, boolean adjusts, Column column) {
+    return IntervalExtremes.coversDay(column) ? summaries(period, adjusts) : period;
+  }
+
+  /** The times of all rows that an edit may concern. */
+  public static TimeRange reach(Edit edit) {
+    TimeRange period = edit.period();
+    return edit.change() instanceof Change.Rule rule
+        ? new TimeRange(
+            period.fromMicros(), summaries(period, rule instanceof Change.Adjust).toMicros())
+        : period;
+  }
+
+  /**
+   * The times of the summaries that a rule covers; neither bound precedes the period's. A period
+   * shorter than a day points at rows. A flag from a time of day on keeps covering that day.
+   */
+  static TimeRange summaries(TimeRange period, boolean adjusts) {
+    if (isShort(period)) {
+      return period;
+    }
+    if (adjusts || isDates(period)) {
+      return moved(period, firstSummary(period.fromMicros()), firstSummary(period.toMicros()));
+    }
+    // A summary that is stamped at a bound ends there.
+    return hasBoundsOn(period, OFFSET_STEP)
+        ? moved(period, period.fromMicros() + 1, period.toMicros() + 1)
+        : period;
+  }
+
+  /** Whether a period has its bounds at 00 UTC, or consists of whole days of some zone. */
+  public static boolean isDates(TimeRange period) {
+    long length = period.toMicros() - period.fromMicros();
+    return hasBoundsOn(period, Day.MICROS)
+        || (!isShort(period)
+            && hasBoundsOn(period, OFFSET_STEP)
+            && (length + HOUR) % Day.MICROS <= 2 * HOUR);
+  }
+
+  /** Whether a time is 23:59 in some zone, as that of a daily table's row is. */
+  public static boolean isLastMinute(long timeMicros) {
+    return (timeMicros + MINUTE) % OFFSET_STEP == 0;
+  }
+
+  private static boolean isShort(TimeRange period) {
+    return period.toMicros() - period.fromMicros() < Day.MICROS - HOUR;
+  }
+
+  private static boolean hasBoundsOn(TimeRange period, long step) {
+    return period.fromMicros() % step == 0 && period.toMicros() % step == 0;
+  }
+
+  /**
+   * The earliest time of a summary of the date that starts at a midnight: 23:59 in a zone further
+   * east, and after the date before has ended in UTC.
+   */
+  private static long firstSummary(long midnight) {
+    long inUtc = Math.floorDiv(midnight + OFFSET_MAX, Day.MICROS) * Day.MICROS;
+    return Math.max(midnight + Day.MICROS - OFFSET_MAX - MINUTE, inUtc + 1);
+  }
+
+  /** Open ends stay open. */
+  private static TimeRange moved(TimeRange period, long from, long to) {
+    boolean isOpen = period.fromMicros() == TimeRange.TIME_MIN_MICROS;
+    return new TimeRange(isOpen ? period.fromMicros() : from, to).intersect(TimeRange.ALL);
+  }
+}
